@@ -7,4 +7,5 @@ phases:
   - {at: 10.1s, answers: {pg1: refused}, expect: {route: open pg1}}
   - {at: 22.9s, expect: {route: open pg1, cut: []}}
   - {at: 23.1s, expect: {route: hold, cut: [pg1], why: its leader lock can expire}}
-  - {at: 24s, store: back, expect: {route: open pg1}}
+  - {at: 24s, store: back}
+  - {at: 25s, expect: {route: open pg1}}

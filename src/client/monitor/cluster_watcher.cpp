@@ -3,6 +3,7 @@
 #include "base/clock.hpp"
 #include "base/wall_now.hpp"
 #include "roster/listing.hpp"
+#include "topology/selection.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -10,19 +11,14 @@
 namespace patroni {
 namespace {
 
+using monitoring::Answer;
+using monitoring::text_of;
 using std::chrono::milliseconds;
-using topology::RouteRules;
 
-/// Detecting a hung DCS takes seconds. Known members are polled earlier.
+/// Detecting a hung DCS takes seconds. Known members are queried earlier.
 constexpr milliseconds k_first_response_timeout{800};
 /// The time in which a DCS that responds again sends what has changed.
 constexpr milliseconds k_catch_up_time{1000};
-constexpr milliseconds k_discovery_timeout{2000};
-/// Limits the probes of all clusters to 100 per second while the DCS does not respond.
-constexpr milliseconds k_probe_interval_without_store{10};
-/// Otherwise to 1,000 per second. More would delay the events of the DCS if the members of
-/// thousands of clusters are unreachable.
-constexpr milliseconds k_probe_interval{1};
 
 bool has_older_leader(const Cluster& stored, const Topology& now) {
     const PublishedMember* leader = stored.leader ? stored.find(*stored.leader) : nullptr;
@@ -33,35 +29,25 @@ bool has_older_leader(const Cluster& stored, const Topology& now) {
 
 }  // namespace
 
-ClusterWatcher::ClusterEntry::ClusterEntry(ClusterWatcher& watcher, const Name& name)
-    : live(name.first, name.second, watcher.options_),
-      prober(watcher.http_, watcher.member_tls_, live, budget,
-             [weak = watcher.weak_from_this(), name] {
-                 if (const auto self = weak.lock()) {
-                     self->publish_changes(self->entry(name));
-                 }
-             }) {}
-
 ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Backend* store,
                                std::shared_ptr<const TlsSettings> member_tls, Discovery known,
                                topology::LiveCluster::Options options)
     : http_(http),
       seeds_(std::move(seeds)),
       store_(store),
-      member_tls_(std::move(member_tls)),
-      roster_(std::make_shared<roster::Roster>(roster::with_keys(std::move(known), seeds_.kind))),
+      roster_(roster::with_keys(std::move(known), seeds_.kind)),
       options_(options),
-      source_(store_ ? RouteRules::Source::store : RouteRules::Source::members),
-      poll_timer_(http.context()) {}
+      source_(store_ ? Source::store : Source::members),
+      store_timer_(http.context()),
+      dispatcher_(std::make_shared<monitoring::Dispatcher>(http, store, std::move(member_tls))),
+      clusters_(std::bind_front(&ClusterWatcher::make_cluster, this)) {}
 
 void ClusterWatcher::start() {
-    if (seeds_.kind == Seeds::Kind::registrator) {
-        prepare_polls_of_containers();
-    }
+    members_.emplace(weak_from_this(), seeds_, roster_, clusters_, *dispatcher_, http_.context());
     if (!store_) {
-        return poll_members();
+        return members_->start();
     }
-    const Discovery known = roster_->known();
+    const Discovery known = roster_.known();
     for (const DiscoveredMember& member : known.members) {
         if (member.name && member.postgres) {
             known_addresses_[member.scope.value_or(seeds_.scope)][*member.name] = *member.postgres;
@@ -79,7 +65,8 @@ void ClusterWatcher::start() {
         });
     watch_->start(*store_);
     if (!known.members.empty()) {
-        poll_timer_.start(k_first_response_timeout, [this] {
+        store_timer_.start(k_first_response_timeout, [this] {
+            const auto self = shared_from_this();
             on_store_lost(
                 Error{.kind = ErrorKind::timeout, .message = "the DCS has not responded yet"});
         });
@@ -90,7 +77,11 @@ void ClusterWatcher::stop() {
     is_stopped_ = true;
     listeners_.clear();
     selections_.clear();
-    poll_timer_.stop();
+    store_timer_.stop();
+    dispatcher_->stop();
+    if (members_) {
+        members_->stop();
+    }
     if (watch_) {
         watch_->cancel();
     }
@@ -105,14 +96,12 @@ void ClusterWatcher::on_store_event(const StoreEvent& event) {
         case StoreEvent::Kind::lost:
             return on_store_lost(event.error);
         case StoreEvent::Kind::gap:
-            for (auto& [name, cluster] : clusters_) {
-                cluster->live.on_watch_gap();
-            }
-            return;
+            return clusters_.for_each(
+                [](const Name&, WatchedCluster& cluster) { cluster.live.on_watch_gap(); });
         case StoreEvent::Kind::cluster:
             // Before its groups are known, a Citus cluster looks like one without a group.
             if (event.group) {
-                remove_cluster({event.scope, std::nullopt});
+                clusters_.remove({event.scope, std::nullopt});
             }
             return on_cluster_changed({event.scope, event.group}, event.cluster);
         case StoreEvent::Kind::current:
@@ -125,27 +114,31 @@ void ClusterWatcher::on_store_event(const StoreEvent& event) {
 }
 
 void ClusterWatcher::on_store_connected(const std::string& endpoint) {
-    endpoint_ = endpoint;
-    source_error_.reset();
-    poll_timer_.stop();
-    if (has_polled_) {
-        poll_timer_.start(k_catch_up_time, [this] { on_store_caught_up(); });
+    store_endpoint_ = endpoint;
+    members_->stop();
+    store_error_.reset();
+    store_timer_.stop();
+    if (is_catching_up_) {
+        store_timer_.start(k_catch_up_time, [this] { on_store_caught_up(); });
     }
-    set_source(RouteRules::Source::store);
+    set_source(Source::store);
 }
 
 void ClusterWatcher::on_store_lost(std::optional<Error> error) {
-    source_error_ = std::move(error);
-    set_source(RouteRules::Source::store_lost);
-    schedule_poll();
+    store_error_ = std::move(error);
+    store_timer_.stop();
+    is_catching_up_ = true;
+    set_source(Source::store_lost);
+    if (!has_read_store_ && !is_stopped_) {
+        members_->start(store_error_.value_or(Error()));
+    }
 }
 
 void ClusterWatcher::on_store_read() {
-    is_complete_ = has_read_store_ = true;
-    poll_timeout_ = k_poll_timeout;
-    for (const std::string& scope : roster_->scopes()) {
-        if (!clusters_.contains(name_of(scope))) {
-            roster_->on_cluster_removed(scope);
+    has_read_store_ = true;
+    for (const std::string& scope : roster_.scopes()) {
+        if (!clusters_.contains(monitoring::name_of(scope, seeds_))) {
+            roster_.on_cluster_removed(scope);
         }
     }
     publish_initial_state();
@@ -154,10 +147,11 @@ void ClusterWatcher::on_store_read() {
 /// Replaces what the members reported by the data of the DCS, even where that has not changed.
 void ClusterWatcher::on_store_caught_up() {
     if (!has_read_store_) {
-        return poll_timer_.start(k_catch_up_time, [this] { on_store_caught_up(); });
+        return store_timer_.start(k_catch_up_time, [this] { on_store_caught_up(); });
     }
-    has_polled_ = false;
-    for_each_cluster([this](const Name& name, ClusterEntry& cluster) {
+    const auto self = shared_from_this();  // A callback may destroy the Monitor.
+    is_catching_up_ = false;
+    clusters_.for_each([this](const Name& name, WatchedCluster& cluster) {
         const auto stored = cluster.stored;  // `cluster` may be removed in the call.
         on_cluster_changed(name, stored);
     });
@@ -165,116 +159,183 @@ void ClusterWatcher::on_store_caught_up() {
 
 void ClusterWatcher::on_cluster_changed(const Name& name,
                                         const std::shared_ptr<const Cluster>& stored) {
-    ClusterEntry& cluster = entry(name);
+    WatchedCluster& cluster = clusters_.entry(name);
     cluster.stored = stored;
     if (stored) {
-        missing_reason_.clear();
-        roster_->on_cluster(*stored, wall_now());
-        choices_.insert_or_assign(name, topology::ClusterChoice(stored->initialize.value_or("")));
+        missing_in_store_.clear();
+        roster_.on_cluster(*stored, wall_now());
+        clusters_.choices.insert_or_assign(
+            name, topology::ClusterChoice(stored->initialize.value_or("")));
     } else if (store_) {
-        roster_->on_cluster_removed(text_of(name));
-        choices_.erase(name);
+        roster_.on_cluster_removed(text_of(name));
+        clusters_.choices.erase(name);
     }
-    if (has_polled_ && stored && has_older_leader(*stored, *cluster.live.topology())) {
+    if (is_catching_up_ && stored && has_older_leader(*stored, *cluster.live.topology())) {
         return;  // The DCS repeats what it has missed; see `on_store_caught_up`.
     }
     cluster.live.on_cluster_changed(stored.get(), steady_now());
     publish_changes(cluster);
     // A cluster that was requested by name is kept, because it may be created again.
     if (!stored && seeds_.scope.empty() && !is_stopped_) {
-        remove_cluster(name);
+        clusters_.remove(name);
     }
 }
 
 void ClusterWatcher::on_watch_ended(const Error& error) {
     watch_error_ = error;
-    source_error_.reset();
-    poll_timer_.stop();
+    store_error_.reset();
+    store_timer_.stop();
     clusters_.clear();
-    {
-        const std::lock_guard lock(mutex_);
-        newest_.clear();
-    }
+    members_->stop();
     notify_listeners(end_event());
     listeners_.clear();
     retry_selections();
 }
 
-void ClusterWatcher::set_source(RouteRules::Source source) {
-    source_ = source;
-    for_each_cluster([this](const Name&, ClusterEntry& cluster) {
-        if (source_ == RouteRules::Source::store) {
-            cluster.overload = Overload::none;  // No poll would show its end.
-        }
+void ClusterWatcher::set_source(Source source) {
+    if (std::exchange(source_, source) == source) {
+        return;
+    }
+    clusters_.for_each([this](const Name&, WatchedCluster& cluster) {
+        cluster.addresses.clear();
         cluster.live.set_source(source_, steady_now());
+        if (source_ == Source::store_lost) {
+            members_->on_store_lost(cluster);
+            cluster.live.on_contacts(dispatcher_->contacts(), steady_now());
+        }
         publish_changes(cluster);
     });
 }
 
 /// When the cluster does not exist, the discovery error lists those that do.
 void ClusterWatcher::find_missing_reason() {
-    discovery::Request request{seeds_, member_tls_, steady_now() + k_discovery_timeout};
-    request.store = store_;
-    discovery::discover(http_, request, [weak = weak_from_this()](Result<Discovery> found) {
-        if (const auto self = weak.lock();
-            self && !found && found.error().kind == ErrorKind::not_found) {
-            self->missing_reason_ = std::move(found).error().message;
+    const auto owner =
+        dispatcher_->add_owner([this](const monitoring::Request& request, const Answer& answer) {
+            const auto* found = std::get_if<Result<Discovery>>(&answer);
+            if (found == nullptr) {
+                return;
+            }
+            dispatcher_->remove_owner(request.owner);
+            if (!*found && found->error().kind == ErrorKind::not_found) {
+                missing_in_store_ = found->error().message;
+            }
+        });
+    dispatcher_->set_demand(owner, {.needs = {{.query = monitoring::Query::listing,
+                                               .since = steady_now(),
+                                               .source = std::make_shared<const Seeds>(seeds_)}}});
+}
+
+// The members
+
+void ClusterWatcher::on_answer(const Name& name, const monitoring::Request& request,
+                               const Answer& answer) {
+    const auto self = shared_from_this();  // A callback may destroy the Monitor.
+    if (source_ != Source::store && request.need.query != monitoring::Query::connect) {
+        members_->on_answer(name, request, answer);
+    }
+    if (is_stopped_ || !clusters_.contains(name)) {
+        return;
+    }
+    WatchedCluster& cluster = clusters_.entry(name);
+    if (std::holds_alternative<monitoring::Sent>(answer)) {
+        return cluster.state_needs();
+    }
+    if (const auto* connected = std::get_if<monitoring::Connected>(&answer)) {
+        const auto topology = cluster.live.topology();
+        for (const TopologyMember& member : topology->members) {
+            if (member.postgres == request.need.server.address) {
+                cluster.live.on_connect(member.name, connected->failure, request.sent_at,
+                                        steady_now());
+            }
+        }
+    } else {
+        cluster.live.on_contacts(dispatcher_->contacts(), steady_now());
+        forget_former_members();
+    }
+    publish_changes(cluster);
+}
+
+/// Limits the memory while containers come and go. It works only when their number has doubled.
+void ClusterWatcher::forget_former_members() {
+    if (dispatcher_->contacts().size() <= 2 * kept_contacts_) {
+        return;
+    }
+    std::set<Origin> in_use = members_->addresses();
+    clusters_.for_each([&](const Name&, WatchedCluster& cluster) {
+        for (const TopologyMember& member : cluster.live.topology()->members) {
+            in_use.insert(member.api.value_or(Origin()));
         }
     });
+    dispatcher_->keep_only(in_use);
+    kept_contacts_ = in_use.size();
 }
 
 // Clusters
 
-ClusterWatcher::ClusterEntry& ClusterWatcher::entry(const Name& name) {
-    auto& cluster = clusters_[name];
-    if (!cluster) {
-        cluster = std::make_unique<ClusterEntry>(*this, name);
-        cluster->live.set_source(source_, steady_now());
-        if (const auto known = known_addresses_.find(text_of(name));
-            known != known_addresses_.end()) {
-            cluster->live.set_known_addresses(known->second);
-        }
+std::unique_ptr<monitoring::WatchedCluster> ClusterWatcher::make_cluster(const Name& name) {
+    topology::LiveCluster live(name.first, name.second, options_);
+    live.set_source(source_, steady_now());
+    if (const auto known = known_addresses_.find(text_of(name)); known != known_addresses_.end()) {
+        live.set_known_addresses(known->second);
     }
-    cluster->live.set_clock(wall_now(), steady_now());
-    return *cluster;
+    const auto on_due = [this, name] {
+        const auto self = shared_from_this();
+        WatchedCluster& cluster = clusters_.entry(name);
+        cluster.live.on_timer(steady_now());
+        publish_changes(cluster);
+    };
+    return std::make_unique<WatchedCluster>(std::move(live), http_.context(), *dispatcher_,
+                                            std::bind_front(&ClusterWatcher::on_answer, this, name),
+                                            on_due);
 }
 
-void ClusterWatcher::remove_cluster(const Name& name) {
-    if (const auto removed = clusters_.extract(name)) {
-        probed_clusters_ -= removed.mapped()->needs_probe ? 1 : 0;
+void ClusterWatcher::add_interest(const std::string& scope, monitoring::Interest interest) {
+    const bool is_first_selection = interest.is_selected && !clusters_.has_selection();
+    if (!clusters_.add_interest(scope, interest)) {
+        return;
     }
-    const std::lock_guard lock(mutex_);
-    newest_.erase(name);
+    if (is_first_selection) {  // The other clusters need less from now on.
+        return publish_all();
+    }
+    clusters_.for_each_of(
+        scope, [this](const Name&, WatchedCluster& cluster) { publish_changes(cluster); });
 }
 
 /// A cluster that was requested by name has events even before it exists.
 void ClusterWatcher::publish_initial_state() {
+    is_complete_ = true;
     if (clusters_.empty() && !seeds_.scope.empty()) {
-        entry({seeds_.scope, std::nullopt});
-        if (store_ && !source_error_) {
+        clusters_.entry({seeds_.scope, std::nullopt});
+        if (source_ == Source::store) {
             find_missing_reason();
         }
     }
-    for_each_cluster([this](const Name&, ClusterEntry& cluster) { publish_changes(cluster); });
+    publish_all();
+    retry_selections();
 }
 
-/// Called after each change of `cluster`: probes a member if necessary, notifies the listeners, and
-/// retries the selections.
-void ClusterWatcher::publish_changes(ClusterEntry& cluster) {
+void ClusterWatcher::publish_all() {
+    clusters_.for_each([this](const Name&, WatchedCluster& cluster) { publish_changes(cluster); });
+}
+
+/// Called after each change of `cluster`: states its needs, notifies the listeners, and retries the
+/// selections.
+void ClusterWatcher::publish_changes(WatchedCluster& cluster) {
     if (is_stopped_) {
         return;
+    }
+    if (is_complete_) {
+        cluster.set_interest(clusters_.interest_in(*cluster.live.topology()));
+    }
+    state_needs(cluster);
+    if (!cluster.live.has_events() && !cluster.overviews.empty() && cluster.addresses.empty()) {
+        return;  // Its first status waits for an overview.
     }
     if (is_complete_ && !cluster.live.has_events()) {
         cluster.live.start_events();
     }
-    const auto events = cluster.live.take_events();
-    const auto topology = cluster.live.topology();
-    {
-        const std::lock_guard lock(mutex_);
-        newest_[{topology->scope, topology->group}] = {topology, cluster.live.timing()};
-    }
-    update_requests(cluster);
-    for (TopologyEvent event : events) {
+    clusters_.publish(cluster.live);
+    for (TopologyEvent& event : cluster.live.take_events()) {
         if (event.kind == TopologyEvent::Kind::store_lost ||
             event.kind == TopologyEvent::Kind::current) {
             event.why = source_remark(*event.now);
@@ -284,62 +345,29 @@ void ClusterWatcher::publish_changes(ClusterEntry& cluster) {
     retry_selections();
 }
 
-/// Adapts probes and polls to the state of the cluster, and to the selections that wait for it.
-void ClusterWatcher::update_requests(ClusterEntry& cluster) {
+void ClusterWatcher::state_needs(WatchedCluster& cluster) {
+    using monitoring::Awaited;
     const Topology& topology = *cluster.live.topology();
-    bool is_awaited = false;
-    bool is_urgent = false;
+    const Name name{topology.scope, topology.group};
+    cluster.awaited = Awaited::nothing;
     for (const auto& [number, pending] : selections_) {
-        if (pending.cluster == &cluster) {
-            is_awaited = true;
-            is_urgent = is_urgent || !topology.writable ||
-                        pending.selector.target == Selector::Target::primary;
+        if (pending.awaited_cluster == name) {
+            const bool needs_primary =
+                !topology.writable || pending.selector.target == Selector::Target::primary;
+            cluster.awaited =
+                std::max(cluster.awaited, needs_primary ? Awaited::primary : Awaited::member);
         }
     }
-    cluster.budget.set(is_urgent, topology.members.size(), steady_now());
-    const bool needed_probe = std::exchange(cluster.needs_probe, cluster.live.probe().has_value());
-    probed_clusters_ += cluster.needs_probe ? 1 : 0;
-    probed_clusters_ -= needed_probe ? 1 : 0;
-    cluster.prober.update({.min_interval = source_ == RouteRules::Source::store_lost
-                                               ? k_probe_interval_without_store * clusters_.size()
-                                               : k_probe_interval * probed_clusters_,
-                           .is_polled = needs_polls()});
-    const bool is_unsettled =
-        is_awaited || !topology.writable || cluster.prober.needs_poll(cluster.overload);
-    if (is_unsettled && !cluster.is_unsettled && cluster.overload == Overload::lasting) {
-        cluster.overload = Overload::seen_once;  // It may be over, so one poll need not wait.
-    }
-    const bool has_changed = cluster.is_urgent != is_urgent || cluster.is_unsettled != is_unsettled;
-    cluster.is_urgent = is_urgent;
-    cluster.is_unsettled = is_unsettled;
-    if (has_changed) {
-        schedule_poll();
-    }
+    cluster.state_needs();
+    members_->note_leader(name, cluster);
 }
 
 std::string ClusterWatcher::source_remark(const Topology& now) const {
-    if (const auto choice = choices_.find({now.scope, now.group});
-        choice != choices_.end() && !choice->second.remark().empty()) {
+    if (const auto choice = clusters_.choices.find({now.scope, now.group});
+        choice != clusters_.choices.end() && !choice->second.remark().empty()) {
         return choice->second.remark();
     }
-    return now.store_lost && source_error_ ? to_line(*source_error_) : source_problem_;
-}
-
-std::shared_ptr<const Topology> ClusterWatcher::topology(const std::string& scope,
-                                                         std::optional<int> group) const {
-    const std::lock_guard lock(mutex_);
-    const auto* found = find(newest_, scope.empty() ? default_scope_ : scope, group);
-    return found != nullptr ? found->cluster : nullptr;
-}
-
-std::chrono::milliseconds ClusterWatcher::write_permission(const std::string& scope,
-                                                           std::optional<int> group) const {
-    const std::lock_guard lock(mutex_);
-    const auto* found = find(newest_, scope.empty() ? default_scope_ : scope, group);
-    if (found == nullptr) {
-        return {};
-    }
-    return std::max(found->timing.ttl - 2 * found->timing.loop_wait, std::chrono::seconds(0));
+    return now.store_lost && store_error_ ? to_line(*store_error_) : members_->problem();
 }
 
 // Listeners
@@ -352,7 +380,7 @@ int ClusterWatcher::add(Listener listener) {
         return number;
     }
     listeners_[number] = shared;
-    for_each_cluster([&](const Name&, ClusterEntry& cluster) {
+    clusters_.for_each([&](const Name&, WatchedCluster& cluster) {
         if (cluster.live.has_events() && listeners_.contains(number)) {
             const auto& now = cluster.live.topology();
             (*shared)({TopologyEvent::Kind::current, now, now, "", source_remark(*now)});
@@ -361,8 +389,22 @@ int ClusterWatcher::add(Listener listener) {
     return number;
 }
 
+int ClusterWatcher::add(Observer observer) {
+    const int number = add(std::move(observer.listener));
+    observers_.insert(number);
+    if (observers_.size() == 1) {
+        clusters_.set_observes_all(true);
+        publish_all();
+    }
+    return number;
+}
+
 void ClusterWatcher::remove(int number) {
     listeners_.erase(number);
+    if (observers_.erase(number) > 0 && observers_.empty()) {
+        clusters_.set_observes_all(false);
+        publish_all();
+    }
     end_selection(number, selection_cancelled());
 }
 
@@ -397,8 +439,8 @@ void ClusterWatcher::report_lost_session(const Selector& pool, const HostPort& p
 
 void ClusterWatcher::report_hung(const Selector& pool, const HostPort& postgres, bool is_hung) {
     if (const auto found = find_cluster(pool); found && *found != nullptr) {
-        (*found)->prober.set_hung(postgres, is_hung);
-        update_requests(**found);
+        (*found)->set_hung(postgres, is_hung);
+        state_needs(**found);
     }
 }
 
@@ -408,10 +450,9 @@ void ClusterWatcher::report(const Selector& pool, const HostPort& postgres, Func
     if (!found || *found == nullptr) {
         return;
     }
-    ClusterEntry& cluster = **found;
+    WatchedCluster& cluster = **found;
     const auto topology = cluster.live.topology();
-    const auto member = std::ranges::find(topology->members, postgres, &TopologyMember::postgres);
-    if (member != topology->members.end()) {
+    if (const TopologyMember* member = topology::member_at(*topology, postgres)) {
         function(cluster.live, member->name);
         publish_changes(cluster);
     }

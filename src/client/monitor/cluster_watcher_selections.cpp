@@ -13,28 +13,19 @@
 #include <utility>
 
 namespace patroni {
-namespace {
 
-using std::chrono::milliseconds;
-
-/// Round trips are measured again when they are older than this and a selection needs them.
-constexpr std::chrono::seconds k_round_trip_lifetime{30};
-/// Interval between attempts of a pending selection, and between connections to a member that
-/// accepts none.
-constexpr std::chrono::seconds k_retry_interval{2};
-
-}  // namespace
-
-int ClusterWatcher::add(Selector selector, milliseconds timeout, SelectionCallback done) {
+int ClusterWatcher::add(Selector selector, std::chrono::milliseconds timeout,
+                        SelectionCallback done) {
+    add_interest(selector.scope, monitoring::interest_of(selector));
+    if (is_stopped_) {  // A listener has destroyed the Monitor.
+        return 0;
+    }
     const int number = ++last_number_;
     selections_.emplace(number,
                         PendingSelection{std::move(selector), std::move(done),
                                          std::make_unique<transport::LoopTimer>(http_.context()),
                                          deadline_after(timeout)});
     try_selection(number);
-    if (selections_.size() == 1 && selections_.contains(number)) {
-        schedule_poll();  // No cluster may be known yet.
-    }
     return number;
 }
 
@@ -56,19 +47,27 @@ void ClusterWatcher::try_selection(int number) {
     if (now >= pending.deadline) {
         return end_selection(number, selection_timeout(pending.selector));
     }
-    pending.timer->start(std::min<Time>(pending.deadline, now + k_retry_interval),
-                         [this, number] { try_selection(number); });
-    const auto found_cluster = find_cluster(pending.selector);
-    ClusterEntry* cluster = found_cluster ? *found_cluster : nullptr;
-    if (std::exchange(pending.cluster, cluster) != cluster && cluster != nullptr) {
-        update_requests(*cluster);
+    pending.timer->start(pending.deadline, [this, number] {
+        const auto self = shared_from_this();  // A callback may destroy the Monitor.
+        try_selection(number);
+    });
+    if (const auto cluster = find_cluster(pending.selector);
+        cluster && *cluster != nullptr && !pending.awaited_cluster) {
+        const Topology& topology = *(*cluster)->live.topology();
+        pending.awaited_cluster = {topology.scope, topology.group};
+        state_needs(**cluster);
     }
 }
 
 void ClusterWatcher::end_selection(int number, Result<Selection> result) {
-    if (const auto pending = selections_.extract(number)) {
-        pending.mapped().done(std::move(result));
+    const auto pending = selections_.extract(number);
+    if (!pending) {
+        return;
     }
+    if (const auto& name = pending.mapped().awaited_cluster; name && clusters_.contains(*name)) {
+        state_needs(clusters_.entry(*name));
+    }
+    pending.mapped().done(std::move(result));
 }
 
 void ClusterWatcher::retry_selections() {
@@ -96,7 +95,7 @@ std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector
     if (!cluster) {
         return cluster.error();
     }
-    if (*cluster == nullptr) {
+    if (*cluster == nullptr || !(*cluster)->is_ready_for(selector)) {
         return std::nullopt;
     }
     const auto topology = (*cluster)->live.topology();
@@ -109,15 +108,14 @@ std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector
         }
     }
     auto matching = topology::matching_members(*topology, selector);
-    measure(**cluster, matching);
-    // The DCS lists a failed member until its key expires, so a member must have responded once.
-    std::erase_if(matching, [](const TopologyMember* member) { return !member->round_trip; });
+    (*cluster)->measure(matching);
+    std::erase_if(matching,
+                  [&](const TopologyMember* member) { return !(*cluster)->can_return(*member); });
     if (matching.empty()) {
         return std::nullopt;
     }
     if (selector.scope.empty()) {
-        const std::lock_guard lock(mutex_);
-        default_scope_ = topology->scope;
+        clusters_.set_default_scope(topology->scope);
     }
     Selection selection;
     selection.member = topology::nearest(matching, random_engine()());
@@ -126,30 +124,25 @@ std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector
     return selection;
 }
 
-/// Returns nullptr if the cluster is not known yet.
-Result<ClusterWatcher::ClusterEntry*> ClusterWatcher::find_cluster(const Selector& selector) {
-    const auto* found =
-        find(clusters_, selector.scope.empty() ? default_scope_ : selector.scope, selector.group);
+Result<ClusterWatcher::WatchedCluster*> ClusterWatcher::find_cluster(const Selector& selector) {
+    WatchedCluster* found = clusters_.find(selector.scope, selector.group);
     if (found != nullptr) {
-        const Topology& now = *(*found)->live.topology();
-        const auto choice = choices_.find({now.scope, now.group});
-        if (choice != choices_.end() && choice->second.refusal()) {
+        const Topology& now = *found->live.topology();
+        const auto choice = clusters_.choices.find({now.scope, now.group});
+        if (choice != clusters_.choices.end() && choice->second.refusal()) {
             return *choice->second.refusal();
         }
     }
-    if (found != nullptr && (*found)->live.topology()->kind != Topology::Kind::unknown) {
-        return found->get();
+    if (found != nullptr && found->live.topology()->kind != Topology::Kind::unknown) {
+        return found;
     }
-    if (!store_ && !missing_reason_.empty()) {  // In a DCS the cluster may still be created.
-        return Error{.kind = ErrorKind::not_found, .message = missing_reason_};
+    if (!members_->missing_reason().empty()) {  // In a DCS the cluster may still be created.
+        return Error{.kind = ErrorKind::not_found, .message = members_->missing_reason()};
     }
-    if (found != nullptr || !selector.scope.empty() || !default_scope_.empty()) {
+    if (found != nullptr || !selector.scope.empty() || !clusters_.default_scope().empty()) {
         return nullptr;
     }
-    std::set<std::string> scopes;
-    for (const auto& [name, cluster] : clusters_) {
-        scopes.insert(name.first);
-    }
+    const std::set<std::string> scopes = clusters_.scopes();
     if (scopes.size() > 1) {
         return Error{.kind = ErrorKind::config,
                      .message = "several clusters match: choose one by its scope (" +
@@ -158,54 +151,36 @@ Result<ClusterWatcher::ClusterEntry*> ClusterWatcher::find_cluster(const Selecto
     return nullptr;
 }
 
-/// Measures the round trip of each matching member once, and again after a while if there is a
-/// choice. Retries members that accepted no connection, sooner if no other member matches.
-void ClusterWatcher::measure(ClusterEntry& cluster,
-                             const std::vector<const TopologyMember*>& matching) {
-    const auto now = steady_now();
-    const bool is_old =
-        now - cluster.measured_at >= (matching.empty() ? k_retry_interval : k_round_trip_lifetime);
-    if (is_old) {
-        cluster.measured_at = now;
-    }
-    const auto topology = cluster.live.topology();
-    for (const TopologyMember& member : topology->members) {
-        const bool matches = std::ranges::binary_search(matching, &member);
-        const bool is_choice = matches && matching.size() > 1;
-        if ((matches && !member.round_trip) || (is_old && (is_choice || member.unreachable))) {
-            cluster.prober.measure(member);
-        }
-    }
-}
-
 Error ClusterWatcher::selection_timeout(const Selector& selector) {
     const auto cluster = find_cluster(selector);
     const bool is_known = cluster && *cluster != nullptr;
-    if (!is_known && source_error_) {
-        return *source_error_;
+    const std::optional<Error>& source_error = store_ ? store_error_ : members_->error();
+    if (!is_known && source_error) {
+        return *source_error;
     }
     Error error{.kind = ErrorKind::timeout};
     if (is_known) {
         error.message = topology::no_match_reason(*(*cluster)->live.topology(), selector);
     } else {
-        const std::string& usual = default_scope_.empty() ? seeds_.scope : default_scope_;
+        const std::string& usual =
+            clusters_.default_scope().empty() ? seeds_.scope : clusters_.default_scope();
         const std::string& scope = selector.scope.empty() ? usual : selector.scope;
         error.endpoint =
-            is_complete_ && !endpoint_.empty() ? endpoint_ : dcs::all_endpoints(seeds_);
+            is_complete_ && !store_endpoint_.empty() ? store_endpoint_ : dcs::all_endpoints(seeds_);
         error.delivery = is_complete_ ? Delivery::answered : Delivery::may_have_been_sent;
         if (!is_complete_) {
             error.message = "did not list the members in time";
-        } else if (!missing_reason_.empty()) {
-            error.message = missing_reason_;
+        } else if (!missing_in_store_.empty()) {
+            error.message = missing_in_store_;
         } else {
             const std::string name =
-                scope.empty() ? "" : " " + in_quotes(text_of({scope, selector.group}));
+                scope.empty() ? "" : " " + in_quotes(monitoring::text_of({scope, selector.group}));
             error.message =
                 "no cluster" + name + " found" + (store_ ? ". Check the namespace" : "");
         }
     }
-    if (source_error_) {
-        error.message += "\n  the source cannot be read: " + to_line(*source_error_);
+    if (source_error) {
+        error.message += "\n  the source cannot be read: " + to_line(*source_error);
     }
     return error;
 }

@@ -2,7 +2,7 @@
 
 #include "base/clock.hpp"
 #include "base/random_engine.hpp"
-#include "status/port_probe.hpp"
+#include "topology/selection.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -17,11 +17,27 @@ constexpr std::chrono::milliseconds k_review_interval{1000};
 constexpr std::chrono::milliseconds k_port_connect_timeout{2500};
 constexpr std::chrono::milliseconds k_port_response_timeout{3000};
 
+monitoring::Need probe_of(const HostPort& endpoint, PortRequest request, monitoring::Time now) {
+    using monitoring::Query;
+    return {.server = Origin{false, endpoint},
+            .query = request == PortRequest::gss ? Query::probe_gss : Query::probe_tls,
+            .since = now,
+            .timeout = k_port_response_timeout,
+            .connect_timeout = k_port_connect_timeout};
+}
+
 }  // namespace
 
-HangWatch::HangWatch(transport::HttpClient& http, std::shared_ptr<ClusterWatcher> watcher,
+HangWatch::HangWatch(boost::asio::io_context& context, std::shared_ptr<ClusterWatcher> watcher,
                      bool has_dcs)
-    : http_(http), watcher_(std::move(watcher)), has_dcs_(has_dcs), timer_(http.context()) {}
+    : watcher_(std::move(watcher)), has_dcs_(has_dcs), timer_(context) {
+    owner_ = watcher_->dispatcher().add_owner(
+        [this](const monitoring::Request& request, const monitoring::Answer& answer) {
+            if (const auto* response = std::get_if<PortResponse>(&answer)) {
+                shared_from_this()->on_response(request.need.server.address, *response);
+            }
+        });
+}
 
 void HangWatch::add(const std::weak_ptr<ReadPool>& pool) {
     if (!is_stopped_) {
@@ -33,6 +49,7 @@ void HangWatch::add(const std::weak_ptr<ReadPool>& pool) {
 void HangWatch::stop() {
     is_stopped_ = true;
     timer_.stop();
+    watcher_->dispatcher().remove_owner(owner_);
 }
 
 void HangWatch::review() {
@@ -49,14 +66,15 @@ void HangWatch::review() {
         }
         Server& server = servers_[endpoint];
         server.pool = use.pool;
-        if (server.rules.is_due(use.facts, steady_now())) {
-            probe(endpoint, server);
+        if (const auto now = steady_now(); server.rules.is_due(use.facts, now)) {
+            server.probe = probe_of(endpoint, server.rules.on_probe(now), now);
         }
         // For a new pool, and for a member that has joined again.
         if (server.rules.is_hung()) {
             withhold(use.pool, endpoint);
         }
     }
+    state_needs();
 }
 
 std::map<HostPort, HangWatch::Use> HangWatch::review_pools() {
@@ -93,15 +111,14 @@ void HangWatch::forget_unused(const std::map<HostPort, Use>& used) {
     std::erase_if(servers_, [&](const auto& entry) { return !used.contains(entry.first); });
 }
 
-void HangWatch::probe(const HostPort& endpoint, Server& server) {
-    const auto now = steady_now();
-    probe_port(http_, endpoint, server.rules.on_probe(now), k_port_connect_timeout,
-               now + k_port_response_timeout,
-               [weak = weak_from_this(), endpoint](const Result<PortResponse>& response) {
-                   if (const auto self = weak.lock(); self && response) {
-                       self->on_response(endpoint, *response);
-                   }
-               });
+void HangWatch::state_needs() {
+    monitoring::Demand demand;
+    for (const auto& [endpoint, server] : servers_) {
+        if (server.probe) {
+            demand.needs.push_back(*server.probe);
+        }
+    }
+    watcher_->dispatcher().set_demand(owner_, std::move(demand));
 }
 
 void HangWatch::on_response(const HostPort& endpoint, PortResponse response) {
@@ -109,7 +126,7 @@ void HangWatch::on_response(const HostPort& endpoint, PortResponse response) {
     if (is_stopped_ || found == servers_.end()) {
         return;
     }
-    auto& [pool, rules] = found->second;
+    auto& [pool, rules, probe] = found->second;
     const bool was_hung = rules.is_hung();
     rules.on_response(response, key_of(pool, endpoint), steady_now());
     if (rules.is_hung()) {
@@ -124,10 +141,8 @@ void HangWatch::on_response(const HostPort& endpoint, PortResponse response) {
 void HangWatch::withhold(const Selector& pool, const HostPort& endpoint) {
     watcher_->report_hung(pool, endpoint, true);
     const auto cluster = watcher_->topology(pool.scope, pool.group);
-    const auto is_selectable = [&](const TopologyMember& member) {
-        return member.postgres == endpoint && !member.unreachable;
-    };
-    if (cluster && std::ranges::any_of(cluster->members, is_selectable)) {
+    const TopologyMember* member = cluster ? topology::member_at(*cluster, endpoint) : nullptr;
+    if (member != nullptr && !member->unreachable) {
         watcher_->report_refused(pool, endpoint, ErrorKind::timeout);
     }
     inform_pools(endpoint, true);

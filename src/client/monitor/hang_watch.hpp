@@ -3,7 +3,6 @@
 #include "monitor/cluster_watcher.hpp"
 #include "monitor/hang_rules.hpp"
 #include "monitor/read_servers.hpp"
-#include "transport/http_client.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/topology.hpp>
@@ -36,8 +35,9 @@ public:
 /// It reviews the pools every second, because a change of the lag has no event. That sends nothing.
 class HangWatch : public std::enable_shared_from_this<HangWatch> {
 public:
-    /// `http` must exist until `stop`. `has_dcs`: the source of the Monitor is a DCS.
-    HangWatch(transport::HttpClient& http, std::shared_ptr<ClusterWatcher> watcher, bool has_dcs);
+    /// `has_dcs`: the source of the Monitor is a DCS.
+    HangWatch(boost::asio::io_context& context, std::shared_ptr<ClusterWatcher> watcher,
+              bool has_dcs);
 
     /// Watches the servers of the pool while it exists. Call it again for each new server.
     void add(const std::weak_ptr<ReadPool>& pool);
@@ -48,6 +48,7 @@ private:
     struct Server {
         Selector pool;  ///< Names its cluster.
         HangRules rules;
+        std::optional<monitoring::Need> probe;  ///< The last one.
     };
     struct Use {
         Selector pool;
@@ -57,14 +58,14 @@ private:
     void review();
     std::map<HostPort, Use> review_pools();
     void forget_unused(const std::map<HostPort, Use>& used);
-    void probe(const HostPort& endpoint, Server& server);
+    void state_needs();
     void on_response(const HostPort& endpoint, PortResponse response);
     void withhold(const Selector& pool, const HostPort& endpoint);
     void inform_pools(const HostPort& endpoint, bool is_hung);
     KeyState key_of(const Selector& pool, const HostPort& endpoint) const;
 
-    transport::HttpClient& http_;
     std::shared_ptr<ClusterWatcher> watcher_;
+    monitoring::OwnerId owner_;
     bool has_dcs_;
     bool is_stopped_ = false;
     transport::LoopTimer timer_;

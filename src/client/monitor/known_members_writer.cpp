@@ -3,6 +3,8 @@
 #include "base/clock.hpp"
 #include "client_config/known_members.hpp"
 #include "entry_points/runtime_impl.hpp"
+#include "monitor/monitor_impl.hpp"
+#include "monitor/until_stopped.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <algorithm>
@@ -76,9 +78,13 @@ private:
 
 Operation keep_known_members(Runtime& runtime, Monitor& monitor, Seeds source,
                              config::Environment environment) {
-    return monitor.start_events([writer = std::make_shared<KnownMembersWriter>(
-                                     runtime, monitor, std::move(source), std::move(environment))](
-                                    const TopologyEvent& event) { writer->on_event(event.now); });
+    ClusterWatcher::Listener listener = [writer = std::make_shared<KnownMembersWriter>(
+                                             runtime, monitor, std::move(source),
+                                             std::move(environment))](const TopologyEvent& event) {
+        writer->on_event(event.now);
+    };
+    return monitor.impl()->start_events(
+        until_stopped(monitor.impl()->user_detached(), std::move(listener)));
 }
 
 }  // namespace patroni

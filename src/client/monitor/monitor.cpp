@@ -66,7 +66,7 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
         std::move(options.known),
         topology::LiveCluster::Options{{options.lock_grace, options.early_hold},
                                        {options.planned_hold, options.hold_limit}});
-    hang_watch_ = std::make_shared<HangWatch>(loop_.http(), watcher_, store_ != nullptr);
+    hang_watch_ = std::make_shared<HangWatch>(loop_.http().context(), watcher_, store_ != nullptr);
     if (options.log.is_enabled(LogLevel::warning)) {  // A trace is only about requests.
         const Log log = log_until(user_detached(), options.log);
         watcher_->add(
@@ -172,6 +172,18 @@ std::shared_ptr<const Topology> Monitor::Impl::topology(std::string_view scope,
     return watcher_->topology(std::string(scope), group);
 }
 
+void Monitor::Impl::observe(std::string_view scope) {
+    if (owner().is_inherited()) {
+        return;
+    }
+    const std::lock_guard lock(observed_mutex_);
+    if (!observed_.contains(scope)) {
+        post([scope = *observed_.emplace(scope).first](ClusterWatcher& watcher) {
+            watcher.add_interest(scope, {.is_observed = true});
+        });
+    }
+}
+
 Selection Monitor::Impl::select_until(std::stop_token stop, Selector selector,
                                       std::chrono::milliseconds wait,
                                       std::stop_token caller_gone) const {
@@ -216,6 +228,7 @@ Monitor::~Monitor() {
 
 std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
                                                   std::optional<int> group) const {
+    impl_->observe(scope);
     return impl_->topology(scope, group);
 }
 
@@ -247,8 +260,9 @@ Operation Monitor::start_select(Selector selector, std::chrono::milliseconds wai
 Operation Monitor::start_events(Callback<void(const TopologyEvent&)> listener) {
     refuse_if_inherited(impl_->owner());
     refuse_if_empty(listener);
+    listener = until_stopped(impl_->user_detached(), std::move(listener));
     Operation operation =
-        impl_->start_events(until_stopped(impl_->user_detached(), std::move(listener)));
+        impl_->add(ClusterWatcher::Observer{user_callback(impl_->runtime(), std::move(listener))});
     return cancellable_until(impl_->user_detached(), std::move(operation));
 }
 

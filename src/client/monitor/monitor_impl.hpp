@@ -7,7 +7,10 @@
 #include <patroni/monitor.hpp>
 
 #include <memory>
+#include <mutex>
+#include <set>
 #include <stop_token>
+#include <string>
 #include <thread>
 #include <utility>
 
@@ -40,7 +43,10 @@ public:
     void detach_user();
     std::stop_token user_detached() const noexcept { return user_detached_.get_token(); }
 
-    // As in Monitor.
+    /// The program uses the whole topology of this cluster, not only its primary. Thread-safe.
+    void observe(std::string_view scope);
+
+    // As in Monitor, but they cause no requests for the topology.
     std::shared_ptr<const Topology> topology(std::string_view scope,
                                              std::optional<int> group) const;
     Selection select_until(std::stop_token stop, Selector selector, std::chrono::milliseconds wait,
@@ -74,6 +80,8 @@ private:
     std::shared_ptr<ClusterWatcher> watcher_;
     std::shared_ptr<HangWatch> hang_watch_;
     std::stop_source closed_;  ///< Ends blocked selections, even if the loop is not running.
+    std::mutex observed_mutex_;
+    std::set<std::string, std::less<>> observed_;  ///< Scopes.
     std::thread thread_;
 };
 

@@ -328,6 +328,9 @@ PoolGuard::PoolGuard(Monitor& monitor, Selector selector, PoolGuardOptions optio
     : monitor_(monitor.impl()),
       state_(std::make_shared<State>(*monitor_, std::move(selector), options)) {
     refuse_if_inherited(monitor_->owner());
+    monitor_->post([pool = state_->selector()](ClusterWatcher& watcher) {
+        watcher.add_interest(pool.scope, monitoring::interest_of(pool));
+    });
     state_->events =
         monitor_->start_events([weak = std::weak_ptr(state_)](const TopologyEvent& event) {
             if (const auto state = weak.lock()) {

@@ -136,7 +136,6 @@ void MemberPoll::poll(Result<Discovery> listed) {
     if (discovery_.seed) {
         add_unlisted_seeds();
     }
-    skip_other_clusters();
     query_members();
 }
 
@@ -176,9 +175,7 @@ Result<Discovery> MemberPoll::fall_back_to(const Discovery& known, Error error) 
         empty.source = to_string(request_.seeds.kind);
         return empty;
     }
-    const bool continues =
-        is_temporary(error.kind) || (knows_containers && memory_.outlasts_directory);
-    if (!continues || (!is_known && !may_report_itself(request_.seeds, error))) {
+    if (!is_temporary(error.kind) || (!is_known && !may_report_itself(request_.seeds, error))) {
         return error;
     }
     Discovery discovery = roster::recall(is_known ? known : Discovery());
@@ -199,27 +196,6 @@ Result<Discovery> MemberPoll::fall_back_to(const Discovery& known, Error error) 
         seed_error_ = std::move(error);
     }
     return discovery;
-}
-
-/// Only its own response proves that a container is in another cluster.
-void MemberPoll::skip_other_clusters() {
-    if (!memory_.is_wanted || memory_.queries_all) {
-        return;
-    }
-    for (DiscoveredMember& member : std::exchange(discovery_.members, {})) {
-        const bool is_other = member.scope && member.notes.cluster_source == FactSource::live &&
-                              !memory_.is_wanted(*member.scope, member.system_identifier);
-        (is_other ? skipped_ : discovery_.members).push_back(std::move(member));
-    }
-}
-
-void MemberPoll::remember_members() {
-    if (discovery_.is_remembered && !roster::lists_addresses(request_.seeds.kind)) {
-        return;
-    }
-    Discovery learned = roster::learned_from(discovery_, observations_);
-    learned.members.insert(learned.members.end(), skipped_.begin(), skipped_.end());
-    request_.roster->remember(std::move(learned));
 }
 
 /// Adds each `--api` address that no member publishes: it can be a primary whose Patroni has

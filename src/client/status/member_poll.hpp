@@ -11,7 +11,6 @@
 #include <patroni/discovery.hpp>
 
 #include <cstddef>
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -33,12 +32,6 @@ struct PollMemory {
     UncheckedMembers unchecked = {};
     UnlistedSeeds seeds = {};
     bool checks_health = false;  ///< Also looks for stalled standbys and a hung primary.
-    /// Known containers are queried after any error of registrator's directory, even a final one.
-    bool outlasts_directory = false;
-    /// For registrator: the clusters to query and to read, by scope and system identifier. Empty:
-    /// all.
-    std::function<bool(const std::string&, const std::string&)> is_wanted = {};
-    bool queries_all = true;  ///< Even the containers that were last seen in other clusters.
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
@@ -58,7 +51,7 @@ public:
     void cancel();
 
     const Discovery& discovery() const noexcept { return discovery_; }
-    std::vector<DiscoveredMember>& members() noexcept { return discovery_.members; }
+    Discovery& discovery() noexcept { return discovery_; }
     /// Why the source did not list the members.
     const std::optional<Error>& source_error() const noexcept { return source_error_; }
     /// One for each member of the discovery: an error until the member responds.
@@ -66,11 +59,7 @@ public:
         return observations_;
     }
     std::vector<topology::Observation>& observations() noexcept { return observations_; }
-    /// The containers of clusters that are not wanted.
-    const std::vector<DiscoveredMember>& skipped() const noexcept { return skipped_; }
     roster::Roster& roster() const noexcept { return *request_.roster; }
-    /// Stores the members in the roster, when the round has learned all about them.
-    void remember_members();
     rest::MemberAccess access(std::size_t index, transport::SteadyTime deadline) const;
     /// Returns the members without a response, or the source while it is being read.
     std::vector<std::string> waiting_for() const;
@@ -85,7 +74,6 @@ private:
 
     Discovery known_members();
     void add_unlisted_seeds();
-    void skip_other_clusters();
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);
@@ -109,7 +97,6 @@ private:
     std::optional<Error> source_error_;
     Discovery discovery_;
     std::vector<topology::Observation> observations_;
-    std::vector<DiscoveredMember> skipped_;
     std::vector<bool> has_ended_;
     std::size_t pending_ = 0;
     std::map<Origin, topology::Observation> earlier_;  ///< From before `restart`.

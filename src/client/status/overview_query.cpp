@@ -18,11 +18,8 @@ constexpr int k_detail_percent = 50;
 }  // namespace
 
 OverviewQuery::OverviewQuery(transport::HttpClient& http, std::vector<Candidate> candidates,
-                             std::optional<OverviewRead> earlier, Done done)
-    : http_(http),
-      candidates_(std::move(candidates)),
-      earlier_(std::move(earlier)),
-      done_(std::move(done)) {}
+                             Done done)
+    : http_(http), candidates_(std::move(candidates)), done_(std::move(done)) {}
 
 void OverviewQuery::start() {
     rest::MemberAccess access = candidates_[index_].access;
@@ -53,11 +50,7 @@ void OverviewQuery::on_overview(Result<ClusterOverview> overview) {
 
 void OverviewQuery::start_details(ClusterOverview overview) {
     read_ = {candidates_[index_].access.origin, std::move(overview)};
-    if (earlier_) {
-        read_.overview.config = std::move(earlier_->overview.config);
-        read_.history = std::move(earlier_->history);
-    }
-    if (earlier_ || is_cancelled_) {
+    if (is_cancelled_) {
         return done_(std::move(read_));
     }
     send<GetConfig>([this](Result<Value> config) {

@@ -35,9 +35,7 @@ public:
     };
     using Done = Callback<void(Result<OverviewRead>)>;
 
-    /// `earlier`: a read whose configuration and history are used instead of new ones.
-    OverviewQuery(transport::HttpClient& http, std::vector<Candidate> candidates,
-                  std::optional<OverviewRead> earlier, Done done);
+    OverviewQuery(transport::HttpClient& http, std::vector<Candidate> candidates, Done done);
 
     /// The next candidate is tried only if a request has ended, not after a timeout.
     void start();
@@ -54,7 +52,6 @@ private:
 
     transport::HttpClient& http_;
     std::vector<Candidate> candidates_;
-    std::optional<OverviewRead> earlier_;
     Done done_;
     std::size_t index_ = 0;
     bool is_cancelled_ = false;

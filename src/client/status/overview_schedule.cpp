@@ -20,8 +20,7 @@ using Response = OverviewSchedule::Response;
 /// After a change, keys can still expire or appear without a sign in `GET /patroni`. So the
 /// interval starts with this and doubles.
 constexpr seconds k_min_overview_interval{15};
-constexpr seconds k_status_overview_interval{30};
-constexpr std::chrono::minutes k_monitor_overview_interval{5};
+constexpr milliseconds k_max_overview_interval{30'000};
 /// A read that can wait needs a member that has reached the DCS this recently. Otherwise the reads
 /// of many clients could fall into the first HA loop of an outage.
 constexpr seconds k_recent_dcs_contact{3};
@@ -54,16 +53,6 @@ std::string state_of(const OverviewSchedule::Responses& responses) {
     return joined(states, "\n");
 }
 
-std::set<Origin> silent_members(const OverviewSchedule::Responses& responses) {
-    std::set<Origin> silent;
-    for (const Response& response : responses) {
-        if (response.status == nullptr) {
-            silent.insert(response.api);
-        }
-    }
-    return silent;
-}
-
 bool has_overview(const Response& response) {
     return response.status != nullptr && topology::has_cluster_route(*response.status);
 }
@@ -85,13 +74,10 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
             const auto silence = topology::dcs_silence(*one.status, clock);
             return now < due_at_ || (!is_overdue && silence > k_recent_dcs_contact);
         });
-        keeps_details_ = false;
         return {.candidates = choose_candidates(std::move(usable))};
     }
     if (!usable.empty() && now >= retry_at_) {
-        keeps_details_ = may_keep_details(responses, now);
-        return {.candidates = choose_candidates(std::move(usable)),
-                .keeps_details = keeps_details_};
+        return {.candidates = choose_candidates(std::move(usable))};
     }
     last_.reset();
     if (able.empty()) {
@@ -106,15 +92,10 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
 
 void OverviewSchedule::on_read(OverviewRead read, const Responses& responses, Time now) {
     const bool is_complete = !read.config_error || read.config_error->kind == ErrorKind::not_found;
-    interval_ =
-        state_.empty() && is_complete
-            ? max_interval()
-            : std::clamp<milliseconds>(2 * interval_, k_min_overview_interval, max_interval());
-    read_at_ = now;
-    silent_at_read_ = silent_members(responses);
-    if (!keeps_details_) {
-        details_read_at_ = now;
-    }
+    interval_ = state_.empty() && is_complete
+                    ? k_max_overview_interval
+                    : std::clamp<milliseconds>(2 * interval_, k_min_overview_interval,
+                                               k_max_overview_interval);
     due_at_ = now + with_jitter(interval_);
     state_ = state_of(responses);
     if (!read.config_error) {
@@ -134,24 +115,6 @@ void OverviewSchedule::on_failure(Error error, Time now) {
         const seconds delay(1 << std::min(failures_ - 1, 10));
         retry_at_ = now + with_jitter(std::min(delay, k_max_overview_retry));
     }
-}
-
-void OverviewSchedule::require_read_after(Time time) {
-    if (read_at_ < time) {
-        interval_ = milliseconds(0);
-    }
-}
-
-milliseconds OverviewSchedule::max_interval() const {
-    return reader_ == Reader::monitor ? milliseconds(k_monitor_overview_interval)
-                                      : milliseconds(k_status_overview_interval);
-}
-
-/// When a member stops responding, the configuration decides when its leader lock can expire.
-bool OverviewSchedule::may_keep_details(const Responses& responses, Time now) const {
-    return reader_ == Reader::monitor && last_ && !last_->config_error &&
-           std::ranges::includes(silent_at_read_, silent_members(responses)) &&
-           now - details_read_at_ < k_monitor_overview_interval;
 }
 
 bool OverviewSchedule::has_changed(const Responses& responses) const {

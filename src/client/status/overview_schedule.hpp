@@ -8,13 +8,12 @@
 #include <chrono>
 #include <cstddef>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
 namespace patroni {
 
-/// Decides when a client without a DCS sends `GET /cluster` for one cluster, and keeps the last
+/// Decides when a status without a DCS sends `GET /cluster` for one cluster, and keeps the last
 /// result. topology/dcs_contact.hpp says why that request is dangerous.
 ///
 /// It is sent at the start, after the members have reported a change, and otherwise rarely. It goes
@@ -22,9 +21,6 @@ namespace patroni {
 class OverviewSchedule {
 public:
     using Time = std::chrono::steady_clock::time_point;
-
-    /// A Monitor reads less often, and keeps the configuration after a change.
-    enum class Reader { status, monitor };
 
     /// The result of a member's `GET /patroni`.
     struct Response {
@@ -37,42 +33,26 @@ public:
     /// Without candidates and an error, `last` is current, or no member has `GET /cluster`.
     struct Decision {
         std::vector<std::size_t> candidates = {};  ///< The best one first.
-        bool keeps_details = false;                ///< Configuration and history need no read.
         std::optional<Error> error = {};           ///< Why the cluster cannot be read now.
     };
-
-    explicit OverviewSchedule(Reader reader) : reader_(reader) {}
 
     /// `is_repeated`: the caller will try again; see `topology::has_lost_dcs`.
     Decision decide(const Responses& responses, Time now, WallTime clock, bool is_repeated);
     void on_read(OverviewRead read, const Responses& responses, Time now);
     void on_failure(Error error, Time now);
-    /// The next round reads the cluster again, unless the last read has ended after this time.
-    void require_read_after(Time time);
 
     /// nullopt if it is out of date.
     const std::optional<OverviewRead>& last() const noexcept { return last_; }
-    /// When `last` was read.
-    std::optional<Time> read_at() const { return last_ ? std::optional(read_at_) : std::nullopt; }
-    /// The dynamic configuration, even while `last` is out of date; null: unknown.
-    const Value& config() const noexcept { return config_; }
 
 private:
-    std::chrono::milliseconds max_interval() const;
-    bool may_keep_details(const Responses& responses, Time now) const;
     bool has_changed(const Responses& responses) const;
     Responses with_dcs(const Responses& responses, WallTime clock, bool is_repeated) const;
     std::vector<std::size_t> choose_candidates(Responses responses) const;
 
-    Reader reader_;
     std::optional<OverviewRead> last_;
     Value config_;       ///< Kept while `last_` is out of date.
     std::string state_;  ///< What the members reported at the last read.
     std::chrono::milliseconds interval_{0};
-    Time read_at_{};
-    std::set<Origin> silent_at_read_;  ///< Members without a response.
-    Time details_read_at_{};
-    bool keeps_details_ = false;  ///< Of the last decision.
     Time due_at_{};
     std::optional<Error> error_;  ///< Of the last read.
     int failures_ = 0;

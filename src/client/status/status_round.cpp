@@ -21,17 +21,6 @@ using std::chrono::duration_cast;
 using std::chrono::microseconds;
 using std::chrono::milliseconds;
 
-std::string schedule_key(const std::string& scope, const std::string& system_identifier) {
-    return scope + "/" + system_identifier;
-}
-
-bool has_new_member(const ClusterOverview& overview, const Discovery& discovery) {
-    return std::ranges::any_of(overview.members, [&](const PublishedMember& member) {
-        return member.api &&
-               std::ranges::count(discovery.members, member.api, &DiscoveredMember::api) == 0;
-    });
-}
-
 /// Members can share an address.
 std::size_t requests_to(std::span<const ClusterStatus> clusters,
                         const transport::RequestCounts& requests) {
@@ -66,15 +55,6 @@ std::size_t RoundMemory::all_requests() const {
 
 std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
     return std::max<std::size_t>(requests_to({&cluster, 1}, requests) + other_requests, 1);
-}
-
-OverviewSchedule* RoundMemory::schedule_of(const std::string& scope,
-                                           const std::string& system_identifier) {
-    auto found = schedules.find("");
-    if (found == schedules.end()) {
-        found = schedules.find(schedule_key(scope, system_identifier));
-    }
-    return found != schedules.end() ? &found->second : nullptr;
 }
 
 StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request,
@@ -126,7 +106,7 @@ void StatusRound::cancel() {
 }
 
 OverviewSchedule& StatusRound::schedule(const std::string& key) {
-    return memory_->schedules.try_emplace(key, memory_->reader).first->second;
+    return memory_->schedules[key];
 }
 
 /// A member of another cluster may respond at an address.
@@ -180,16 +160,10 @@ void StatusRound::read_clusters() {
 }
 
 void StatusRound::read_groups() {
-    const auto& is_wanted = memory_->poll.is_wanted;
     std::set<std::string> keys;
     Indices wanted;
-    for (const auto& group : topology::group_members(members_.discovery(), members_.observations(),
-                                                     has_other_clusters())) {
-        const std::string identifier = group.system_identifier.value_or("");
-        if (is_wanted && !group.scope.empty() && !is_wanted(group.scope, identifier)) {
-            continue;
-        }
-        const std::string key = schedule_key(group.scope, identifier);
+    for (const auto& group : findings().clusters()) {
+        const std::string key = group.scope + "/" + group.system_identifier.value_or("");
         keys.insert(key);
         read_cluster(key, group.members);
         wanted.insert(wanted.end(), group.members.begin(), group.members.end());
@@ -200,20 +174,59 @@ void StatusRound::read_groups() {
     }
 }
 
+void StatusRound::read_keys_of_patroni(const Indices& members) {
+    for (Seeds& source : memory_->keys.sources(
+             seeds_, members_.discovery(), members_.observations(), members, uses_member_names_)) {
+        ++pending_;
+        operations_.push_back(
+            discovery::discover(http_, {std::move(source), nullptr, part_of(deadline_, 90)},
+                                [self = shared_from_this()](Result<Discovery> stored) {
+                                    self->memory_->keys.on_read(stored);
+                                    if (stored) {
+                                        self->stored_.push_back(*std::move(stored));
+                                    }
+                                    self->end_step();
+                                }));
+    }
+}
+
+Findings StatusRound::findings() {
+    return {seeds_.kind, members_.discovery(), members_.observations(), overviews_,
+            stored_,     memory_->keys};
+}
+
+/// What the roster has about the cluster of these members.
+roster::Members StatusRound::known_siblings(const Indices& members) const {
+    if (seeds_.kind == Seeds::Kind::api) {
+        return members_.roster().known().members;
+    }
+    const auto placed = std::ranges::find_if(members, [this](std::size_t index) {
+        return members_.observations()[index].answer.has_value();
+    });
+    if (placed == members.end()) {
+        return {};
+    }
+    const DiscoveredMember& member = members_.discovery().members[*placed];
+    roster::Members known = members_.roster().members_of(member.scope.value_or(""));
+    std::erase_if(known, [&](const DiscoveredMember& other) {
+        return roster::differ(other.system_identifier, member.system_identifier);
+    });
+    return known;
+}
+
 void StatusRound::read_seed_details() {
     const Discovery& discovery = members_.discovery();
     ClusterOverview overview = *discovery.seed_overview;
     overview.gone.clear();  // Each round finds them again.
     const Indices seed{index_of(discovery.seed->text(), all_members())};
-    make_query("", seed, all_members(), std::nullopt)->start_details(std::move(overview));
+    make_query("", seed, all_members())->start_details(std::move(overview));
 }
 
 void StatusRound::read_cluster(const std::string& key, const Indices& members) {
     OverviewSchedule& reads = schedule(key);
     auto decision = reads.decide(responses_of(members), steady_now(), wall_now(), is_repeated_);
     if (!decision.candidates.empty()) {
-        auto earlier = decision.keeps_details ? reads.last() : std::nullopt;
-        return make_query(key, decision.candidates, members, std::move(earlier))->start();
+        return make_query(key, decision.candidates, members)->start();
     }
     if (reads.last()) {
         return add_overview(*reads.last(), members);
@@ -237,8 +250,7 @@ Error StatusRound::no_member_responds() const {
 
 std::shared_ptr<OverviewQuery> StatusRound::make_query(const std::string& key,
                                                        const Indices& candidates,
-                                                       const Indices& members,
-                                                       std::optional<OverviewRead> earlier) {
+                                                       const Indices& members) {
     std::vector<OverviewQuery::Candidate> chosen;
     for (const std::size_t index : candidates) {
         chosen.push_back(
@@ -246,7 +258,7 @@ std::shared_ptr<OverviewQuery> StatusRound::make_query(const std::string& key,
     }
     ++pending_;
     auto query = std::make_shared<OverviewQuery>(
-        http_, std::move(chosen), std::move(earlier),
+        http_, std::move(chosen),
         [self = shared_from_this(), key, members](Result<OverviewRead> read) {
             if (!self->is_cancelled_) {
                 self->on_read(key, members, std::move(read));
@@ -265,11 +277,7 @@ void StatusRound::on_read(const std::string& key, const Indices& members,
     if (!read) {
         schedule(key).on_failure(read.error(), steady_now());
     }
-    // A seed that was too slow for the list may fail before the next poll of a Monitor.
-    const bool completes_list = read && seeds_.kind == Seeds::Kind::api &&
-                                memory_->reader == OverviewSchedule::Reader::monitor &&
-                                has_new_member(read->overview, members_.discovery());
-    if (skips_seeds_ || completes_list) {
+    if (skips_seeds_) {
         return list_again(std::move(read));
     }
     if (!read) {
@@ -389,10 +397,15 @@ Result<StatusReport> StatusRound::make_report() {
         remember_list();
     }
     queries_.clear();  // Each handle keeps the memory of its finished query.
-    update_roster();
+    const Findings found = findings();
+    roster::ContainerNames names;
+    update_roster(found, names, members_.roster());
+    if (uses_member_names_ && seeds_.kind == Seeds::Kind::registrator) {
+        roster::use_patroni_names(found.discovery.members, found.clusters());
+    }
     StatusReport report =
         topology::assemble_report(members_.discovery(), members_.observations(), overviews_,
-                                  {.has_other_clusters = has_other_clusters(),
+                                  {.has_other_clusters = found.has_other_clusters(),
                                    .system_identifier = seeds_.system_identifier});
     if (report.clusters.empty() && !seeds_.system_identifier.empty()) {
         report.problems.push_back({std::string(to_string(ErrorKind::not_found)), seeds_.directory,

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "roster/container_names.hpp"
+#include "status/findings.hpp"
 #include "status/key_search.hpp"
 #include "status/member_poll.hpp"
 #include "status/overview_query.hpp"
@@ -23,7 +23,6 @@ namespace patroni {
 
 /// What the rounds of one client share, so that a round that repeats sends only `GET /patroni`.
 struct RoundMemory {
-    OverviewSchedule::Reader reader = OverviewSchedule::Reader::status;
     /// This is not the first round, or more will follow anyway.
     bool is_repeated = false;
     /// By scope and system identifier. For the seeds of one cluster (`api`), the key is empty.
@@ -33,7 +32,6 @@ struct RoundMemory {
     std::optional<Result<Discovery>> listed = {};
     PollMemory poll = {};
     KeySearch keys = {};
-    roster::ContainerNames names = roster::ContainerNames();
     /// What the last round has sent to each address.
     transport::RequestCounts requests = {};
     /// Of those, the ones to no member of its report, such as a seed that is a second address.
@@ -43,8 +41,6 @@ struct RoundMemory {
     /// The cost of the last round for a cluster of its report. A member costs nothing if it is
     /// unreachable, or if an earlier request is still awaited.
     std::size_t requests_for(const ClusterStatus& cluster) const;
-    /// nullptr if no round has found this cluster without a DCS.
-    OverviewSchedule* schedule_of(const std::string& scope, const std::string& system_identifier);
 };
 
 /// True if the primary runs, but this host or Patroni cannot reach the DCS. Patroni's threads
@@ -80,12 +76,14 @@ private:
 
     void read_clusters();
     void read_groups();
+    void read_keys_of_patroni(const Indices& members);
+    Findings findings();
+    roster::Members known_siblings(const Indices& members) const;
     void read_seed_details();
     void read_cluster(const std::string& key, const Indices& members);
     Error no_member_responds() const;
     std::shared_ptr<OverviewQuery> make_query(const std::string& key, const Indices& candidates,
-                                              const Indices& members,
-                                              std::optional<OverviewRead> earlier);
+                                              const Indices& members);
     void on_read(const std::string& key, const Indices& members, Result<OverviewRead> read);
     void list_again(Result<OverviewRead> read);
     void remember_list();
@@ -94,14 +92,6 @@ private:
     void end_step();
     void finish(Result<StatusReport> report);
     Result<StatusReport> make_report();
-
-    // status_round_roster.cpp
-    void read_keys_of_patroni(const Indices& members);
-    bool has_other_clusters() const;
-    roster::Members known_siblings(const Indices& members) const;
-    void update_roster();
-    void place_members();
-    void drop_forgotten_records();
 
     transport::HttpClient& http_;
     transport::SteadyTime deadline_;

@@ -1,7 +1,6 @@
 #include "topology/live_cluster.hpp"
 
 #include "base/earlier.hpp"
-#include "base/host.hpp"
 #include "base/own_name.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
@@ -11,6 +10,7 @@
 #include "topology/member_identity.hpp"
 #include "topology/possible_successor.hpp"
 #include "topology/selection.hpp"
+#include "topology/topology_members.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -22,46 +22,6 @@ namespace {
 std::uint64_t revision_of(const Cluster& cluster, const std::string& key) {
     const auto found = cluster.keys.find(key);
     return found == cluster.keys.end() ? 0 : found->second.revision;
-}
-
-TopologyMember make_member(const PublishedMember& published) {
-    TopologyMember member;
-    member.name = published.name;
-    member.patroni_name = published.name;
-    member.role = published.role;
-    member.state = published.state;
-    member.postgres = published.postgres;
-    member.api = published.api;
-    member.timeline = published.timeline;
-    member.lag = std::max(published.lag, published.replay_lag);
-    member.tags = published.tags;
-    member.pooler = published.pooler;
-    return member;
-}
-
-TopologyMember make_member(const MemberHealth& health) {
-    TopologyMember member;
-    member.name = health.name;
-    member.patroni_name = health.patroni_name;
-    member.alias = health.discovered.alias;
-    member.role = health.role;
-    member.state = health.replication_state.value_or(health.state);
-    member.postgres = health.postgres;
-    member.api = health.discovered.api;
-    member.timeline = health.timeline;
-    member.lag = std::max(health.lag_bytes, health.replay_lag_bytes);
-    member.tags = health.tags;
-    member.round_trip = health.round_trip;
-    return member;
-}
-
-std::vector<TopologyMember> make_members(const std::vector<PublishedMember>& published) {
-    std::vector<TopologyMember> members;
-    members.reserve(published.size());
-    for (const PublishedMember& one : published) {
-        members.push_back(make_member(one));
-    }
-    return members;
 }
 
 /// A moving average in which the newest value has a weight of 20%, as in the drivers of MongoDB.
@@ -80,26 +40,6 @@ std::string leader_handing_over(const Cluster& cluster) {
     const bool is_done =
         request->from ? request->from != cluster.leader : request->to == cluster.leader;
     return is_done ? "" : *cluster.leader;
-}
-
-/// Two members can publish one PostgreSQL address. The leader's is wrong if it is on the host of
-/// the other member's REST API, and not on that of its own.
-std::string owner_of_leader_address(const std::vector<TopologyMember>& members,
-                                    const std::optional<std::string>& leader_name) {
-    const auto is_on_own_host = [](const TopologyMember& member) {
-        return host_key(member.api->address.host) == host_key(member.postgres->host);
-    };
-    const auto leader = std::ranges::find(members, leader_name.value_or(""), &TopologyMember::name);
-    if (leader == members.end() || !leader->api || !leader->postgres || is_on_own_host(*leader)) {
-        return {};
-    }
-    const auto owner = std::ranges::find_if(members, [&](const TopologyMember& member) {
-        return member.api && member.postgres && member.role != Role::gone &&
-               member.postgres->port == leader->postgres->port &&
-               host_key(member.postgres->host) == host_key(leader->postgres->host) &&
-               is_on_own_host(member);
-    });
-    return owner != members.end() ? owner->name : "";
 }
 
 RouteRules::Config route_config(const Cluster& cluster,
@@ -122,18 +62,11 @@ std::optional<RouteRules::Lock> lock_of(const Cluster& cluster) {
                             leader != nullptr ? leader->timeline : std::nullopt};
 }
 
-MemberStatus member_status(const MemberHealth& member, const ClusterStatus& cluster) {
-    MemberStatus status;
-    status.state = member.state;
-    status.role = member.role;
-    status.paused = cluster.paused == true;
-    status.failsafe_mode_is_active = cluster.failsafe == true;
-    if (member.store_seen_at) {
-        status.dcs_last_seen = std::chrono::floor<std::chrono::seconds>(*member.store_seen_at)
-                                   .time_since_epoch()
-                                   .count();
+Successor unlisted_successor(const ClusterStatus& status, const OverviewFacts& overview) {
+    if (overview.lacks_standby) {
+        return Successor::presumed;
     }
-    return status;
+    return status.has_problem(problem_kind::unlisted_member) ? Successor::unknown : Successor::none;
 }
 
 }  // namespace
@@ -152,8 +85,17 @@ void LiveCluster::set_clock(WallTime clock, Time now) {
 
 void LiveCluster::set_source(RouteRules::Source source, Time now) {
     source_ = source;
+    rules_.lock_expiry().set_probed(protects_writes_ && source != RouteRules::Source::store);
     rules_.set_source(source, now);
     update(now);
+}
+
+void LiveCluster::protect_writes(Time now) {
+    protects_writes_ = true;
+    if (source_ != RouteRules::Source::store) {
+        rules_.drop_old_evidence(now);
+    }
+    set_source(source_, now);
 }
 
 void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
@@ -170,7 +112,8 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     scheduled_switchover_ = cluster->scheduled_switchover;
     set_members(make_members(cluster->members));
     find_failsafe_leader(*cluster);
-    rules_.lock_expiry().set_timing(lock_timing(cluster->config));
+    config_ = cluster->config;
+    rules_.lock_expiry().set_timing(lock_timing(config_));
     rules_.on_config_changed(route_config(*cluster, members_), now);
     rules_.on_lock_changed(lock_of(*cluster), now);
     for (const PublishedMember& member : cluster->members) {
@@ -216,95 +159,157 @@ void LiveCluster::update_system_identifier(const std::string& identifier) {
     system_identifier_ = identifier;
 }
 
-void LiveCluster::on_status(const ClusterStatus& status, const Overview& overview, Time probed_at,
-                            Time now) {
+void LiveCluster::on_status(const ClusterStatus& status, OverviewFacts overview,
+                            const Contacts& contacts, Time now) {
     if (source_ == RouteRules::Source::store) {
         return;
     }
+    if (overview.config.is_null()) {
+        overview.config = config_;
+    }
+    config_ = overview.config;
+    rules_.lock_expiry().set_timing(lock_timing(config_));
     exists_ = true;
     update_system_identifier(status.system_identifier.value_or(""));
-    is_paused_ = status.paused.value_or(is_paused_);
     scheduled_switchover_ = status.scheduled_switchover;
-    set_members(status);
-    const auto lock = reported_lock_.find(status, overview.leader);
-    update_lock_expiry(status, overview, lock ? lock->holder : rules_.last_leader(), probed_at);
+    set_members(status, contacts);
+    unlisted_successor_ = unlisted_successor(status, overview);
+    update_pause(contacts, now);
+    update_succession(contacts);
+
+    LockReport report = reported_lock_.judge(status, overview, contacts, now);
+    if (is_premature(report, contacts, now)) {
+        report = {};
+    }
+    const auto& [state, lock, is_split] = report;
+    if (lock && lock->holder != rules_.last_leader()) {
+        applied_.erase(lock->holder);  // Its last result now tells when the lock can expire.
+    } else if (lock && overview.read_at && status.lock_holder) {
+        rules_.lock_expiry().on_lock_read(*overview.read_at);
+    }
     if (source_ == RouteRules::Source::members) {
         is_standby_cluster_ = status.standby_leader.has_value();
         const auto leader = lock ? std::optional(lock->holder) : std::nullopt;
-        rules_.on_config_changed({.standby_cluster = is_standby_cluster_,
-                                  .paused = is_paused_,
-                                  .address_owner = owner_of_leader_address(members_, leader),
-                                  .is_lock_unknown = status.lock_source == FactSource::none,
-                                  .is_leader_unlisted = leader && find(*leader) == nullptr},
-                                 now);
+        rules_.on_config_changed(
+            {.standby_cluster = is_standby_cluster_,
+             .paused = is_paused_,
+             .failsafe_mode = settings::is_truthy(config_.find("failsafe_mode")),
+             .address_owner = owner_of_leader_address(members_, leader),
+             .is_lock_unknown = state == LockReport::State::unknown,
+             .is_leader_unlisted = leader && find(*leader) == nullptr},
+            now);
     }
-    if (lock || status.lock_source != FactSource::none) {
+    if (state != LockReport::State::unknown) {
         rules_.on_lock_changed(lock, now);
     }
-    rules_.on_split(!lock && status.primaries_seen.size() > 1, now);
-    for (const MemberHealth& member : status.members) {
-        if (member.observed_at && member.role_source == FactSource::live) {
-            rules_.on_member_status(member.name, member_status(member, status), probed_at, now);
-        }
-    }
+    rules_.on_split(is_split, now);
     set_announced_stops(status.members, {}, now);
     update(now);
 }
 
-void LiveCluster::update_lock_expiry(const ClusterStatus& status, const Overview& overview,
-                                     const std::string& leader, Time polled_at) {
-    LockExpiry& expiry = rules_.lock_expiry();
-    if (!overview.config.is_null()) {
-        expiry.set_timing(lock_timing(overview.config));
+/// After the loss of the DCS, its lock holder must be queried before other members overrule it.
+bool LiveCluster::is_premature(const LockReport& report, const Contacts& contacts, Time now) {
+    const Contact& leader = contact_of_leader(contacts);
+    const auto& held = rules_.lock();
+    if (!held || held->revision == 0 || find(held->holder) == nullptr || leader.has_result() ||
+        leader.is_late(now)) {
+        return false;
     }
-    expiry.on_poll(find_successor(status, leader, overview.config), status.paused, polled_at);
-    if (overview.read_at && status.lock_holder && leader == rules_.last_leader()) {
-        expiry.on_lock_read(*overview.read_at);
-    }
+    return !report.lock || report.lock->timeline <= held->timeline;
 }
 
-void LiveCluster::on_silent_poll(Time polled_at, Time now) {
-    rules_.lock_expiry().on_poll(Successor::unknown, std::nullopt, polled_at);
+void LiveCluster::on_contacts(const Contacts& contacts, Time now) {
+    if (source_ != RouteRules::Source::store) {
+        update_pause(contacts, now);
+        update_succession(contacts);
+    }
+    std::map<std::string, std::uint64_t> applied;
+    for (const TopologyMember& shown : topology_->members) {
+        const Contact& contact = contacts.at(shown.api);
+        TopologyMember* member = find(shown.name);
+        if (member == nullptr || !contact.has_result()) {
+            continue;
+        }
+        applied[shown.name] = contact.number;
+        if (applied_[shown.name] != contact.number && now - contact.ended_at < k_leader_silence) {
+            on_contact(*member, contact, now);
+        }
+    }
+    applied_ = std::move(applied);
     on_timer(now);
 }
 
-void LiveCluster::reject_other_member(std::string_view name, Result<MemberStatus>& response) const {
-    if (!response) {
-        return;
+void LiveCluster::on_contact(TopologyMember& member, const Contact& contact, Time now) {
+    const MemberStatus* response = contact.response();
+    if (response == nullptr) {
+        return rules_.on_probe_failed(member.name, contact.seen.answer.error(), contact.sign, now);
     }
-    const TopologyMember* member = find_by_own_name(*topology_, name);
-    const std::string expected = member != nullptr ? member->patroni_name : "";
-    std::string other = codec::identity_mismatch(*response, scope_, expected, "");
+    if (std::string other = other_identity(member, *response); !other.empty()) {
+        const Error conflict{.kind = ErrorKind::conflict, .message = std::move(other)};
+        return rules_.on_probe_failed(member.name, conflict, StopSign::none, now);
+    }
+    add_round_trip(member, contact.seen.round_trip);
+    if (response->name && member.name == rules_.last_leader()) {
+        reported_lock_.on_leader_named(*response->name, member.name);
+    }
+    rules_.on_member_status(member.name, contact, now);
+    stops_.on_member_status(member.name, *response);
+}
+
+/// Returns an empty text if the response is the member's own.
+std::string LiveCluster::other_identity(const TopologyMember& member,
+                                        const MemberStatus& response) const {
+    std::string other = codec::identity_mismatch(response, scope_, member.patroni_name, "");
     // A DCS lists its own members, and gets a new identifier only after them.
     if (other.empty() && source_ != RouteRules::Source::store &&
-        !codec::identity_mismatch(*response, "", "", system_identifier_).empty()) {
-        other = "a cluster with the same name, but another system identifier";
+        !codec::identity_mismatch(response, "", "", system_identifier_).empty()) {
+        return "a cluster with the same name, but another system identifier";
     }
-    if (!other.empty()) {
-        response = Error{.kind = ErrorKind::conflict, .message = other};
+    return other;
+}
+
+const Contact& LiveCluster::contact_of_leader(const Contacts& contacts) {
+    const TopologyMember* leader = find(rules_.last_leader());
+    return contacts.at(leader != nullptr ? leader->api : std::nullopt);
+}
+
+/// Members learn of a pause in different HA loops. So the leader decides while it responds.
+void LiveCluster::update_pause(const Contacts& contacts, Time now) {
+    const Contact* newest = &contact_of_leader(contacts);
+    if (newest->response() == nullptr || newest->is_late(now)) {
+        for (const TopologyMember& member : members_) {
+            const Contact& contact = contacts.at(member.api);
+            if (contact.response() != nullptr && contact.responded_at >= newest->responded_at &&
+                other_identity(member, *contact.response()).empty()) {
+                newest = &contact;
+            }
+        }
+    }
+    if (const MemberStatus* response = newest->response()) {
+        is_paused_ = response->paused;
+        rules_.set_paused(is_paused_);
     }
 }
 
-void LiveCluster::on_probe(std::string_view name, const Result<MemberStatus>& response,
-                           Time probed_at, Time now) {
-    if (response) {
-        if (TopologyMember* member = find(name)) {
-            add_round_trip(*member, now - probed_at);
+void LiveCluster::update_succession(const Contacts& contacts) {
+    std::vector<const TopologyMember*> others;
+    for (const TopologyMember& member : members_) {
+        if (member.name != rules_.last_leader() && member.role != Role::gone) {
+            others.push_back(&member);
         }
-        if (response->name && name == rules_.last_leader()) {
-            reported_lock_.on_leader_named(*response->name, std::string(name));
-        }
-        rules_.on_member_status(name, *response, probed_at, now);
-        stops_.on_member_status(name, *response);
-    } else {
-        rules_.on_probe_failed(name, response.error(), now);
     }
-    update(now);
-}
-
-void LiveCluster::on_patroni_hung(std::string_view name, Time now) {
-    rules_.on_patroni_hung(name, now);
-    update(now);
+    for (const TopologyMember& member : missing_) {
+        others.push_back(&member);
+    }
+    Succession found = find_succession(others, contacts, contact_of_leader(contacts), config_);
+    found.successor = std::max(found.successor, unlisted_successor_);
+    // R11: a firewall probably rejects this client at every REST API.
+    if (found.successor == Successor::presumed && source_ == RouteRules::Source::store_lost &&
+        !rules_.has_any_member_responded() &&
+        contact_of_leader(contacts).sign == StopSign::refused) {
+        found.successor = Successor::unknown;
+    }
+    rules_.lock_expiry().on_succession(found);
 }
 
 void LiveCluster::on_connect(std::string_view name, std::optional<ErrorKind> failure,
@@ -360,27 +365,21 @@ void LiveCluster::set_members(std::vector<TopologyMember> members) {
     members_ = std::move(members);
 }
 
-void LiveCluster::set_members(const ClusterStatus& status) {
+void LiveCluster::set_members(const ClusterStatus& status, const Contacts& contacts) {
+    const MemberHealth* primary = status.leader();
+    const Contact& leader =
+        contacts.at(primary != nullptr ? primary->discovered.api : std::nullopt);
     std::vector<TopologyMember> members;
+    missing_.clear();
     for (const MemberHealth* row : one_row_for_each_name(status)) {
+        TopologyMember member =
+            make_member(*row, find(row->name), contacts.at(row->discovered.api), leader);
         // Another server can get its address. The leader's probes would notice that.
         const bool is_leader = row->name == rules_.last_leader() || row->holds_lock == true;
-        if (is_missing_container(*row) && !is_leader) {
-            continue;
-        }
-        TopologyMember& member = members.emplace_back(make_member(*row));
-        const TopologyMember* before = find(member.name);
-        if (before == nullptr) {
-            continue;
-        }
-        member.pooler = before->pooler;
-        // In failsafe mode, a primary outlives its member key.
-        if (!member.postgres && !is_container(row->discovered)) {
-            member.postgres = before->postgres;
-        }
-        if (row->role_source == FactSource::none) {
-            member.role = before->role;
-            member.state = before->state;
+        if (!is_missing_container(*row) || is_leader) {
+            members.push_back(std::move(member));
+        } else if (!has_left(*row)) {
+            missing_.push_back(std::move(member));
         }
     }
     set_members(std::move(members));

@@ -44,26 +44,18 @@ public:
     void set_outlived(bool is_outlived) { is_outlived_ = is_outlived; }
     void set_clock(WallTime clock, Time now);
     void set_source(RouteRules::Source source, Time now);
+    /// From now on the leader is probed in time, so that its silence holds writes.
+    void protect_writes(Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
     void on_cluster_changed(const Cluster* cluster, Time now);
     void on_watch_gap() { rules_.on_watch_gap(); }
 
-    /// What a ClusterStatus does not show of the last `GET /cluster`.
-    struct Overview {
-        Value config;                 ///< The dynamic configuration; null: unknown.
-        std::optional<Time> read_at;  ///< nullopt: the status has none.
-        const PublishedMember* leader = nullptr;
-    };
-    /// A report made from the members' own responses. Ignored while the DCS responds.
-    void on_status(const ClusterStatus& status, const Overview& overview, Time probed_at, Time now);
-    /// No member of this cluster has responded to a poll.
-    void on_silent_poll(Time polled_at, Time now);
-    /// Replaces a response of another member or cluster by an error (conflict).
-    void reject_other_member(std::string_view member, Result<MemberStatus>& response) const;
-    void on_probe(std::string_view member, const Result<MemberStatus>& response, Time probed_at,
-                  Time now);
-    /// See `RouteRules::on_patroni_hung`.
-    void on_patroni_hung(std::string_view member, Time now);
+    /// A report made from the members' own responses. Ignored while the DCS responds. A member
+    /// becomes writable only in the `on_contacts` that follows.
+    void on_status(const ClusterStatus& status, OverviewFacts overview, const Contacts& contacts,
+                   Time now);
+    /// Applies the results of its members that are new since the last call.
+    void on_contacts(const Contacts& contacts, Time now);
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time started_at,
                     Time now);
     void on_session_lost(std::string_view member, Time now) { rules_.on_session_lost(member, now); }
@@ -76,20 +68,21 @@ public:
 
     /// Never nullptr.
     const std::shared_ptr<const Topology>& topology() const noexcept { return topology_; }
-    /// Empty: unknown.
-    const std::string& system_identifier() const noexcept { return system_identifier_; }
     std::optional<Probe> probe() const;
     std::optional<Time> due() const;
-    /// From this time on, a poll should have a `GET /cluster` that is not older.
-    std::optional<Time> overview_due() const { return rules_.lock_expiry().lock_read_due(); }
-    LockTiming timing() const { return rules_.lock_expiry().timing(); }
+    const LockExpiry& lock_expiry() const noexcept { return rules_.lock_expiry(); }
+    RouteRules::Source source() const noexcept { return source_; }
 
 private:
     void find_failsafe_leader(const Cluster& cluster);
     void update_system_identifier(const std::string& identifier);
-    void set_members(const ClusterStatus& status);
-    void update_lock_expiry(const ClusterStatus& status, const Overview& overview,
-                            const std::string& leader, Time polled_at);
+    void set_members(const ClusterStatus& status, const Contacts& contacts);
+    bool is_premature(const LockReport& report, const Contacts& contacts, Time now);
+    void update_pause(const Contacts& contacts, Time now);
+    void update_succession(const Contacts& contacts);
+    void on_contact(TopologyMember& member, const Contact& contact, Time now);
+    std::string other_identity(const TopologyMember& member, const MemberStatus& response) const;
+    const Contact& contact_of_leader(const Contacts& contacts);
     template <class Members>
     void set_announced_stops(const Members& members, const Value& config, Time now);
     void set_members(std::vector<TopologyMember> members);
@@ -106,12 +99,18 @@ private:
     AnnouncedStops stops_;
     RouteRules::Source source_ = RouteRules::Source::store;
     std::string system_identifier_;
+    Value config_;  ///< The dynamic configuration; null: unknown.
+    bool protects_writes_ = false;
     bool exists_ = false;
     bool is_outlived_ = false;
     bool is_standby_cluster_ = false;
     bool is_paused_ = false;
     std::optional<ScheduledSwitchover> scheduled_switchover_;
     std::vector<TopologyMember> members_;  ///< Sorted by name.
+    /// Containers that are no longer listed and do not respond. They can still be promoted.
+    std::vector<TopologyMember> missing_;
+    Successor unlisted_successor_ = Successor::none;
+    std::map<std::string, std::uint64_t> applied_;  ///< By member: `Contact::number`.
     ReportedLock reported_lock_;
     Addresses known_addresses_;
     /// The last leader. Its member key can expire while it remains primary: in failsafe mode, or

@@ -13,21 +13,18 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-/// Patroni raises a lower `ttl` to this since 3.2.
 constexpr seconds k_min_ttl{20};
 /// Prevents overflows.
 constexpr std::int64_t k_max_ttl_seconds = 86'400;
 /// `GET /cluster` also advances `dcs_last_seen`. So a recent value says nothing about the HA loop,
 /// which can be this late.
 constexpr seconds k_slow_loop{2};
-/// A probe of a hung Patroni has its result after one and a half seconds.
-constexpr seconds k_time_for_probe{2};
-/// A last probe finds a Patroni that was restarted in time.
-constexpr milliseconds k_time_for_last_probe{700};
-/// More frequent probes would leave nothing of the request budget for the polls.
-constexpr seconds k_min_probe_interval{4};
 
 }  // namespace
+
+seconds LockTiming::longest_ttl() const {
+    return std::max(ttl, k_min_ttl);
+}
 
 LockTiming lock_timing(const Value& config) {
     const std::int64_t ttl = settings::number_in_effect(config, "ttl");
@@ -38,11 +35,7 @@ LockTiming lock_timing(const Value& config) {
 // Events
 
 void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time now) {
-    // A poll reports late, because it waits for its slowest member.
-    if (probed_at < std::max(leader_.failed_at, leader_.responded_at.value_or(Time()))) {
-        return;
-    }
-    is_paused_ = status.paused;
+    leader_.silent_since = now;
     leader_.responded_at = probed_at;
     leader_.dcs_seen_at.reset();
     // In failsafe mode, the HA loop keeps the replicas from a promotion without the DCS.
@@ -52,7 +45,8 @@ void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time no
         leader_.dcs_seen_at = now - (wall - std::chrono::floor<seconds>(wall)) - age;
     }
     // A Patroni that wakes up responds as primary until its HA loop has read the DCS.
-    const bool is_outdated = leader_.dcs_seen_at && *leader_.dcs_seen_at + longest_ttl() <= now;
+    const bool is_outdated =
+        leader_.dcs_seen_at && *leader_.dcs_seen_at + timing_.longest_ttl() <= now;
     if (!holds_writes() || !is_outdated) {
         leader_.state = State::responding;
         leader_.has_refused = false;
@@ -73,19 +67,16 @@ void LockExpiry::on_failure(StopSign sign, Time now) {
     if (is_first_refusal) {  // It was probably running until now, whatever has failed before.
         leader_.state = State::stopped;
         leader_.failed_at = now;
-    } else if (sign == StopSign::no_response && now < leader_.failed_at + longest_ttl()) {
+    } else if (sign == StopSign::no_response && now < leader_.failed_at + timing_.longest_ttl()) {
         leader_.state = State::stopped;
     }
 }
 
-/// Only a poll can end a hold by time, because it would have found a new primary.
-void LockExpiry::on_poll(Successor successor, std::optional<bool> is_paused, Time polled_at) {
-    is_paused_ = is_paused.value_or(is_paused_);
-    // One poll can miss a candidate whose REST API is busy.
-    const bool was_missed = successor == Successor::unknown && successor_ == Successor::possible;
-    has_candidate_ = successor == Successor::possible || was_missed;
-    successor_ = successor;
-    if (holds_writes() && polled_at >= end_of_hold()) {
+/// Only a complete search can end a hold by time, because it would have found a new primary.
+void LockExpiry::on_succession(const Succession& succession) {
+    successor_ = succession.successor;
+    dcs_missed_at_ = std::max(dcs_missed_at_, succession.dcs_missed_at);
+    if (holds_writes() && succession.searched_at >= end_of_hold()) {
         leader_.state = State::overdue;
     }
 }
@@ -96,12 +87,24 @@ void LockExpiry::on_lock_read(Time read_at) {
     }
 }
 
-/// A hold does not end for lack of a candidate: during its promotion, a member can look like none.
 void LockExpiry::update(Time now) {
-    if (leader_.state == State::stopped && may_fail_over() && now >= earliest_expiry()) {
+    if (is_probed_ && !leader_.silent_since) {
+        leader_.silent_since = now;
+    }
+    if (const auto hold_at = due(); hold_at && now >= *hold_at) {
+        if (leader_.state == State::responding) {
+            leader_.failed_at = now;
+        }
         leader_.state = State::expiring;
         leader_.held_at = now;
-    } else if (leader_.state == State::expiring && is_paused_) {
+        leader_.had_successor = false;
+    }
+    if (!holds_writes()) {
+        return;
+    }
+    // During its promotion, a candidate can look like none. So only a presumed one can be refuted.
+    leader_.had_successor = leader_.had_successor || successor_ == Successor::possible;
+    if (is_paused_ || (!leader_.had_successor && !may_fail_over())) {
         leader_.state = State::stopped;
     }
 }
@@ -112,25 +115,40 @@ bool LockExpiry::lacks_successor() const noexcept {
     return leader_.state != State::responding && !holds_writes() && successor_ == Successor::none;
 }
 
+/// When the DCS fails, `dcs_last_seen` ages until failsafe mode begins. The earliest expiry can
+/// then pass between two probes, so a leader that is only slow gets its whole time.
 std::optional<LockExpiry::Time> LockExpiry::due() const {
-    if (leader_.state == State::stopped && may_fail_over()) {
-        return earliest_expiry();
-    }
-    return std::nullopt;
-}
-
-std::optional<LockExpiry::Time> LockExpiry::probe_due() const {
-    if (!leader_.responded_at || !may_fail_over()) {
+    const bool can_begin =
+        leader_.state == State::stopped || (leader_.state == State::responding && is_probed_);
+    if (!can_begin || !may_fail_over()) {
         return std::nullopt;
     }
+    if (leader_.has_refused || !leader_.silent_since) {
+        return earliest_expiry();
+    }
+    return std::max(earliest_expiry(), *leader_.silent_since + k_leader_silence);
+}
+
+std::optional<LockExpiry::Time> LockExpiry::doubted_from() const {
     if (leader_.state == State::responding) {
-        return std::max(earliest_expiry() - k_time_for_probe,
-                        *leader_.responded_at + k_min_probe_interval);
+        const bool has_hung_loop =
+            leader_.dcs_seen_at && !is_paused_ &&
+            *leader_.dcs_seen_at + timing_.longest_ttl() <= leader_.silent_since;
+        if (has_hung_loop) {
+            return leader_.silent_since;
+        }
+        if (!is_probed_) {
+            return std::nullopt;
+        }
     }
-    if (leader_.state == State::stopped) {
-        return earliest_expiry() - k_time_for_last_probe;
+    if (leader_.has_refused || leader_.state == State::unreachable || !leader_.silent_since) {
+        return leader_.failed_at;
     }
-    return std::nullopt;
+    return *leader_.silent_since + k_leader_silence;
+}
+
+std::optional<LockExpiry::Time> LockExpiry::hold_after_failure() const {
+    return leader_.state == State::stopped ? due() : std::nullopt;
 }
 
 /// In Kubernetes, a member counts the `ttl` from the HA loop in which it has seen the renewal.
@@ -138,11 +156,12 @@ std::optional<LockExpiry::Time> LockExpiry::lock_read_due() const {
     if (leader_.state != State::stopped && leader_.state != State::expiring) {
         return std::nullopt;
     }
-    return leader_.failed_at + longest_ttl() + std::max(timing_.loop_wait, k_slow_loop);
+    return std::max(leader_.failed_at, dcs_missed_at_) + timing_.longest_ttl() +
+           std::max(timing_.loop_wait, k_slow_loop);
 }
 
 bool LockExpiry::may_fail_over() const noexcept {
-    return !is_paused_ && has_candidate_;
+    return !is_paused_ && successor_ >= Successor::presumed;
 }
 
 /// Each HA loop reads the DCS, and then renews the lock. Patroni can stop between the two, so only
@@ -158,11 +177,8 @@ LockExpiry::Time LockExpiry::earliest_expiry() const {
 
 /// The lock expires within `ttl`. The replicas then have two HA loops for a promotion.
 LockExpiry::Time LockExpiry::end_of_hold() const {
-    return leader_.held_at + longest_ttl() + 2 * timing_.loop_wait;
-}
-
-seconds LockExpiry::longest_ttl() const {
-    return std::max(timing_.ttl, k_min_ttl);
+    return std::max(leader_.held_at, dcs_missed_at_) + timing_.longest_ttl() +
+           2 * timing_.loop_wait;
 }
 
 }  // namespace patroni::topology

@@ -1,6 +1,8 @@
 #include "topology/reported_lock.hpp"
 
 #include "base/own_name.hpp"
+#include "cluster_settings/setting_value.hpp"
+#include "topology/dcs_contact.hpp"
 
 #include <utility>
 
@@ -34,7 +36,75 @@ std::optional<RouteRules::Lock> lock_in(const ClusterStatus& status) {
                               : std::nullopt;
 }
 
+/// Patroni also reports `cluster_unlocked` when it cannot read the DCS, so only the newest response
+/// of a member with the DCS counts.
+bool has_seen_free_lock(const ClusterStatus& status, const Value& config,
+                        const Contacts& contacts) {
+    const Contact* newest = nullptr;
+    for (const MemberHealth& member : status.members) {
+        const Contact& contact = contacts.at(member.discovered.api);
+        if (contact.last_response &&
+            (newest == nullptr || contact.responded_at > newest->responded_at)) {
+            newest = &contact;
+        }
+    }
+    const MemberStatus* response = newest != nullptr ? newest->response() : nullptr;
+    return response != nullptr && response->cluster_unlocked &&
+           !response->failsafe_mode_is_active &&
+           !has_lost_dcs(*response, config, newest->seen.at, true);
+}
+
+/// `claim` is the response of a member that runs as leader.
+LockReport::State state_by_claim(const Contact& claim, const OverviewFacts& overview) {
+    if (claim.response()->failsafe_mode_is_active) {
+        return LockReport::State::held;  // The other members treat it as the lock holder.
+    }
+    const bool is_overview_newer = overview.read_at >= claim.ended_at;
+    const bool is_unlocked =
+        is_overview_newer ? overview.leader == nullptr : claim.response()->cluster_unlocked;
+    if (!is_unlocked) {
+        return LockReport::State::held;
+    }
+    // Patroni drops its view of the DCS a moment before failsafe mode becomes active.
+    if (!is_overview_newer && settings::is_truthy(overview.config.find("failsafe_mode"))) {
+        return LockReport::State::unknown;
+    }
+    return LockReport::State::free;
+}
+
 }  // namespace
+
+LockReport ReportedLock::judge(ClusterStatus status, const OverviewFacts& overview,
+                               const Contacts& contacts, Contact::Time now) {
+    const auto claim_of = [&](const std::string& name) -> const Contact* {
+        const MemberHealth* member = find_by_own_name(status, name);
+        if (member == nullptr || !member->observed_at) {
+            return nullptr;
+        }
+        const Contact& contact = contacts.at(member->discovered.api);
+        const bool is_claim = contact.response() != nullptr && runs_as_leader(*contact.response());
+        return is_claim && !contact.is_late(now) ? &contact : nullptr;
+    };
+    std::erase_if(status.primaries_seen,
+                  [&](const std::string& name) { return claim_of(name) == nullptr; });
+    auto lock = find(status, overview.leader);
+    if (!lock) {
+        const bool is_free = status.lock_source != FactSource::none ||
+                             has_seen_free_lock(status, overview.config, contacts);
+        return {.state = is_free ? LockReport::State::free : LockReport::State::unknown,
+                .is_split = status.primaries_seen.size() > 1};
+    }
+    if (const Contact* claim = claim_of(lock->holder)) {
+        const LockReport::State state = state_by_claim(*claim, overview);
+        if (state != LockReport::State::held) {
+            return {.state = state};
+        }
+        if (now - claim->ended_at < k_leader_silence) {
+            lock->claimed_at = claim->sent_at;
+        }
+    }
+    return {.state = LockReport::State::held, .lock = std::move(lock)};
+}
 
 std::optional<RouteRules::Lock> ReportedLock::find(const ClusterStatus& status,
                                                    const PublishedMember* leader) {

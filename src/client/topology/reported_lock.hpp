@@ -1,5 +1,6 @@
 #pragma once
 
+#include "topology/contacts.hpp"
 #include "topology/route_rules.hpp"
 
 #include <patroni/status.hpp>
@@ -10,6 +11,22 @@
 
 namespace patroni::topology {
 
+/// What a ClusterStatus does not show of the last `GET /cluster` and `GET /config`.
+struct OverviewFacts {
+    Value config;                          ///< The dynamic configuration; null: unknown.
+    std::optional<Contact::Time> read_at;  ///< nullopt: the status has no overview.
+    const PublishedMember* leader = nullptr;
+    bool lacks_standby = false;  ///< A standby has connected since then, and may be a new member.
+};
+
+struct LockReport {
+    enum class State { held, free, unknown };
+
+    State state = State::unknown;
+    std::optional<RouteRules::Lock> lock = std::nullopt;  ///< If it is held.
+    bool is_split = false;  ///< Two members run as primary, and nothing decides between them.
+};
+
 /// Finds the lock holder in the reports of the members, for a client without the DCS.
 ///
 /// Registrator has the names of containers, and often other addresses than Patroni publishes. A
@@ -17,8 +34,11 @@ namespace patroni::topology {
 /// name. So this class remembers both names: a leader that stops responding is no leader change.
 class ReportedLock {
 public:
+    /// `contacts` have the times of the responses in `status`.
+    LockReport judge(ClusterStatus status, const OverviewFacts& overview, const Contacts& contacts,
+                     Contact::Time now);
     /// The holder has the name of the source. `leader` is that of `GET /cluster`, or nullptr.
-    /// Returns nullopt if the lock is free or unknown.
+    /// Returns nullopt if no member is named, or runs as the only newest primary.
     std::optional<RouteRules::Lock> find(const ClusterStatus& status,
                                          const PublishedMember* leader);
     void on_leader_named(std::string in_patroni, std::string in_source);

@@ -62,7 +62,7 @@ void RouteRules::on_lock_acquired(const Lock& lock, Time now) {
         last_leader_ = lock.holder;
         expiry_.reset();
         acquired_revision_ = lock.revision;
-        leader.evidence_valid_from = now;
+        leader.evidence_valid_from = lock.claimed_at.value_or(now);
         leader.connect_error.reset();
     } else if (grace_started_at_ && now - *grace_started_at_ < options_.lock_grace &&
                leader.evidence_valid_from == *grace_started_at_) {
@@ -107,7 +107,24 @@ void RouteRules::on_config_changed(Config config, Time now) {
         switchover_ends_at_ = now + k_switchover_timeout;
     }
     config_ = std::move(config);
+    expiry_.set_paused(config_.paused);
     decide(now);
+}
+
+void RouteRules::set_paused(bool is_paused) {
+    config_.paused = is_paused;
+    expiry_.set_paused(is_paused);
+}
+
+void RouteRules::drop_old_evidence(Time now) {
+    const auto leader = members_.find(last_leader_);
+    if (leader == members_.end()) {
+        return;
+    }
+    const auto& report = leader->second.report;
+    if (!report || now - report->received_at >= k_leader_silence) {
+        leader->second.evidence_valid_from = now;
+    }
 }
 
 void RouteRules::on_cluster_replaced() {
@@ -148,41 +165,36 @@ void RouteRules::on_member_key_expired(std::string_view name, Time now) {
     decide(now);
 }
 
-void RouteRules::on_member_status(std::string_view name, const MemberStatus& status, Time probed_at,
-                                  Time now) {
+void RouteRules::on_member_status(std::string_view name, const Contact& contact, Time now) {
+    const MemberStatus& status = *contact.response();
     any_member_responded_ = true;
     Member& member = members_[std::string(name)];
-    member.report = {.probed_at = probed_at,
+    member.report = {.probed_at = contact.sent_at,
+                     .received_at = contact.ended_at,
                      .reason = not_writable_reason(status.role, status.state),
                      .needs_no_lock = status.failsafe_mode_is_active || status.paused,
                      .is_failsafe = status.failsafe_mode_is_active};
     member.probe_error.reset();
     if (is_judged_by_expiry(name)) {
-        expiry_.on_response(status, probed_at, now);
+        expiry_.on_response(status, contact.sent_at, contact.ended_at);
     }
     decide(now);
 }
 
 /// R7: a failed probe alone does not affect the leader. Without the lock the grace period starts.
-void RouteRules::on_probe_failed(std::string_view name, const Error& error, Time now) {
+void RouteRules::on_probe_failed(std::string_view name, const Error& error, StopSign sign,
+                                 Time now) {
     Member& member = members_[std::string(name)];
     member.probe_error = error;
     member.probe_failed_at = now;
     if (is_judged_by_expiry(name)) {
-        expiry_.on_failure(stop_sign(error), now);
+        expiry_.on_failure(sign, now);
     }
     if (!lock_ && needs_lock() && name == last_leader_ && !grace_started_at_) {
         grace_started_at_ = now;
         member.evidence_valid_from = now;
     }
     decide(now);
-}
-
-void RouteRules::on_patroni_hung(std::string_view name, Time now) {
-    if (is_judged_by_expiry(name) && members_[last_leader_].probe_error) {
-        expiry_.on_failure(StopSign::no_response, now);
-        decide(now);
-    }
 }
 
 /// R5
@@ -215,15 +227,16 @@ bool RouteRules::needs_lock() const {
 }
 
 void RouteRules::decide(Time now) {
+    if (last_leader_.empty() && !is_split_ && !config_.standby_cluster) {
+        last_leader_ = find_primary_without_lock();
+        expiry_.reset();
+    }
     expiry_.update(now);
     if (config_.standby_cluster) {  // R8
         return hold("a standby cluster accepts no writes");
     }
     if (is_split_) {
         return hold("two members are running as primary, and the lock holder is unknown", true);
-    }
-    if (last_leader_.empty()) {
-        last_leader_ = find_primary_without_lock();
     }
     if (last_leader_.empty()) {  // R10
         return hold(reason_without_leader());
@@ -295,7 +308,8 @@ void RouteRules::decide_leader(const std::string& name, Member& leader, Time now
 void RouteRules::decide_former_leader(const std::string& name, Member& leader, Time now) {
     const SelfReport* report = valid_report(leader);
     const bool is_primary = report != nullptr && report->is_primary();
-    if (is_primary && (report->needs_no_lock || config_.failsafe_mode)) {
+    const bool is_confirmed = is_primary && now < report->received_at + k_leader_silence;
+    if (is_confirmed && (report->needs_no_lock || config_.failsafe_mode)) {
         grace_started_at_.reset();
         if (has_rival(name)) {
             return hold("two members are running as primary, and the leader lock is free", true);
@@ -425,6 +439,10 @@ std::optional<RouteRules::Time> RouteRules::due() const {
 }
 
 std::optional<RouteRules::Time> RouteRules::timeout_due() const {
+    if (route_.writable && !lock_ && needs_lock()) {
+        const auto& report = members_.find(*route_.writable)->second.report;
+        return report ? std::optional(report->received_at + k_leader_silence) : std::nullopt;
+    }
     if (route_.writable || route_.split || config_.standby_cluster || last_leader_.empty()) {
         return std::nullopt;
     }
@@ -443,26 +461,23 @@ std::optional<RouteRules::Time> RouteRules::timeout_due() const {
 }
 
 std::optional<Probe> RouteRules::probe() const {
-    if (last_leader_.empty() || config_.standby_cluster || (lock_ && switchover_ends_at_)) {
+    const bool is_watched = source_ == Source::store;
+    if (last_leader_.empty() || (config_.standby_cluster && is_watched) ||
+        (lock_ && switchover_ends_at_)) {
         return std::nullopt;
     }
     const Member& leader = members_.find(last_leader_)->second;
     const auto probe_for = [&](ProbeReason reason) {
         return Probe{last_leader_, reason,
-                     std::max(leader.evidence_valid_from, leader.session_lost_at),
-                     expiry_.probe_due()};
+                     std::max(leader.evidence_valid_from, leader.session_lost_at)};
     };
-    if (!route_.writable) {
+    if (!route_.writable && !config_.standby_cluster) {
         return probe_for(!lock_                 ? ProbeReason::lock_lost
                          : leader.connect_error ? ProbeReason::refusing
                                                 : ProbeReason::promotion);
     }
-    if (!lock_) {
-        return probe_for(ProbeReason::without_lock);
-    }
-    if (source_ != Source::store) {
-        return probe_for(source_ == Source::members ? ProbeReason::members_only
-                                                    : ProbeReason::store_lost);
+    if (!lock_ || !is_watched) {
+        return probe_for(ProbeReason::routine);
     }
     const bool has_responded =
         (leader.report && leader.report->probed_at >= leader.session_lost_at) ||

@@ -55,7 +55,7 @@ public:
         std::string unseen_leader = {};  ///< A former leader whose member key has expired.
         /// Another member whose PostgreSQL address the leader publishes as its own.
         std::string address_owner = {};
-        bool is_lock_unknown = false;     ///< No member has responded to `GET /cluster`.
+        bool is_lock_unknown = false;     ///< The members do not show whether it is held.
         bool is_leader_unlisted = false;  ///< No member of the source is known to be the leader.
     };
 
@@ -65,6 +65,8 @@ public:
         std::uint64_t revision = 0;
         /// Of the holder. Decides between two claims without a revision.
         std::optional<std::int64_t> timeline;
+        /// The start of a probe in which the holder has itself reported the lock.
+        std::optional<Time> claimed_at = std::nullopt;
     };
 
     enum class Source { store, store_lost, members };
@@ -74,6 +76,8 @@ public:
     LockExpiry& lock_expiry() noexcept { return expiry_; }
     const LockExpiry& lock_expiry() const noexcept { return expiry_; }
     void on_config_changed(Config config, Time now);
+    /// For a pause that a member reports. It takes effect with the next event.
+    void set_paused(bool is_paused);
     /// Detects a failover or switchover: the lock has another holder. nullopt: it is free. Outdated
     /// claims are ignored.
     void on_lock_changed(const std::optional<Lock>& lock, Time now);
@@ -82,6 +86,8 @@ public:
         last_leader_ = member;
         members_.try_emplace(member);
     }
+    /// The leader was neither watched nor probed, so writes wait unless it has just responded.
+    void drop_old_evidence(Time now);
     /// The DCS was restored or replaced: its revisions may be lower than before.
     void on_watch_gap() { newest_revision_ = acquired_revision_ = 0; }
     /// The DCS has another cluster of the same name: all sessions are stale.
@@ -91,13 +97,9 @@ public:
     void on_member_key(std::string_view member, Role role, std::string_view state,
                        std::uint64_t revision, Time now);
     void on_member_key_expired(std::string_view member, Time now);
-    void on_member_status(std::string_view member, const MemberStatus& status, Time probed_at,
-                          Time now);
+    void on_member_status(std::string_view member, const Contact& contact, Time now);
     /// `conflict`: another member responded at this address.
-    void on_probe_failed(std::string_view member, const Error& error, Time now);
-    /// The REST API accepts no connection, although packets reach its port. Or PostgreSQL is hung,
-    /// which can block the HA loop.
-    void on_patroni_hung(std::string_view member, Time now);
+    void on_probe_failed(std::string_view member, const Error& error, StopSign sign, Time now);
     /// A connection to PostgreSQL has succeeded (nullopt) or failed.
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time now);
     /// The server closed a session on its own.
@@ -113,6 +115,7 @@ public:
     const std::string& last_leader() const noexcept { return last_leader_; }
     bool runs_as_primary(std::string_view member) const;
     bool is_failsafe() const;
+    bool has_any_member_responded() const noexcept { return any_member_responded_; }
     /// See `TopologyMember::generation`.
     std::uint64_t generation(std::string_view member) const;
 
@@ -128,6 +131,7 @@ public:
 private:
     struct SelfReport {
         Time probed_at{};
+        Time received_at{};
         std::string reason;          ///< Why it is not writable; empty: it runs as primary.
         bool needs_no_lock = false;  ///< In failsafe or maintenance mode.
         bool is_failsafe = false;

@@ -154,33 +154,6 @@ TEST(Monitor, ContinuesWithoutTheDcs) {
     events.wait(Kind::store_back);
 }
 
-TEST(Monitor, GivesItsFirstPollAfterTheLossOfTheDcsTheUsualTime) {
-    Simulator sim;
-    sim.add_cluster({});
-    const std::string replica = "http://" + sim.api("pg2").text();
-    std::promise<RequestEvent> result;
-    std::once_flag first;
-    MonitorOptions options;
-    options.log.level = LogLevel::debug;
-    options.log.write = [&](const LogEvent& event) {
-        if (event.request && event.request->endpoint == replica) {
-            std::call_once(first, [&] { result.set_value(*event.request); });
-        }
-    };
-    const IdleClock clock;
-    Monitor monitor(store_of(sim), options);
-    monitor.select({}, seconds(60));
-    sim.fault("pg2", Fault::slow(200, milliseconds(150)));
-    sim.fault_etcd(Fault::refuse());
-    auto request = result.get_future();
-    for (int i = 0; request.wait_for(seconds(0)) != std::future_status::ready; ++i) {
-        ASSERT_LT(i, 3000);
-        sim.cut_etcd_watches();  // The watch may still be opening.
-        IdleClock::sleep_for(milliseconds(20));
-    }
-    EXPECT_EQ(request.get().http_status, 200);
-}
-
 /// It refuses connections, or accepts them and does not respond.
 TEST(Monitor, StartsWithoutTheDcs) {
     for (const Fault& fault : {Fault::refuse(), Fault::silent()}) {

@@ -26,6 +26,9 @@ TEST_F(MonitorOfContainers, KeepsItsPrimaryBesideATwinAndWithoutKeys) {
     for (const char* member : {"a1", "a2", "a3"}) {
         unlist(member);
     }
+    for (int poll = 0; poll < 10 && twin_.traffic("a1").requests == 0; ++poll) {
+        await_poll(monitor);  // The directory is read at its own pace.
+    }
     await_poll(monitor);
     const Selection later = monitor.select({}, k_limit);
     EXPECT_EQ(later.postgres, sim_.postgres("a1"));

@@ -55,50 +55,17 @@ protected:
     std::array<MemberStatus, 3> members_;
     OverviewSchedule::Responses responses_;
     std::chrono::seconds time_{1'900'000'000};
-    OverviewSchedule schedule_{OverviewSchedule::Reader::monitor};
+    OverviewSchedule schedule_;
 };
 
 TEST_F(OverviewReads, BeginWithThePrimary) {
     EXPECT_THAT(decide().candidates, ElementsAre(1, 0, 2));
 }
 
-TEST_F(OverviewReads, CanBeRequiredOnce) {
-    read();
-    time_ += 24s;
-    reach_dcs();
-    const OverviewSchedule::Time required(time_);
-    EXPECT_THAT(decide().candidates, IsEmpty());
-    schedule_.require_read_after(required);
-    EXPECT_THAT(decide().candidates, ElementsAre(1, 0, 2));
-    read();
-    schedule_.require_read_after(required);
-    EXPECT_THAT(decide().candidates, IsEmpty());
-}
-
-TEST_F(OverviewReads, KeepTheConfigurationOnlyForAWhile) {
-    const auto change_after = [&](std::chrono::seconds time) {
-        time_ += time;
-        reach_dcs();
-        members_[0].pending_restart = !members_[0].pending_restart;
-        const bool keeps_details = decide().keeps_details;
-        read();
-        return keeps_details;
-    };
-    read();
-    EXPECT_TRUE(change_after(200s));
-    EXPECT_FALSE(change_after(200s));
-    responses_[1].status = nullptr;
-    EXPECT_FALSE(change_after(1s)) << "it decides when the lock of a silent leader expires";
-    EXPECT_TRUE(change_after(20s));
-    responses_[1].status = &members_[1];
-    responses_[2].status = nullptr;
-    EXPECT_FALSE(change_after(1s));
-}
-
 TEST_F(OverviewReads, AreRareWithoutAChange) {
     read();
     int reads = 0;
-    for (int second = 0; second < 3600; ++second) {
+    for (int second = 0; second < 360; ++second) {
         time_ += 1s;
         reach_dcs();
         if (!decide().candidates.empty()) {
@@ -112,7 +79,7 @@ TEST_F(OverviewReads, AreRareWithoutAChange) {
 
 TEST_F(OverviewReads, ThatCanWaitNeedARecentContact) {
     read();
-    time_ += 365s;
+    time_ += 37s;
     reach_dcs();
     EXPECT_FALSE(decide().candidates.empty());
     time_ += 4s;

@@ -47,7 +47,7 @@ protected:
 
     LockExpiryOfLeader() {
         expiry_.set_clock(WallTime(std::chrono::seconds(k_wall_seconds)), k_start);
-        expiry_.on_poll(Successor::possible, false, k_start);
+        expiry_.on_succession({Successor::possible, k_start});
     }
 
     void respond(std::int64_t dcs_last_seen) {
@@ -59,20 +59,31 @@ protected:
     LockExpiry expiry_;
 };
 
-TEST_F(LockExpiryOfLeader, ALatePollDoesNotHideAFailure) {
-    expiry_.on_failure(StopSign::refused, k_start + 1s);
-    respond(k_wall_seconds);
-    expiry_.update(k_start + 2s);
+TEST_F(LockExpiryOfLeader, SilenceHoldsWritesWithoutAFailedRequest) {
+    expiry_.set_probed(true);
+    respond(k_wall_seconds - 5);
+    EXPECT_EQ(expiry_.due(), k_start + 15s);
+    expiry_.update(k_start + 15s);
     EXPECT_TRUE(expiry_.holds_writes());
 }
 
-TEST_F(LockExpiryOfLeader, OnePollWithoutTheCandidateChangesNothing) {
-    respond(k_wall_seconds - 5);
-    expiry_.on_failure(StopSign::refused, k_start + 1s);
-    expiry_.on_poll(Successor::unknown, false, k_start + 2s);
-    EXPECT_EQ(expiry_.due(), k_start + 15s);
-    expiry_.on_poll(Successor::unknown, false, k_start + 2s);
-    EXPECT_EQ(expiry_.due(), std::nullopt);
+TEST_F(LockExpiryOfLeader, ASlowLeaderKeepsItsTimeWhileFailsafeModeBegins) {
+    expiry_.set_probed(true);
+    respond(k_wall_seconds - 19);
+    expiry_.on_failure(StopSign::no_response, k_start + 5s);
+    EXPECT_EQ(expiry_.due(), k_start + 8s);
+    expiry_.on_failure(StopSign::refused, k_start + 6s);
+    EXPECT_EQ(expiry_.due(), k_start + 1s);
+}
+
+TEST_F(LockExpiryOfLeader, AHoldEndsIfAPresumedSuccessorIsNone) {
+    expiry_.on_succession({Successor::presumed});
+    expiry_.on_failure(StopSign::refused, k_start);
+    expiry_.update(k_start);
+    EXPECT_TRUE(expiry_.holds_writes());
+    expiry_.on_succession({Successor::none});
+    expiry_.update(k_start + 1s);
+    EXPECT_FALSE(expiry_.holds_writes());
 }
 
 TEST_F(LockExpiryOfLeader, AClockInTheFutureDoesNotDelayTheHold) {
@@ -91,19 +102,13 @@ TEST_F(LockExpiryOfLeader, AnOldReadOfTheLockIsNoRenewal) {
     EXPECT_FALSE(expiry_.holds_writes());
 }
 
-TEST_F(LockExpiryOfLeader, AHoldEndsOnlyWithAPoll) {
+TEST_F(LockExpiryOfLeader, AHoldEndsOnlyWithASearch) {
     expiry_.on_failure(StopSign::refused, k_start);
     expiry_.update(k_start);
     expiry_.update(k_start + 1h);
     EXPECT_TRUE(expiry_.holds_writes());
-    expiry_.on_poll(Successor::possible, false, k_start + 1h);
+    expiry_.on_succession({Successor::possible, k_start + 1h});
     EXPECT_FALSE(expiry_.holds_writes());
-}
-
-TEST_F(LockExpiryOfLeader, ProbesAreNeverDueFasterThanTheBudget) {
-    expiry_.set_timing({.ttl = 1s, .loop_wait = 600s});
-    respond(k_wall_seconds);
-    EXPECT_EQ(expiry_.probe_due(), k_start + 4s);
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 #include "codec/json.hpp"
 #include "codec/yaml.hpp"
 #include "follow/output_lines.hpp"
-#include "unit/topology/conformance_player.hpp"
+#include "unit/monitor/conformance_player.hpp"
 
 #include <gtest/gtest.h>
 
@@ -16,8 +16,21 @@
 namespace patroni::testing {
 namespace {
 
+enum class Names { as_written, reversed };
+
+/// Turns pg1, pg2, pg3 into pg8, pg7, pg6.
+std::string with_reversed_names(std::string text) {
+    for (auto at = text.find("pg"); at != std::string::npos; at = text.find("pg", at + 2)) {
+        if (char& digit = text[at + 2]; digit >= '0' && digit <= '9') {
+            digit = static_cast<char>('9' - (digit - '0'));
+        }
+    }
+    return text;
+}
+
 /// Plays every file of conformance/, or of the directory PATRONI_CONFORMANCE.
 void play_all(
+    std::uint32_t seed, Names names,
     const std::function<ConformancePlayer::OnPhase(const std::string& file)>& make_on_phase) {
     const char* other = std::getenv("PATRONI_CONFORMANCE");
     const std::filesystem::path folder = other != nullptr ? other : PATRONI_CONFORMANCE_FILES;
@@ -30,13 +43,14 @@ void play_all(
         const std::string name = entry.path().filename().string();
         std::ostringstream text;
         text << std::ifstream(entry.path()).rdbuf();
-        const auto document = codec::parse_yaml(text.str(), name);
+        const auto document = codec::parse_yaml(
+            names == Names::reversed ? with_reversed_names(text.str()) : text.str(), name);
         if (!document) {
             ADD_FAILURE() << document.error().endpoint.escaped() << ": "
                           << document.error().message;
             continue;
         }
-        ConformancePlayer player;
+        ConformancePlayer player(seed);
         player.on_phase = make_on_phase(name);
         for (const std::string& failure : player.play(document->value)) {
             ADD_FAILURE() << name << " " << failure;
@@ -46,7 +60,11 @@ void play_all(
 }
 
 TEST(Conformance, EveryFile) {
-    play_all([](const std::string&) { return nullptr; });
+    play_all(1, Names::as_written, [](const std::string&) { return nullptr; });
+}
+
+TEST(Conformance, WithReversedNames) {
+    play_all(2, Names::reversed, [](const std::string&) { return nullptr; });
 }
 
 /// The output of `patctl follow` has the same information. It is also written to $FOLLOW_STORIES,
@@ -54,7 +72,7 @@ TEST(Conformance, EveryFile) {
 TEST(Conformance, ThroughFollow) {
     const char* file = std::getenv("FOLLOW_STORIES");
     std::ofstream stories(file != nullptr ? file : "/dev/null");
-    play_all([&](const std::string& name) {
+    play_all(3, Names::as_written, [&](const std::string& name) {
         return [&stories, name, known = Value(), last = std::shared_ptr<const Topology>()](
                    const std::vector<TopologyEvent>& events, const Topology& now) mutable {
             Value lines = Value::array();

@@ -1,24 +1,28 @@
 #pragma once
 
-#include "topology/live_cluster.hpp"
+#include "monitor/cluster_watcher.hpp"
+#include "unit/monitor/scripted_cluster.hpp"
 
 #include <patroni/value.hpp>
 
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <optional>
-#include <set>
+#include <memory>
 #include <string>
 #include <vector>
 
 namespace patroni::testing {
 
-/// Plays one file of conformance/ against a LiveCluster: with a DCS, members that respond, and a
-/// clock. conformance/README.md describes the format.
+/// Plays one file of conformance/ against the watcher of a Monitor, with its scheduler and its
+/// transport, in virtual time. conformance/README.md describes the format.
 class ConformancePlayer {
 public:
+    explicit ConformancePlayer(std::uint32_t seed);
+    ~ConformancePlayer();
+    ConformancePlayer(const ConformancePlayer&) = delete;
+    ConformancePlayer& operator=(const ConformancePlayer&) = delete;
+
     /// Returns a line for each failed expectation.
     std::vector<std::string> play(const Value& file);
 
@@ -27,20 +31,14 @@ public:
     OnPhase on_phase = {};
 
 private:
-    using Time = topology::LiveCluster::Time;
     using Phase = Value;
 
-    WallTime wall_time() const;
+    void start_client(const Value& file, const Phase& first);
     void play_phase(const Phase& phase);
     void check_words(const Phase& phase);
     void change_world(const Phase& phase);
-    void write_keys(const Phase& phase);
-    void write(const std::string& key, const Value& value, std::uint64_t revision);
-    void send_cluster();
-    void send_status();
-    void respond(const std::string& member);
-    void advance(Time until);
-    std::optional<Time> next_probe();
+    void deliver_answers(const Phase& phase);
+    void deliver(const Origin& server, monitoring::Query query, const monitoring::Answer& answer);
     void collect_events();
 
     void expect(const Value& expected);
@@ -49,26 +47,16 @@ private:
     void expect_events(const Value& expected);
     void expect_selections(const Value& expected);
 
-    struct StoredValue {
-        std::string text;
-        std::uint64_t revision = 0;
-    };
-
-    topology::LiveCluster cluster_{"demo", std::nullopt};
-    Time now_{std::chrono::hours(1)};
-    Time start_ = now_;
+    VirtualWorld world_;
+    VirtualClient& client_ = world_.add_client();
+    ScriptedMembers members_{world_};
+    transport::HttpClient http_;
+    ScriptedDcs dcs_;
     bool has_store_ = true;  ///< False: the seeds name members.
-    bool store_responds_ = true;
-    std::uint64_t revision_ = 0;
-    std::map<std::string, StoredValue> keys_;
-    std::set<std::string> removed_;           ///< Members that get no key by a response.
-    std::map<std::string, Value> responses_;  ///< Of each member to a probe.
-    Value overview_;                          ///< The leader in `GET /cluster`.
-    Value config_;                            ///< The response to `GET /config`.
-    std::optional<topology::Probe> probe_;
-    int attempts_ = 0;
-    Time probed_at_{};
-    Time polled_at_{};
+    std::shared_ptr<ClusterWatcher> watcher_;
+
+    std::shared_ptr<const Topology> topology_;
+    std::vector<TopologyEvent> new_events_;
     std::vector<TopologyEvent> events_;  ///< Since the last phase that expected events.
     std::size_t earlier_events_ = 0;     ///< How many of them are older than this phase.
     std::map<std::string, std::uint64_t> generations_;  ///< At the end of the last phase.

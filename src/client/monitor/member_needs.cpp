@@ -1,0 +1,327 @@
+#include "monitor/member_needs.hpp"
+
+#include "base/earlier.hpp"
+#include "base/own_name.hpp"
+#include "base/proxy.hpp"
+#include "base/random_engine.hpp"
+
+#include <algorithm>
+
+namespace patroni::monitoring {
+namespace {
+
+using topology::Contact;
+using topology::ProbeReason;
+using Source = topology::RouteRules::Source;
+
+/// 500 clients then use two thirds of a member that serves 150 requests a second.
+constexpr Duration k_routine_interval{5000};
+/// A last probe finds a Patroni that was restarted in time.
+constexpr Duration k_time_for_last_probe{700};
+/// PostgreSQL usually accepts writes 70 to 200 ms after Patroni acquires the lock. If Patroni was
+/// killed, its replicas stop following it 300 ms after the lock expires.
+constexpr Duration k_quick_probe{100};
+constexpr Duration k_slowest_quick_probe{600};
+/// Patroni's REST API accepts a queue of five, and TCP repeats a dropped SYN only after a second.
+constexpr Duration k_quick_connect_timeout{250};
+/// All clients begin a search at about the same time, and an election may be near.
+constexpr Duration k_search_spread{3000};
+/// Three SYNs, so that a busy member does not look absent.
+constexpr Duration k_patient_connect_timeout{3500};
+constexpr Duration k_poll_interval_per_member{7000};
+/// Between the connections to a port, and between the measurements of a member.
+constexpr Duration k_recheck_interval{2000};
+
+Need status_of(const Origin& api, const std::optional<HostPort>& postgres, Time since) {
+    Need need{.server = api, .query = Query::status, .since = since, .postgres = postgres};
+    if (is_behind_proxy(api)) {  // Its silence must count as a firewall in time.
+        need.timeout = k_short_connect_timeout;
+    }
+    return need;
+}
+
+/// For the members beside the leader.
+Need patient_status_of(const Addresses::value_type& member, Time since) {
+    Need need = status_of(member.first, member.second, since);
+    need.connect_timeout = k_patient_connect_timeout;
+    need.checks_port = true;
+    return need;
+}
+
+bool has_result_since(const Contact& contact, Time since) {
+    return contact.has_result() && contact.sent_at >= since;
+}
+
+const TopologyMember* probed_member(const topology::LiveCluster& live) {
+    const auto probe = live.probe();
+    return probe ? find_by_own_name(*live.topology(), probe->member) : nullptr;
+}
+
+Duration poll_interval_of(const Addresses& addresses) {
+    return k_poll_interval_per_member * std::max(static_cast<int>(addresses.size()), 1);
+}
+
+}  // namespace
+
+bool has_working_leader(const Topology& topology) {
+    const TopologyMember* holder = topology.lock_holder();
+    return topology.writable || (holder != nullptr && holder->role == Role::standby_leader);
+}
+
+std::vector<Need> MemberNeeds::update(const Facts& facts, Time now) {
+    due_.reset();
+    if (source_ != facts.live.source()) {
+        on_source_changed(facts.live.source(), now);
+    }
+    Needs needs;
+    if (!facts.interest.is_any()) {
+        return needs;
+    }
+    add_probes(facts, now, needs);
+    add_measurements(facts, now, needs);
+    if (!is_watched()) {
+        add_search(facts, now, needs);
+        add_poll(facts, now, needs);
+    }
+    for (const TopologyMember& member : facts.live.topology()->members) {
+        if (member.unreachable) {  // It usually accepts connections again soon.
+            add_connection(member, {.interval = k_recheck_interval}, needs);
+        }
+    }
+    return needs;
+}
+
+void MemberNeeds::measure(const TopologyMember& member, Time now) {
+    const auto [last, is_first] = measured_from_.try_emplace(member.name, now);
+    if (!is_first && now - last->second >= k_recheck_interval) {
+        last->second = now;
+    }
+}
+
+void MemberNeeds::set_hung(const HostPort& postgres, bool is_hung) {
+    if (is_hung) {
+        hung_.insert(postgres);
+    } else {
+        hung_.erase(postgres);
+    }
+}
+
+void MemberNeeds::on_source_changed(Source source, Time now) {
+    // A watch that fails again and again must not postpone the probes.
+    if (source_ && source != Source::store && now - changed_at_ >= k_routine_interval) {
+        lost_at_ = now;
+    }
+    changed_at_ = source_ ? now : Time();
+    source_ = source;
+    search_from_.reset();
+    polls_from_ = {};
+    poll_.reset();
+    first_poll_until_.reset();
+}
+
+// The leader
+
+void MemberNeeds::add_probes(const Facts& facts, Time now, Needs& needs) {
+    const TopologyMember* member = probed_member(facts.live);
+    if (member == nullptr) {
+        probe_.reset();
+        return;
+    }
+    const topology::Probe wanted = *facts.live.probe();
+    if (!probe_ || probe_->member != wanted.member || probe_->reason != wanted.reason) {
+        probe_ = wanted;
+        reason_since_ = now;
+    } else if (has_result_since(facts.contacts.at(member->api), probe_->since)) {
+        probe_->since = wanted.since;  // Not earlier, or a stream of errors would postpone it.
+    }
+    // Without the leader lock, an open port does not prove that the member is writable.
+    if (wanted.reason != ProbeReason::lock_lost && !member->unreachable) {
+        add_port_check(facts, *member, wanted.since, needs);
+    }
+    if (!member->api) {
+        return;
+    }
+    if (wanted.reason == ProbeReason::routine || !is_watched()) {
+        add_routine_probes(facts, *member, needs);
+    }
+    if (wanted.reason != ProbeReason::routine || probe_->since > lost_at_) {
+        needs.push_back(probe_after_event(*member, now));
+    }
+}
+
+Need MemberNeeds::probe_after_event(const TopologyMember& member, Time now) const {
+    Need need = status_of(*member.api, member.postgres, probe_->since);
+    need.pace = Pace::leader;
+    const auto waited = std::chrono::ceil<Duration>(now - reason_since_);
+    need.interval = std::clamp(waited / 3, k_quick_probe, k_slowest_quick_probe);
+    if (!is_watched()) {
+        need.interval = k_search_interval;  // The search needs the rest of the budget.
+    } else if (waited < k_short_connect_timeout) {
+        const auto round_trip = member.round_trip.value_or(std::chrono::microseconds(0));
+        need.connect_timeout =
+            std::max(k_quick_connect_timeout, 3 * std::chrono::ceil<Duration>(round_trip));
+    }
+    switch (probe_->reason) {
+        case ProbeReason::promotion:
+            need.spread = 2 * k_quick_probe;
+            break;
+        case ProbeReason::lock_lost:
+            need.spread = k_quick_probe;
+            break;
+        case ProbeReason::refusing:
+            need.interval = std::max(*need.interval, k_slowest_quick_probe);
+            break;
+        case ProbeReason::routine:
+            need.interval.reset();
+            break;
+    }
+    return need;
+}
+
+/// Writes depend on these, so nothing delays them.
+void MemberNeeds::add_routine_probes(const Facts& facts, const TopologyMember& leader,
+                                     Needs& needs) const {
+    Need routine = status_of(*leader.api, leader.postgres, lost_at_);
+    routine.spread = k_routine_interval;  // All clients lose the DCS at the same time.
+    routine.interval = k_routine_interval;
+    needs.push_back(std::move(routine));
+    if (const auto hold_at = facts.live.lock_expiry().hold_after_failure()) {
+        needs.push_back(status_of(*leader.api, leader.postgres, *hold_at - k_time_for_last_probe));
+    }
+}
+
+// The other members
+
+void MemberNeeds::add_search(const Facts& facts, Time now, Needs& needs) {
+    auto doubted_from = facts.live.lock_expiry().doubted_from();
+    if (!has_working_leader(*facts.live.topology())) {
+        doubted_from = now;
+    }
+    if (!doubted_from || *doubted_from > now) {
+        search_from_.reset();
+        due_ = earlier(due_, doubted_from);
+        return;
+    }
+    search_from_ = search_from_.value_or(now);
+    const TopologyMember* leader = probed_member(facts.live);
+    for (const auto& member : facts.addresses) {
+        if (leader != nullptr && leader->api == member.first) {
+            continue;
+        }
+        Need need = patient_status_of(member, *search_from_);
+        need.spread = k_search_spread;
+        need.interval = k_search_interval;
+        need.pace = Pace::search;
+        needs.push_back(std::move(need));
+    }
+}
+
+void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
+    if (!facts.interest.is_observed || facts.addresses.empty()) {
+        poll_.reset();
+        first_poll_until_.reset();
+        return;
+    }
+    if (!poll_) {
+        start_polls(facts, now);
+    }
+    Poll& poll = *poll_;
+    if (!poll.leader_from && !search_from_) {
+        Time due = poll.next_at;
+        if (facts.is_awaited) {
+            due = std::min(due, poll.others_from.value_or(lost_at_) + k_search_interval);
+        }
+        due = std::max(due, facts.poll_affordable_at);
+        if (due <= now) {
+            poll.leader_from = now;
+        } else {
+            due_ = earlier(due_, std::optional(due));
+        }
+    }
+    const TopologyMember* leader = probed_member(facts.live);
+    const auto leader_api = leader != nullptr ? leader->api : std::nullopt;
+    if (poll.leader_from) {
+        const Contact& contact = facts.contacts.at(leader_api);
+        if (leader_api && !search_from_ && !has_result_since(contact, *poll.leader_from)) {
+            needs.push_back(status_of(*leader_api, leader->postgres, *poll.leader_from));
+        } else {
+            // The first poll accepts the responses with which the source has found the cluster.
+            const Time from = poll.others_from ? now : *poll.leader_from;
+            poll = {std::nullopt, from, now + with_jitter(poll_interval_of(facts.addresses))};
+            due_ = earlier(due_, std::optional(now + k_search_interval));
+        }
+    }
+    bool is_complete = poll.others_from.has_value();
+    for (const auto& member : facts.addresses) {
+        if (poll.others_from && member.first != leader_api &&
+            !has_result_since(facts.contacts.at(member.first), *poll.others_from)) {
+            needs.push_back(patient_status_of(member, *poll.others_from));
+            is_complete = false;
+        }
+    }
+    if (is_complete || first_poll_until_ <= now) {
+        first_poll_until_.reset();
+    }
+    due_ = earlier(due_, first_poll_until_);
+}
+
+void MemberNeeds::start_polls(const Facts& facts, Time now) {
+    poll_ = Poll();
+    // The DCS has just described the members.
+    if (source_ == Source::store_lost && now - changed_at_ < k_routine_interval) {
+        poll_->next_at =
+            now + k_routine_interval + random_part_of(poll_interval_of(facts.addresses));
+        return;
+    }
+    poll_->leader_from = now - topology::k_late_response;
+    polls_from_ = *poll_->leader_from;
+    first_poll_until_ = now + k_time_for_all_members;
+}
+
+void MemberNeeds::add_measurements(const Facts& facts, Time now, Needs& needs) {
+    std::erase_if(measured_from_,
+                  [now](const auto& entry) { return now - entry.second > k_request_timeout; });
+    for (const auto& [name, since] : measured_from_) {
+        const TopologyMember* member = find_by_own_name(*facts.live.topology(), name);
+        if (member == nullptr || member->unreachable) {
+            continue;
+        }
+        const Contact& contact = facts.contacts.at(member->api);
+        if (member->api && (!contact.has_result() || contact.ended_at < since)) {
+            needs.push_back(status_of(*member->api, member->postgres, since));
+        }
+        add_port_check(facts, *member, since, needs);
+        if (!member->round_trip && since + k_recheck_interval > now) {
+            due_ = earlier(due_, std::optional(since + k_recheck_interval));  // To measure again.
+        }
+    }
+}
+
+// PostgreSQL
+
+/// If the REST API fails or is late, only the port shows whether PostgreSQL is running.
+void MemberNeeds::add_port_check(const Facts& facts, const TopologyMember& member, Time since,
+                                 Needs& needs) const {
+    const Contact& contact = facts.contacts.at(member.api);
+    if (contact.seen.notes.is_postgres_hung) {
+        return;
+    }
+    if (!member.api) {
+        add_connection(member, {.since = since}, needs);
+    } else if (contact.failing_since && contact.ended_at >= since) {
+        add_connection(member, {.since = contact.ended_at}, needs);
+    } else if (contact.open_since) {
+        const Time late_at = *contact.open_since + topology::k_late_response;
+        add_connection(member, {.since = std::max(since, late_at)}, needs);
+    }
+}
+
+void MemberNeeds::add_connection(const TopologyMember& member, Need need, Needs& needs) const {
+    if (member.postgres && !is_behind_proxy(member.api) && !hung_.contains(*member.postgres)) {
+        need.server = Origin{false, *member.postgres};
+        need.query = Query::connect;
+        needs.push_back(std::move(need));
+    }
+}
+
+}  // namespace patroni::monitoring

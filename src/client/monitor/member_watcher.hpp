@@ -1,0 +1,88 @@
+#pragma once
+
+#include "monitor/cluster_table.hpp"
+#include "monitor/dispatcher.hpp"
+#include "monitor/member_list.hpp"
+#include "transport/loop_timer.hpp"
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace patroni::monitoring {
+
+/// Keeps the clusters of a Monitor current from the members' own responses, while no DCS responds.
+class MemberWatcher {
+public:
+    /// The Monitor's side. Each function may stop this object.
+    class Host {
+    public:
+        virtual ~Host() = default;
+        /// The table has all clusters that the source shows now.
+        virtual void on_clusters_listed() = 0;
+        virtual void on_cluster_unlisted(const Name& name) = 0;
+        virtual void publish_changes(WatchedCluster& cluster) = 0;
+        virtual void publish_initial_state() = 0;
+    };
+
+    /// `host` owns this object and the other arguments.
+    MemberWatcher(std::weak_ptr<Host> host, Seeds& seeds, roster::Roster& roster,
+                  ClusterTable& clusters, Dispatcher& dispatcher, boost::asio::io_context& context);
+
+    /// Begins to list the members. For a DCS that was never read, pass its error.
+    void start(std::optional<Error> store_error = std::nullopt);
+    /// Ends that. It can be started again.
+    void stop();
+
+    /// The members of this cluster are the last ones that the DCS had.
+    void on_store_lost(WatchedCluster& cluster);
+    /// For the requests of a cluster.
+    void on_answer(const Name& name, const Request& request, const Answer& answer);
+    void note_leader(const Name& name, const WatchedCluster& cluster);
+
+    /// Why no member is known or responds.
+    const std::optional<Error>& error() const noexcept { return error_; }
+    std::string problem() const { return list_ ? list_->problem() : ""; }
+    /// Why the requested cluster is missing. Empty if it may still appear.
+    const std::string& missing_reason() const noexcept { return missing_reason_; }
+    std::set<Origin> addresses() const { return list_ ? list_->addresses() : std::set<Origin>(); }
+
+private:
+    void on_own_answer(const Request& request, const Answer& answer);
+    void pass_to_overview(OverviewNeeds& overview, const Request& request, const Answer& answer);
+    void request_report();
+    void update();
+    void state_needs();
+    void make_report();
+    void on_report(const StatusReport& report);
+    void report_without_list(const Name& name, WatchedCluster& cluster);
+    bool is_wanted(const std::string& scope, const std::string& system_identifier) const;
+    bool is_followed(const ClusterStatus& status) const;
+    bool has_other_scope(const std::string& scope) const;
+    bool awaits_overview(WatchedCluster& cluster, const topology::Namesakes& namesakes);
+    bool on_namesakes(const Name& name, const topology::Namesakes& namesakes);
+    void check_unlisted_members(const ClusterStatus& status);
+    std::string why_missing(const StatusReport& report) const;
+
+    std::weak_ptr<Host> host_;
+    Seeds& seeds_;
+    roster::Roster& roster_;
+    ClusterTable& clusters_;
+    Dispatcher& dispatcher_;
+    transport::LoopTimer timer_;
+
+    OwnerId owner_ = 0;
+    std::size_t own_results_ = 0;
+    std::optional<MemberList> list_;  ///< nullopt while it is stopped.
+    std::optional<Time> report_due_;
+    Time updated_at_{};
+    bool has_cluster_ = false;                ///< In the last report.
+    std::set<Name> leaderless_;               ///< Among the selected clusters.
+    std::set<std::string> unlisted_members_;  ///< Of the requested cluster, in its last overview.
+    std::optional<Error> error_;
+    std::string missing_reason_;
+};
+
+}  // namespace patroni::monitoring

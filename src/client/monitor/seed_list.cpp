@@ -1,0 +1,89 @@
+#include "monitor/seed_list.hpp"
+
+#include "base/wall_now.hpp"
+#include "codec/member_decoder.hpp"
+#include "discovery/discover.hpp"
+#include "roster/listing.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::monitoring {
+namespace {
+
+using topology::Contact;
+using topology::Contacts;
+
+enum class SeedUse { none, spare, member };
+
+Discovery published_members(const OverviewNeeds& overview, Discovery known) {
+    if (!overview.last()) {
+        return roster::recall(std::move(known));
+    }
+    Discovery listed =
+        discovery::members_of_overview(overview.last()->member, overview.last()->overview);
+    if (!overview.is_current()) {
+        listed.seed_overview.reset();
+    }
+    roster::add_known(listed, std::move(known), Seeds::Kind::api, wall_now());
+    return listed;
+}
+
+bool has_other_member(const DiscoveredMember& member, const Contact& contact) {
+    return contact.response() != nullptr &&
+           !codec::identity_mismatch(*contact.response(), member.scope.value_or(""),
+                                     member.name.value_or(""), "")
+                .empty();
+}
+
+SeedUse use_of(const Contact& seed, const roster::Members& published, const Contacts& contacts) {
+    if (published.empty()) {
+        return SeedUse::member;
+    }
+    if (!seed.last_response || !seed.last_response->name) {  // Patroni reports it since 3.2.
+        const bool reaches_member = std::ranges::any_of(published, [&](const auto& member) {
+            const Contact& own = contacts.at(member.api);
+            return own.response() != nullptr && !has_other_member(member, own);
+        });
+        return reaches_member ? SeedUse::none : SeedUse::spare;
+    }
+    const auto same =
+        std::ranges::find(published, seed.last_response->name, &DiscoveredMember::name);
+    if (same == published.end()) {
+        return seed.response() != nullptr ? SeedUse::member : SeedUse::spare;
+    }
+    const Contact& own = contacts.at(same->api);
+    if (!own.has_result() || has_other_member(*same, own)) {
+        return SeedUse::spare;
+    }
+    // A second request would only add to the load of a slow member.
+    if (!own.failing_since || own.sign == topology::StopSign::no_response) {
+        return SeedUse::none;
+    }
+    // An earlier response says nothing about a member that has failed in the meantime.
+    const bool is_only_way = seed.response() != nullptr && seed.sent_at >= *own.failing_since;
+    return is_only_way ? SeedUse::member : SeedUse::spare;
+}
+
+}  // namespace
+
+SeedList list_by_seeds(const std::vector<Origin>& seeds, const OverviewNeeds& overview,
+                       Discovery known, const Contacts& contacts) {
+    SeedList list{published_members(overview, std::move(known)), {}};
+    list.discovery.source = to_string(Seeds::Kind::api);
+    const roster::Members published = list.discovery.members;
+    for (const Origin& seed : seeds) {
+        if (std::ranges::count(list.discovery.members, seed, &DiscoveredMember::api) > 0) {
+            continue;
+        }
+        const SeedUse use = use_of(contacts.at(seed), published, contacts);
+        if (use == SeedUse::member) {
+            list.discovery.members.emplace_back().api = seed;
+        } else if (use == SeedUse::spare) {
+            list.spare.push_back(seed);
+        }
+    }
+    return list;
+}
+
+}  // namespace patroni::monitoring

@@ -1,0 +1,70 @@
+#pragma once
+
+#include "monitor/dispatcher.hpp"
+#include "monitor/member_needs.hpp"
+#include "monitor/overview_needs.hpp"
+#include "topology/live_cluster.hpp"
+#include "transport/loop_timer.hpp"
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::monitoring {
+
+/// What the pending selections of a cluster wait for.
+enum class Awaited { nothing, member, primary };
+
+/// One cluster of a Monitor: its rules, their needs and their timer.
+class WatchedCluster {
+public:
+    /// `on_due` is called when time has passed for the rules. `dispatcher` must outlive this
+    /// object.
+    WatchedCluster(topology::LiveCluster rules, boost::asio::io_context& context,
+                   Dispatcher& dispatcher, Dispatcher::Receiver on_answer,
+                   std::function<void()> on_due);
+    ~WatchedCluster();
+    WatchedCluster(const WatchedCluster&) = delete;
+    WatchedCluster& operator=(const WatchedCluster&) = delete;
+
+    /// A cluster stays selected, because a pool does not report when it closes a connection.
+    void set_interest(Interest interest);
+    Interest interest() const noexcept { return interest_; }
+    /// Passes the needs to the Scheduler. Call it after each change.
+    void state_needs();
+
+    /// Measures the round trips that a selection lacks.
+    void measure(const std::vector<const TopologyMember*>& matching);
+    void set_hung(const HostPort& postgres, bool is_hung) { needs_.set_hung(postgres, is_hung); }
+
+    /// Until then, the first overview may still show another leader, or other names.
+    std::optional<Time> overview_awaited_until() const;
+    /// False while the first responses that this selection depends on are expected.
+    bool is_ready_for(const Selector& selector) const;
+    /// The DCS lists a failed member until its key expires, so a member must have responded once.
+    bool can_return(const TopologyMember& member) const;
+
+    topology::LiveCluster live;
+    std::shared_ptr<const Cluster> stored;  ///< In the DCS; nullptr: it has no keys there.
+    Awaited awaited = Awaited::nothing;
+
+    // These cover all clusters of its name, and are empty while the DCS responds.
+    Addresses addresses;
+    std::vector<std::shared_ptr<OverviewNeeds>> overviews;
+
+private:
+    OverviewNeeds::Facts overview_facts() const;
+
+    Dispatcher& dispatcher_;
+    OwnerId owner_;
+    std::function<void()> on_due_;
+    transport::LoopTimer timer_;
+    Interest interest_;
+    MemberNeeds needs_;
+    std::string lock_holder_;
+    Time measured_at_{};
+};
+
+}  // namespace patroni::monitoring
