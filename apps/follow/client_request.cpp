@@ -236,12 +236,14 @@ Result<ClientRequest> parse_request(std::string_view line, Value& id) {
         request = Forget{.member = fields.text("member", true),
                          .scope = fields.text("scope"),
                          .group = fields.group()};
+    } else if (ask == "observe") {
+        request = Observe{fields.boolean("replicas", true)};
     } else if (ask == "cancel") {
         request = Cancel{};
     } else {
-        fields.expect(
-            ask == "status", "ask",
-            "select, report, cancel, status, known, forget, history, config, prepare or execute");
+        fields.expect(ask == "status", "ask",
+                      "select, report, cancel, observe, status, known, forget, history, config, "
+                      "prepare or execute");
     }
     if (std::string error = fields.error(); !error.empty()) {
         return patctl::misuse(std::move(error));

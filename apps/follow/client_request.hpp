@@ -34,6 +34,10 @@ struct Report {
 };
 /// Ends the `select` with this id, which is answered with an error.
 struct Cancel {};
+/// Whether the client uses the events and the state of members other than the primary.
+struct Observe {
+    bool replicas = true;
+};
 /// The document of `patctl status`.
 struct Status {};
 /// `known_to_json`, for `--known-file`.
@@ -63,7 +67,8 @@ struct Change {
     bool execute = false;
 };
 
-using ClientRequest = std::variant<Select, Report, Cancel, Status, Known, Forget, Record, Change>;
+using ClientRequest =
+    std::variant<Select, Report, Cancel, Observe, Status, Known, Forget, Record, Change>;
 
 /// Sets `id` as soon as it is known, even if the rest is invalid.
 patroni::Result<ClientRequest> parse_request(std::string_view line, patroni::Value& id);

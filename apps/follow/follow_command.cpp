@@ -12,6 +12,7 @@
 #include "follow/input_reader.hpp"
 #include "follow/socket_clients.hpp"
 #include "monitor/known_members_writer.hpp"
+#include "monitor/monitor_impl.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -138,7 +139,7 @@ int follow(const Options& options, const patctl::ResolvedSource& source, Termina
     patroni::transport::LoopTimer first_member_timer(runtime.impl().context);
     first_member_timer.start(k_first_member_wait,
                              [&] { warn_of_missing_cluster(followed.monitor, terminal); });
-    followed.monitor.start_events([&](const patroni::TopologyEvent& event) {
+    followed.monitor.impl()->start_events([&](const patroni::TopologyEvent& event) {
         if (!event.now->members.empty()) {
             first_member_timer.stop();
         }

@@ -72,12 +72,14 @@ Follower::Follower(Followed& followed, std::function<void(const std::string&)> p
       print_(std::move(print)),
       heartbeat_timer_(followed.runtime.impl().context) {
     send_heartbeat();
-    events_ = followed_.monitor.start_events(
+    events_ = followed_.monitor.impl()->start_events(
         while_alive([this](const patroni::TopologyEvent& event) { on_event(event); }));
+    observe_replicas(true);
 }
 
 Follower::~Follower() {
     events_.cancel();
+    observer_.cancel();
     for (auto& [id, select] : selects_) {
         select.cancel();
     }
@@ -173,7 +175,8 @@ void Follower::handle(const Value& id, Select select) {
 }
 
 void Follower::handle(const Value& id, const Report& report) {
-    if (const auto cluster = followed_.monitor.topology(report.pool.scope, report.pool.group)) {
+    if (const auto cluster =
+            followed_.monitor.impl()->topology(report.pool.scope, report.pool.group)) {
         pool_guard(*cluster, report.pool.target)
             .report_error(report.postgres, report.generation, report.sqlstate);
     }
@@ -190,6 +193,20 @@ void Follower::handle(const Value& id, const Cancel&) {
         }
     }
     finish_request();  // The select or the change sends the answer.
+}
+
+void Follower::handle(const Value& id, const Observe& observe) {
+    observe_replicas(observe.replicas);
+    answer(id, Value::object());
+}
+
+/// The Monitor keeps the replicas current while it has a public listener.
+void Follower::observe_replicas(bool is_observing) {
+    patroni::Operation before = std::exchange(observer_, {});
+    if (is_observing) {
+        observer_ = followed_.monitor.start_events([](const patroni::TopologyEvent&) {});
+    }
+    before.cancel();
 }
 
 bool Follower::begin_query(const Value& id) {
@@ -297,7 +314,7 @@ void Follower::handle(const Value& id, const Change& change) {
 }
 
 Follower::Name Follower::name_of(const std::string& scope, std::optional<int> group) const {
-    const auto cluster = followed_.monitor.topology(scope, group);
+    const auto cluster = followed_.monitor.impl()->topology(scope, group);
     if (!cluster) {
         return {scope.empty() ? followed_.seeds.scope : scope, group};
     }

@@ -71,6 +71,7 @@ private:
     };
 
     void print(const patroni::Value& line) const;
+    void observe_replicas(bool is_observing);
     void send_heartbeat();
     /// The shortest one of the clusters to which this client writes; nullopt: there is none.
     std::optional<std::chrono::milliseconds> write_permission() const;
@@ -80,6 +81,7 @@ private:
     void handle(const patroni::Value& id, Select select);
     void handle(const patroni::Value& id, const Report& report);
     void handle(const patroni::Value& id, const Cancel& cancel);
+    void handle(const patroni::Value& id, const Observe& observe);
     void handle(const patroni::Value& id, const Status& status);
     void handle(const patroni::Value& id, const Known& known);
     void handle(const patroni::Value& id, const Forget& forget);
@@ -108,6 +110,7 @@ private:
     std::function<void(const std::string&)> print_;
     patroni::transport::LoopTimer heartbeat_timer_;
     patroni::Operation events_;
+    patroni::Operation observer_;
     std::map<Pool, std::unique_ptr<patroni::PoolGuard>> guards_;
     std::shared_ptr<const patroni::Topology> printed_;
     std::map<std::string, patroni::Operation> selects_;
