@@ -195,7 +195,7 @@ endforeach()
 
 # What the tests with real servers run.
 add_custom_target(test_programs)
-add_dependencies(test_programs patctl patroni-router console_day simulated-etcd capability_table
+add_dependencies(test_programs patctl patroni-router console_day simulation simulated-etcd capability_table
     member_tour monitor_tour pool_tour registrator_tour store_tour
     08_always_write 09_pool 10_near_replica 11_maintenance 13_failover failover_writer)
 

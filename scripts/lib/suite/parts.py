@@ -128,6 +128,22 @@ def postmortem(options: Options) -> list[Step]:
     return [Step("postmortem", f"{options.offline} tests/postmortem/run --cases {cases}", load, (options.short_build,), (*LAB_FILES, "tests/postmortem/*"))]
 
 
+def simulation(options: Options) -> list[Step]:
+    """many clients in virtual time: 99 seeds; with --sanitize, as in CI, 199; with --full 1,000, and three faults seen on real servers"""
+    runs = {"start-in-outage": "--scenario start-in-outage --seeds 1-6"}
+    if options.is_full:
+        options, built = options.for_long_tests, needs.PROGRAMS
+        runs |= {name: f"--scenario {name} --seeds 1-3" for name in ("killed-patroni", "hung-dcs")}
+        runs |= {name: f"--scenario {name} --clients 500" for name in ("switchover-etcd", "switchover-api", "failover-api")}
+        ranges = ["1-250", "251-500", "501-750", "751-1000"]
+    else:
+        built = options.short_build
+        ranges = ["1-99"] if options.preset == "dev" else ["1-99", "100-199"]
+    runs |= {seeds: f"--seeds {seeds}" for seeds in ranges}
+    return [Step(f"simulation/{name}", f"{OFFLINE} build/{options.preset}/bin/simulation {arguments}", Load.LAB, (built,),
+                 ("tests/simulation/*pp", "tests/support/*")) for name, arguments in runs.items()]
+
+
 def story(options: Options) -> list[Step]:
     """discovery, monitoring, switchover and failover of real clusters: Patroni 4.1 and 0.90"""
     return [Step("story", f"{options.offline} tests/integration/run -j 2 test_story_41 test_story_090", options.load,
@@ -318,6 +334,9 @@ def lease(_options: Options) -> list[Step]:
         impossible = ("*Patroni 0.90 cannot be paused", "*urls* cannot write to a healthy cluster of Patroni 0.90")
         steps += [Step(f"lease/failovers-{version}", f"{run} --times 2 kill hang", Load.LAB, needed, files, impossible),
                   Step(f"lease/faults-{version}", f"{run} --times 1 restart pause drop alone reject", Load.LAB, needed, files, impossible)]
+    crowd = "tests/lease/run --bindir build/dev/bin --crowd"
+    steps += [Step("lease/crowd", f"{crowd} --times 3", Load.LAB, needed, files),
+              Step("lease/crowd-start", f"{crowd} --times 1 --clients 20 start", Load.LAB, needed, files)]
     return steps
 
 
@@ -336,8 +355,8 @@ def failover(_options: Options) -> list[Step]:
 
 
 # Earlier parts start first. The full test begins with a part that needs the short build of the programs.
-DEFAULT: list[Part] = [source, unit, story, recorded, postmortem]
-CI: list[Part] = [source, unit, bindings, products, recorded, postmortem, story, demo, lint]
-FULL: list[Part] = [descriptors, source, unit, bindings, recorded, postmortem, demo, lint,  # servers includes story and products
+DEFAULT: list[Part] = [source, unit, story, recorded, simulation, postmortem]
+CI: list[Part] = [source, unit, bindings, products, recorded, simulation, postmortem, story, demo, lint]
+FULL: list[Part] = [descriptors, source, unit, bindings, recorded, simulation, postmortem, demo, lint,  # servers includes story and products
                     sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, distributions,
                     servers, browser, day, truth, evidence, lease, failover, patronis, incidents, systemd, chaos]
