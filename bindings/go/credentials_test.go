@@ -18,13 +18,14 @@ var allCredentials = []WatchOption{
 }
 
 // recordingProgram returns a patctl that appends its arguments and its first line of input to the
-// file PATH.log. It exits when it receives a request.
+// file PATH.log. It exits when it receives a request after observe.
 func recordingProgram(t *testing.T) string {
 	t.Helper()
 	const script = `#!/bin/sh
 echo '` + alive + `'
 read -r line
 printf '%s %s\n' "$*" "$line" >>"$0.log"
+read -r observe
 read -r request
 `
 	path := filepath.Join(t.TempDir(), "patctl")

@@ -16,6 +16,7 @@ type reader struct {
 // Events sends "current" for each cluster, then every change in order. It closes the channel when the context ends or the Watcher is closed. A
 // reader that is more than 1000 events behind gets "current" again instead.
 func (w *Watcher) Events(ctx context.Context) <-chan Event {
+	w.observeReplicas()
 	events := make(chan Event)
 	r := &reader{wake: make(chan struct{}, 1)}
 	w.mu.Lock()

@@ -33,7 +33,8 @@ type process struct {
 	ended      chan struct{} // Closed when there are no more responses.
 	isSilent   atomic.Bool   // There was no output since this was set.
 
-	credentials credentials // If they are given, they are written before the first request.
+	credentials credentials     // If they are given, they are written before the first request.
+	observed    <-chan struct{} // See Watcher.observed.
 
 	mu      sync.Mutex
 	waiting map[uint64]chan line
@@ -196,8 +197,21 @@ func (p *process) write(ctx context.Context, input *json.Encoder) {
 			return
 		}
 	}
+	observed := p.observed
+	select {
+	case <-observed:
+	default:
+		if input.Encode(observeRequest(false)) != nil {
+			return
+		}
+	}
 	for {
 		select {
+		case <-observed:
+			observed = nil
+			if input.Encode(observeRequest(true)) != nil {
+				return
+			}
 		case next := <-p.requests:
 			if input.Encode(next) != nil {
 				return

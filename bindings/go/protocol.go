@@ -49,6 +49,10 @@ type request struct {
 	Generation  *uint64           `json:"generation,omitempty"`
 	SQLState    string            `json:"sqlstate,omitempty"`
 	Command     []string          `json:"command,omitempty"`
+	Replicas    *bool             `json:"replicas,omitempty"`
 
 	maxHang time.Duration // Not sent.
 }
+
+// observeRequest has the ID 0, for which no caller waits. So the error of an older patctl is ignored.
+func observeRequest(replicas bool) request { return request{Ask: "observe", Replicas: &replicas} }

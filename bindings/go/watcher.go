@@ -31,6 +31,9 @@ type Watcher struct {
 	lastID    atomic.Uint64
 	probes    sync.Map // The *lastProbe of each probeKey.
 
+	observed    chan struct{} // Closed when the program first uses the cluster state or the events.
+	observeOnce sync.Once
+
 	mu       sync.Mutex
 	process  *process      // The last one with output.
 	lastErr  error         // Why it has ended, or nil while it is running.
@@ -191,6 +194,7 @@ func newWatcher(command, variables []string, settings watchSettings) *Watcher {
 	return &Watcher{
 		command: command, variables: func() []string { return variables }, settings: settings, life: life, end: end, changed: make(chan struct{}),
 		clusters: map[clusterKey]*Cluster{}, cleared: map[poolKey]cleared{}, sessions: map[*session]struct{}{}, readers: map[*reader]struct{}{},
+		observed: make(chan struct{}),
 	}
 }
 
@@ -212,6 +216,7 @@ func (w *Watcher) keepRunning() {
 	for number := uint64(1); w.life.Err() == nil; number++ {
 		start := time.Now()
 		p := newProcess(number, w.settings.maxSilence)
+		p.observed = w.observed
 		handle := func(received line) { w.handle(p, received) }
 		var err error
 		switch {
@@ -364,9 +369,15 @@ func (w *Watcher) update(from *process, received line) Event {
 	return event
 }
 
+// observeReplicas makes this patctl and each later one keep the state of the replicas current.
+func (w *Watcher) observeReplicas() {
+	w.observeOnce.Do(func() { close(w.observed) })
+}
+
 // Cluster returns the last known state of a cluster, or nil. An empty scope selects the only cluster. The default group of a Citus cluster is the
 // coordinator's.
 func (w *Watcher) Cluster(scope string, group ...int) *Cluster {
+	w.observeReplicas()
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	var found *Cluster

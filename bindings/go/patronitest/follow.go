@@ -114,6 +114,8 @@ func (c *Cluster) answer(ctx context.Context, to *client, q question) {
 	case q.Ask == "select":
 		c.start(func() { c.selectMember(ctx, to, q) })
 	case q.Ask == "cancel": // The Watcher ignores the late answer.
+	case q.Ask == "observe":
+		to.send("answer", fields{"id": q.ID, "answer": fields{}})
 	case q.Ask == "report":
 		p := pool{q.Postgres, q.Target}
 		isLost := slices.Contains([]string{"", "57P02", "57P03"}, q.SQLState) || strings.HasPrefix(q.SQLState, "08")

@@ -31,6 +31,8 @@ FIRST_DELAY, LONGEST_DELAY, RESET_AFTER = 0.1, 10.0, 60.0
 LONGEST_SOCKET_DELAY = 0.5
 #: Seconds to wait for the first line of the process, which usually takes milliseconds.
 START_LIMIT = 5.0
+#: No Request has this id. Its answer is ignored, because an older patctl rejects `observe`.
+OBSERVE_ID = 0
 UNKNOWN_COMMIT = "Repeat the transaction, unless it was being committed: that commit may have succeeded"
 
 T = TypeVar("T")
@@ -50,6 +52,8 @@ class Follower:
         self._longest_delay = longest_delay
         self._subscriptions: weakref.WeakSet[Subscription] = weakref.WeakSet()
         self._is_closed = False
+        #: The program has used the cluster state or the events. A child process inherits this.
+        self._observes_replicas = False
         #: The number of the process. Each process has its own generations, so connections of earlier ones are stale.
         self.run = 0
         self._reset()
@@ -96,7 +100,18 @@ class Follower:
     def known_clusters(self) -> tuple[Cluster, ...]:
         """Returns the last state of each cluster that this process has received."""
         self._resume()
+        self._observe_replicas()
         return tuple(self.clusters.values())
+
+    def _observe_replicas(self) -> None:
+        if not self._observes_replicas:
+            with self._lock:
+                self._observes_replicas = True
+                self._send_observe()
+
+    def _send_observe(self) -> None:
+        if self._channel:
+            self._channel.send(json.dumps({"id": OBSERVE_ID, "ask": "observe", "replicas": self._observes_replicas}).encode() + b"\n")
 
     def wait_for_start(self) -> None:
         """Raises ConfigurationError and closes this object if the process rejects its arguments."""
@@ -175,6 +190,7 @@ class Follower:
         subscription = Subscription()
         with self._lock:
             self.start()
+            self._observe_replicas()
             for cluster in self.clusters.values():
                 subscription.put(Event("current", cluster))
             self._subscriptions.add(subscription)
@@ -305,6 +321,7 @@ class Follower:
     def _attach(self, channel: Channel) -> None:
         with self._lock:
             self._channel = channel
+            self._send_observe()
             for number, request in self._requests.items():
                 channel.send(request.line(number))
             if self._closing.is_set():
@@ -319,6 +336,8 @@ class Follower:
         self._has_started.set()
         kind = line["event"]
         if kind == "answer":
+            if line["id"] == OBSERVE_ID:
+                return
             self.last_error = ""
             request = self._requests.get(line["id"])
             if request:

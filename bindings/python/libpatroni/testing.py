@@ -284,7 +284,7 @@ class FakeCluster:
             elif ask == "cancel":
                 if client.waiting.pop(number, None):
                     client.fail(number, "cancelled", "the question was cancelled")
-            elif ask == "report":
+            elif ask in ("report", "observe"):
                 client.send("answer", id=number, answer={})
             else:
                 client.fail(number, "unsupported", f"a FakeCluster does not support {ask}")

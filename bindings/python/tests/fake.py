@@ -35,8 +35,15 @@ member = {"name": f"pg{STARTS}", "postgres": postgres, "writable": True, "new_fi
 cluster = {"kind": "with_leader", "writable": member["name"], "members": [member], "new_field": [1]}
 send(event="current", scope="demo", cluster=cluster, new_field={})
 send(event="unknown_event", scope="demo")
+observed = []
 for line in sys.stdin:
     request = json.loads(line)
+    if request["ask"] == "observe":  # Release 0.4.0 rejects it.
+        observed.append(request["replicas"])
+        send(event="answer", id=request["id"], error={"kind": "config", "message": "ask: expected select", "delivery": "not_sent"})
+        if KIND == "always_crashes":
+            os._exit(3)
+        continue
     if KIND == "crashes" and STARTS == 1:
         os._exit(3)
     if request["ask"] == "select" and KIND == "finds_nothing":
@@ -45,6 +52,8 @@ for line in sys.stdin:
     elif request["ask"] == "select":
         answer = {"scope": "demo", "group": None, "postgres": postgres, "generation": 1, "member": member, "new_field": 1}
         send(event="answer", id=request["id"], answer=answer)
+    if request["ask"] == "status":
+        send(event="answer", id=request["id"], answer={"clusters": [], "observed": observed})
     if request["ask"] == "known":
         send(event="answer", id=request["id"], answer={"known": '"ü"\n' * 300_000})
     if request["ask"] == "report":

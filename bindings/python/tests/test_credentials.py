@@ -76,12 +76,11 @@ def test_each_process_gets_the_credentials_first(recorder: str) -> None:
         assert start_of(recorder, 3)["line"] == credentials
 
 
-def test_without_credentials_an_older_patctl_gets_nothing_new(recorder: str) -> None:
-    with Monitor("etcd3://127.0.0.1:1", program=recorder, api_password=None, consul_token="") as monitor:
-        monitor._follower.send(monitor._status(dict))
+def test_without_credentials_an_older_patctl_gets_no_new_option(recorder: str) -> None:
+    with Monitor("etcd3://127.0.0.1:1", program=recorder, api_password=None, consul_token=""):
         start = start_of(recorder, 1)
         assert OPTION not in start["arguments"]
-        assert start["line"]["ask"] == "status"
+        assert start["line"]["ask"] == "observe"
 
 
 def test_a_shared_socket_refuses_credentials(tmp_path: pathlib.Path) -> None:

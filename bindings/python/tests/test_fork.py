@@ -133,3 +133,20 @@ def test_a_pool_belongs_to_the_process_that_opens_it(fake, monkeypatch, in_child
         in_child(work)
         assert not select.select(server.sessions[:1], [], [], 0)[0], "the child has ended the session of its parent"
     server.close()
+
+
+@pytest.mark.parametrize("is_observing", [False, True])
+def test_a_child_observes_the_replicas_if_its_parent_did(fake, in_child, is_observing):
+    monitor = fake("works")
+    if is_observing:
+        monitor.cluster()
+    monitor.select()
+
+    def work():
+        assert monitor.status()["observed"] == [is_observing]
+        monitor.cluster()
+        assert monitor.status()["observed"][-1]
+        monitor.close()
+
+    in_child(work)
+    assert monitor.status()["observed"][-1] == is_observing
