@@ -220,9 +220,9 @@ void MemberWatcher::update() {
 
 void MemberWatcher::make_report() {
     const bool is_first = !list_->has_reported();
-    auto report = list_->report(steady_now());
+    const auto report = list_->report(steady_now());
     if (!report) {
-        error_ = std::move(report).error();
+        error_ = report.error();
     } else {
         // What an earlier run knew of the other containers can be out of date.
         if (is_first && !has_leader(*report, seeds_.scope)) {

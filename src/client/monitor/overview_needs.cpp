@@ -86,11 +86,20 @@ bool OverviewNeeds::contradicts_overview(const Contact& contact) const {
 /// A client must know a member before the primary fails. That can wait while it knows another one,
 /// which would name the new leader.
 void OverviewNeeds::note_standbys(const MemberStatus& leader, Time now) {
-    const std::set<std::string> standbys = topology::standbys_of(leader);
-    if (!standbys_) {
+    using topology::Standby;
+    const auto is_unlisted = [this](const Standby& standby) {
+        return std::ranges::count(last_->overview.members, standby.name, &PublishedMember::name) ==
+               0;
+    };
+    const std::set<Standby> standbys = topology::standbys_of(leader);
+    if (!standbys_) {  // A replica has sent the overview.
         standbys_ = standbys;
+        std::erase_if(*standbys_, is_unlisted);
     }
-    const auto is_known = [this](const std::string& one) { return standbys_->contains(one); };
+    const auto is_known = [this](const Standby& standby) { return standbys_->contains(standby); };
+    lacks_standby_ = std::ranges::any_of(standbys, [&](const Standby& standby) {
+        return !is_known(standby) && is_unlisted(standby);
+    });
     if (std::ranges::all_of(standbys, is_known)) {
         return;
     }
@@ -183,6 +192,9 @@ std::optional<OverviewNeeds::Caution> OverviewNeeds::wanted(const Contact& membe
         return std::nullopt;
     }
     if (!last_) {
+        return Caution::reaches_dcs;
+    }
+    if (lacks_standby_ && facts.lock_read_due) {  // It decides whether writes must wait.
         return Caution::reaches_dcs;
     }
     if (topology::sees_no_lock(*member.response()) && leaderless_since_) {
@@ -314,6 +326,7 @@ void OverviewNeeds::on_overview(const Origin& member, Result<ClusterOverview> ov
     refresh_due_ = now + with_jitter(change_due_ ? k_follow_up_time : k_refresh_time);
     outdated_at_ = change_due_ = standby_due_ = std::nullopt;
     standbys_.reset();
+    lacks_standby_ = false;
     if (const auto leader = responding_leader(contacts)) {
         standbys_ = topology::standbys_of(*contacts.at(leader).response());
     }
@@ -336,7 +349,7 @@ std::optional<Time> OverviewNeeds::awaited_until(Time now) const {
 }
 
 topology::OverviewFacts OverviewNeeds::facts() const {
-    topology::OverviewFacts facts{config_, std::nullopt, nullptr, standby_due_.has_value()};
+    topology::OverviewFacts facts{config_, std::nullopt, nullptr, lacks_standby_};
     if (is_current()) {
         facts.read_at = last_->at;
         facts.leader = last_->overview.leader();

@@ -11,7 +11,6 @@
 #include <cstdint>
 #include <optional>
 #include <set>
-#include <string>
 
 namespace patroni::monitoring {
 
@@ -92,8 +91,9 @@ private:
     bool is_starting_ = true;  ///< The first reads are in progress, or may begin in a moment.
 
     std::optional<Read> last_;
-    std::optional<std::set<std::string>> standbys_;  ///< That the last read covers.
-    std::optional<Time> outdated_at_;                ///< The last change of the leadership.
+    std::optional<std::set<topology::Standby>> standbys_;  ///< That the last read covers.
+    bool lacks_standby_ = false;                           ///< See OverviewFacts.
+    std::optional<Time> outdated_at_;                      ///< The last change of the leadership.
     std::optional<Time> leaderless_since_;
     std::optional<Time> standby_due_;  ///< To list a new standby.
     std::optional<Time> change_due_;   ///< To show a change to an observer.

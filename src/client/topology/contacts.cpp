@@ -101,12 +101,11 @@ bool runs_as_leader(const MemberStatus& status) {
            (status.role == Role::primary || status.role == Role::standby_leader);
 }
 
-std::set<std::string> standbys_of(const MemberStatus& status) {
-    std::set<std::string> standbys;
+std::set<Standby> standbys_of(const MemberStatus& status) {
+    std::set<Standby> standbys;
     for (const ReplicationConnection& connection : status.replication) {
         if (!is_backup_tool(connection)) {
-            standbys.insert(connection.application_name + " " +
-                            connection.client_address.value_or(""));
+            standbys.insert({connection.application_name, connection.client_address.value_or("")});
         }
     }
     return standbys;

@@ -6,6 +6,7 @@
 #include <patroni/url.hpp>
 
 #include <chrono>
+#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -28,8 +29,14 @@ StopSign stop_sign(const Error& error);
 /// True if the member runs as primary or as standby leader.
 bool runs_as_leader(const MemberStatus& status);
 
-/// The replication connections of a member that can come from other members, as "name address".
-std::set<std::string> standbys_of(const MemberStatus& status);
+struct Standby {
+    std::string name;
+    std::string address;
+
+    friend auto operator<=>(const Standby&, const Standby&) = default;
+};
+/// The replication connections of a member that can come from other members.
+std::set<Standby> standbys_of(const MemberStatus& status);
 
 /// The last `GET /patroni` of a Monitor at one address.
 struct Contact {

@@ -85,6 +85,16 @@ TEST_F(RequestsWithMemberUrls, AWriterKnowsANewMemberBeforeItIsNeeded) {
     EXPECT_EQ(select(), "pg3");
 }
 
+TEST_F(RequestsWithMemberUrls, AWriterListsANewMemberWhenThePrimaryFails) {
+    ASSERT_EQ(select(), "pg1");
+    respond("pg3", "role: replica");
+    respond("pg1",
+            "role: primary, replication: [{application_name: pg2}, {application_name: pg3}]");
+    world_.run_for(6s);
+    change("{answers: {pg1: refused}}");
+    EXPECT_THAT(requests_in(15s), Contains("pg3 /patroni"));
+}
+
 TEST_F(RequestsWithMemberUrls, AReplicaNamesALeaderThatIsNew) {
     ASSERT_EQ(select(), "pg1");
     change(
