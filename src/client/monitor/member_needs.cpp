@@ -75,6 +75,7 @@ std::vector<Need> MemberNeeds::update(const Facts& facts, Time now) {
     }
     Needs needs;
     if (!facts.interest.is_any()) {
+        poll_.reset();
         return needs;
     }
     add_probes(facts, now, needs);
@@ -218,7 +219,9 @@ void MemberNeeds::add_search(const Facts& facts, Time now, Needs& needs) {
 
 void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
     if (!facts.interest.is_observed || facts.addresses.empty()) {
-        poll_.reset();
+        if (poll_ && now >= poll_->next_at) {  // Until then, a new observer needs no new poll.
+            poll_.reset();
+        }
         first_poll_until_.reset();
         return;
     }

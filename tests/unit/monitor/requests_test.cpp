@@ -122,6 +122,18 @@ TEST_F(RequestsWithMemberUrls, AnObserverSeesChangesOfReplicasUntilItStops) {
     EXPECT_THAT(requests_in(2min), Each("pg1 /patroni"));
 }
 
+TEST_F(RequestsWithMemberUrls, BriefObserversShareAPoll) {
+    ASSERT_EQ(select(), "pg1");
+    members_.requests.clear();
+    for (int second = 0; second < 60; ++second) {
+        Operation events = monitor_.start_events([](const TopologyEvent&) {});
+        world_.run_for(100ms);
+        events.cancel();
+        world_.run_for(900ms);
+    }
+    EXPECT_LE(std::ranges::count(members_.requests, "pg2 /patroni"), 6);
+}
+
 TEST_F(RequestsWithMemberUrls, AFirstReadDoesNotTrustOldResponses) {
     ASSERT_EQ(select(), "pg1");
     respond("pg2", "role: replica, tags: {noloadbalance: true}");
