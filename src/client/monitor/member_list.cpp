@@ -190,9 +190,7 @@ void MemberList::note_addresses(const Discovery& listed) {
             unplaced_.insert(*member.api);
         }
     }
-    for (const Origin& seed : spare_) {
-        members_.try_emplace(seed);
-    }
+    members_.insert(spare_.begin(), spare_.end());
     std::erase_if(unlisted_, [this](const auto& entry) {
         return !members_.contains(entry.first) || contacts_.at(entry.first).number != entry.second;
     });

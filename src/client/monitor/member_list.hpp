@@ -57,7 +57,7 @@ public:
     /// nullptr unless the source has member URLs.
     OverviewNeeds* overview_of_seeds() const noexcept { return overview_of_seeds_.get(); }
     /// See `SeedList::spare`.
-    const std::vector<Origin>& spare_seeds() const noexcept { return spare_; }
+    const Addresses& spare_seeds() const noexcept { return spare_; }
     /// All addresses whose results are in use.
     std::set<Origin> addresses() const;
     std::size_t size() const noexcept { return members_.size() + skipped_.size(); }
@@ -89,7 +89,7 @@ private:
     std::set<std::pair<std::string, Origin>> containers_;  ///< Of the last listing, with their IDs.
     Addresses members_;
     roster::Members skipped_;
-    std::vector<Origin> spare_;
+    Addresses spare_;
     std::set<Origin> new_containers_;  ///< Since the last report.
     std::set<Origin> unplaced_;        ///< They have never responded.
     /// Containers that have just left the listing, with the `Contact::number` from before that.

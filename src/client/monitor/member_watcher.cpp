@@ -54,7 +54,7 @@ bool is_news(const topology::Contact& contact, const WatchedCluster& cluster) {
     return shows_free_lock || cluster.interest().is_observed;  // Its lag has changed.
 }
 
-Addresses addresses_of(const topology::Namesakes& clusters, const std::vector<Origin>& spare) {
+Addresses addresses_of(const topology::Namesakes& clusters, const Addresses& spare) {
     Addresses addresses;
     for (const ClusterStatus* cluster : clusters) {
         for (const MemberHealth& member : cluster->members) {
@@ -63,9 +63,7 @@ Addresses addresses_of(const topology::Namesakes& clusters, const std::vector<Or
             }
         }
     }
-    for (const Origin& seed : spare) {
-        addresses.try_emplace(seed);
-    }
+    addresses.insert(spare.begin(), spare.end());
     return addresses;
 }
 

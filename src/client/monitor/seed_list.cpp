@@ -65,11 +65,23 @@ SeedUse use_of(const Contact& seed, const roster::Members& published, const Cont
     return is_only_way ? SeedUse::member : SeedUse::spare;
 }
 
+/// A hung PostgreSQL lets the member key expire. The check for a hang still needs its address.
+std::optional<HostPort> postgres_behind(const Origin& seed, const Contact& contact,
+                                        const roster::Members& known) {
+    const auto name = contact.last_response ? contact.last_response->name : std::nullopt;
+    for (const DiscoveredMember& member : known) {
+        if (member.name && member.postgres && (name ? member.name == name : member.api == seed)) {
+            return member.postgres;
+        }
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 SeedList list_by_seeds(const std::vector<Origin>& seeds, const OverviewNeeds& overview,
-                       Discovery known, const Contacts& contacts) {
-    SeedList list{published_members(overview, std::move(known)), {}};
+                       const Discovery& known, const Contacts& contacts) {
+    SeedList list{published_members(overview, known), {}};
     list.discovery.source = to_string(Seeds::Kind::api);
     const roster::Members published = list.discovery.members;
     for (const Origin& seed : seeds) {
@@ -77,10 +89,13 @@ SeedList list_by_seeds(const std::vector<Origin>& seeds, const OverviewNeeds& ov
             continue;
         }
         const SeedUse use = use_of(contacts.at(seed), published, contacts);
+        const auto postgres = postgres_behind(seed, contacts.at(seed), known.members);
         if (use == SeedUse::member) {
-            list.discovery.members.emplace_back().api = seed;
+            DiscoveredMember& member = list.discovery.members.emplace_back();
+            member.api = seed;
+            member.postgres = postgres;
         } else if (use == SeedUse::spare) {
-            list.spare.push_back(seed);
+            list.spare.emplace(seed, postgres);
         }
     }
     return list;

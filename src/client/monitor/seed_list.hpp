@@ -13,7 +13,7 @@ namespace patroni::monitoring {
 struct SeedList {
     Discovery discovery;
     /// Seeds that are no members of `discovery`, but can lead to one that this host does not reach.
-    std::vector<Origin> spare;
+    Addresses spare;
 };
 
 /// The members are those of the last overview, or else the `known` ones, or else the seeds.
@@ -21,6 +21,6 @@ struct SeedList {
 /// A seed that no member publishes is usually a host name or a load balancer. It counts as a member
 /// only if it is the only way to that member: a tunnel, or a primary without a member key.
 SeedList list_by_seeds(const std::vector<Origin>& seeds, const OverviewNeeds& overview,
-                       Discovery known, const topology::Contacts& contacts);
+                       const Discovery& known, const topology::Contacts& contacts);
 
 }  // namespace patroni::monitoring

@@ -122,6 +122,18 @@ TEST_F(RequestsWithMemberUrls, AnObserverSeesChangesOfReplicasUntilItStops) {
     EXPECT_THAT(requests_in(2min), Each("pg1 /patroni"));
 }
 
+TEST_F(RequestsWithMemberUrls, ASeedIsCheckedForAHangAfterItsKeyHasExpired) {
+    members_.listen(world_.port({"alias", 8008}), "pg2");
+    const Monitor observer(world_.add_client().runtime,
+                           Seeds::api("http://alias:8008,http://pg1:8008").value());
+    observer.topology();
+    ASSERT_EQ(select(), "pg1");
+    world_.port(ScriptedMembers::postgres_of("pg2")).set_accepting(false);
+    change("{keys: {pg2: gone}}");
+    EXPECT_THAT(requests_in(5min), Not(Contains("pg2 /patroni")));
+    EXPECT_EQ(observer.topology()->find("pg2")->role, Role::gone);
+}
+
 TEST_F(RequestsWithMemberUrls, BriefObserversShareAPoll) {
     ASSERT_EQ(select(), "pg1");
     members_.requests.clear();

@@ -122,6 +122,11 @@ void ScriptedMembers::apply(const Value& phase) {
     }
     for (const auto& [name, key] : fields(phase.find("keys"))) {
         add_member(name);
+        if (is_word(key, "gone")) {
+            without_key_.insert(name);
+        } else {
+            without_key_.erase(name);
+        }
     }
     for (const auto& [name, answer] : fields(phase.find("answers"))) {
         add_member(name);
@@ -148,12 +153,16 @@ void ScriptedMembers::set_answer(const std::string& member, const Value& answer)
     if (is_word(answer, "refused")) {
         return port.close();
     }
-    port.listen([this, member](const std::shared_ptr<VirtualSocket>& socket) {
-        socket->on_change = [this, member, socket] { serve(member, *socket); };
-    });
+    listen(port, member);
     port.backlog = is_word(answer, "queue_full") ? 0 : 1000;
     port.set_accepting(!is_word(answer, "silent") && !is_word(answer, "queue_full") &&
                        !is_word(answer, "timeout"));
+}
+
+void ScriptedMembers::listen(VirtualPort& port, const std::string& member) {
+    port.listen([this, member](const std::shared_ptr<VirtualSocket>& socket) {
+        socket->on_change = [this, member, socket] { serve(member, *socket); };
+    });
 }
 
 void ScriptedMembers::set_postgres(const std::string& member, bool accepts) {
@@ -210,6 +219,9 @@ std::string ScriptedMembers::status_document(const std::string& member) const {
 std::string ScriptedMembers::overview_document() const {
     Value rows = Value::array();
     for (const auto& [name, response] : answers_) {
+        if (without_key_.contains(name)) {
+            continue;
+        }
         const Value* leader = overview_.find("leader");
         const bool is_leader = leader != nullptr && is_word(*leader, name);
         Value row = Value::object({{"name", name},

@@ -57,6 +57,8 @@ public:
     explicit ScriptedMembers(VirtualWorld& world) : world_(world) {}
 
     void apply(const Value& phase);
+    /// Serves the member's REST API on this port too.
+    void listen(VirtualPort& port, const std::string& member);
 
     static Origin api_of(const std::string& member) { return {false, {member, 8008}}; }
     static HostPort postgres_of(const std::string& member) { return {member, 5432}; }
@@ -76,6 +78,7 @@ private:
 
     VirtualWorld& world_;
     std::map<std::string, Value> answers_;
+    std::set<std::string> without_key_;
     Value overview_;  ///< The leader in `GET /cluster`.
     Value config_ = Value::object();
 };
