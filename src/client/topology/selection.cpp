@@ -170,7 +170,8 @@ std::string no_match_reason(const Topology& topology, const Selector& selector) 
     }
     if (selector.target == Target::primary && writable != nullptr && !writable->postgres) {
         return "the primary " + shown_word(writable->name) +
-               " has no known PostgreSQL address. Its member key may have expired: run patctl "
+               " has no known PostgreSQL address. The DCS may be down, or its member key may have "
+               "expired: run patctl "
                "status. With Patroni before 1.6.1, use the DCS as the source, or registrator with "
                "an entry for port 5432";
     }
