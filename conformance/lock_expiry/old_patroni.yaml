@@ -7,4 +7,4 @@ phases:
   - {at: 19.9s, expect: {route: open pg1}}
   - {at: 20.1s, expect: {route: hold, cut: [pg1]}}
   - {at: 69.9s, expect: {route: hold}}
-  - {at: 73s, expect: {route: open pg1}}
+  - {at: 75.1s, expect: {route: open pg1}}

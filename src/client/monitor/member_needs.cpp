@@ -229,7 +229,9 @@ void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
         start_polls(facts, now);
     }
     Poll& poll = *poll_;
-    if (!poll.leader_from && !search_from_) {
+    if (search_from_) {  // The replicas follow a new leader a moment after it was found.
+        poll.next_at = now + k_search_spread + random_part_of(k_search_spread);
+    } else if (!poll.leader_from) {
         Time due = poll.next_at;
         if (facts.is_awaited) {
             due = std::min(due, poll.others_from.value_or(lost_at_) + k_search_interval);

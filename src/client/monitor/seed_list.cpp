@@ -16,16 +16,27 @@ using topology::Contacts;
 
 enum class SeedUse { none, spare, member };
 
+/// Its gone members stay. Otherwise they would leave and join with each leader change.
+void drop_overview(Discovery& listed) {
+    for (const GoneMember& gone : listed.seed_overview->gone) {
+        if (std::ranges::count(listed.members, gone.name, &DiscoveredMember::name) == 0) {
+            listed.members.push_back(
+                roster::as_missing(gone, listed.seed_overview->scope, wall_now()));
+        }
+    }
+    listed.seed_overview.reset();
+}
+
 Discovery published_members(const OverviewNeeds& overview, Discovery known) {
     if (!overview.last()) {
         return roster::recall(std::move(known));
     }
     Discovery listed =
         discovery::members_of_overview(overview.last()->member, overview.last()->overview);
-    if (!overview.is_current()) {
-        listed.seed_overview.reset();
-    }
     roster::add_known(listed, std::move(known), Seeds::Kind::api, wall_now());
+    if (!overview.is_current()) {
+        drop_overview(listed);
+    }
     return listed;
 }
 

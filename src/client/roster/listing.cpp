@@ -54,16 +54,6 @@ void add_gone(ClusterOverview& overview, const DiscoveredMember& member) {
     }
 }
 
-DiscoveredMember as_missing(const GoneMember& gone, const std::optional<std::string>& scope,
-                            WallTime now) {
-    return {.name = gone.name,
-            .scope = scope,
-            .api = gone.api,
-            .postgres = gone.postgres,
-            .registrator = {},
-            .seen_at = now};
-}
-
 /// A former leader without a member key may still run as a second primary.
 void query_former_leaders(Discovery& listed, WallTime now) {
     const auto add = [&](const std::optional<std::string>& scope,
@@ -179,6 +169,16 @@ void add_known(Discovery& listed, Discovery known, Seeds::Kind source, WallTime 
         }
     }
     query_former_leaders(listed, now);
+}
+
+DiscoveredMember as_missing(const GoneMember& gone, const std::optional<std::string>& scope,
+                            WallTime now) {
+    return {.name = gone.name,
+            .scope = scope,
+            .api = gone.api,
+            .postgres = gone.postgres,
+            .registrator = {},
+            .seen_at = now};
 }
 
 Discovery recall(Discovery known) {

@@ -26,6 +26,10 @@ Discovery with_keys(Discovery known, Seeds::Kind source);
 /// and former leaders become members to query. The others become `gone` members of their cluster.
 void add_known(Discovery& listed, Discovery known, Seeds::Kind source, WallTime now);
 
+/// Turns a gone member into one to query.
+DiscoveredMember as_missing(const GoneMember& gone, const std::optional<std::string>& scope,
+                            WallTime now);
+
 /// Returns the members to query while the source does not respond.
 Discovery recall(Discovery known);
 

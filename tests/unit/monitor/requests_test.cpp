@@ -134,6 +134,31 @@ TEST_F(RequestsWithMemberUrls, ASeedIsCheckedForAHangAfterItsKeyHasExpired) {
     EXPECT_EQ(observer.topology()->find("pg2")->role, Role::gone);
 }
 
+TEST_F(RequestsWithMemberUrls, AStoppedMemberDoesNotLeaveAndJoinInASwitchover) {
+    respond("pg3", "role: replica");
+    std::vector<TopologyEvent::Kind> kinds;
+    monitor_.start_events([&](const TopologyEvent& event) { kinds.push_back(event.kind); });
+    world_.run_for(10s);
+    change("{keys: {pg3: gone}, answers: {pg3: refused}}");
+    world_.run_for(2min);
+    change(
+        "{overview: {leader: pg2, timeline: 2}, answers: {pg1: {role: replica, timeline: 2}, "
+        "pg2: {role: primary, timeline: 2}}}");
+    world_.run_for(2min);
+    EXPECT_EQ(select(), "pg2");
+    EXPECT_THAT(kinds, Not(Contains(TopologyEvent::Kind::member_joined)));
+}
+
+TEST_F(RequestsWithMemberUrls, ReplicasArePolledSoonAfterASwitchover) {
+    ASSERT_EQ(select({.target = Selector::Target::replica}), "pg2");
+    change("{answers: {pg1: {role: replica, state: starting}, pg2: {role: primary, timeline: 2}}}");
+    while (monitor_.topology()->writable != "pg2") {
+        ASSERT_LT(world_.now(), 20s);
+        world_.run_for(10ms);
+    }
+    EXPECT_THAT(requests_in(6s), Contains("pg1 /patroni"));
+}
+
 TEST_F(RequestsWithMemberUrls, BriefObserversShareAPoll) {
     ASSERT_EQ(select(), "pg1");
     members_.requests.clear();
