@@ -181,8 +181,9 @@ TEST(Politeness, AMonitorWithoutPrimaryAsksTwiceASecond) {
     lab.sim.kill("batman/pg1");
     lab.sim.expire();
     const auto start = std::chrono::steady_clock::now();
+    // The search reaches each member at a random time within three seconds.
     EXPECT_TRUE(
-        thrown_by([&] { Monitor(lab.seeds(Kind::members)).select({}, milliseconds(2000)); }));
+        thrown_by([&] { Monitor(lab.seeds(Kind::members)).select({}, milliseconds(6000)); }));
     const auto looks = static_cast<std::size_t>(
         (std::chrono::steady_clock::now() - start) / milliseconds(400) + 1);
     for (const auto* name : {"pg2", "pg3"}) {

@@ -79,8 +79,11 @@ TEST_F(OverviewReads, AreRareWithoutAChange) {
 
 TEST_F(OverviewReads, ThatCanWaitNeedARecentContact) {
     read();
-    time_ += 37s;
-    reach_dcs();
+    // The time at which the next read is due is random.
+    for (int second = 0; second < 37 && decide().candidates.empty(); ++second) {
+        time_ += 1s;
+        reach_dcs();
+    }
     EXPECT_FALSE(decide().candidates.empty());
     time_ += 4s;
     EXPECT_THAT(decide().candidates, IsEmpty());
