@@ -16,6 +16,18 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// How a replica keeps up with its leader.
+enum class ReplicaProgress {
+    unknown,       ///< There is no evidence, or the member is no replica.
+    follows,       ///< It soon reaches the position that the leader had.
+    behind,        ///< It advances, but does not keep pace.
+    stands_still,  ///< It does not stream, or its received or replayed position is stuck.
+    diverged,      ///< Its history differs from the leader's, so it can have discarded data.
+};
+
+/// "unknown", "follows", "behind", "stands_still", "diverged".
+std::string_view to_string(ReplicaProgress progress) noexcept;
+
 /// One member of a Topology. Its facts are published ones, completed by the queries of the Monitor.
 struct TopologyMember {
     std::string name;
@@ -28,9 +40,9 @@ struct TopologyMember {
     bool holds_lock = false;  ///< It holds the leader lock.
     bool writable = false;    ///< True for `Topology::writable`.
     std::optional<std::int64_t> timeline;
-    /// Bytes behind the leader's last published position: the receive lag or the replay lag,
-    /// whichever is larger. Both positions can be one HA loop old (`loop_wait`, 10 s by default).
-    /// nullopt if either is unknown.
+    /// Bytes behind an earlier position of the leader: the receive lag or the replay lag, whichever
+    /// is larger. It can be one HA loop old (`loop_wait`, 10 s by default). nullopt if a position
+    /// is unknown, or the member has diverged.
     std::optional<std::uint64_t> lag;
     Value tags;  ///< An object, or null.
     /// The average response time of its REST API. If that does not respond, it is the time to
@@ -50,6 +62,8 @@ struct TopologyMember {
     std::string patroni_name = {};
     /// The name that registrator has for it; empty with any other source.
     std::string alias = {};
+    /// A diverged replica is never selected, and one that stands still only if no other matches.
+    ReplicaProgress progress = ReplicaProgress::unknown;
 
     friend bool operator==(const TopologyMember&, const TopologyMember&) = default;
 };
@@ -138,8 +152,8 @@ struct Selector {
         any,             ///< Any running member.
     };
     Target target = Target::primary;
-    /// The maximum lag of a replica in bytes. Replicas with unknown lag are excluded. nullopt: no
-    /// limit.
+    /// The maximum lag of a replica in bytes, including WAL that it has not replayed. Replicas with
+    /// unknown lag are excluded. nullopt: no limit.
     std::optional<std::uint64_t> max_lag_bytes = std::nullopt;
     /// The member must have all of these tags, compared as text.
     std::vector<std::pair<std::string, std::string>> tags = {};

@@ -66,6 +66,11 @@ std::string_view to_string(TopologyEvent::Kind kind) noexcept {
                "ended", "draining"});
 }
 
+std::string_view to_string(ReplicaProgress progress) noexcept {
+    return name_of<ReplicaProgress::diverged>(
+        progress, {"unknown", "follows", "behind", "stands_still", "diverged"});
+}
+
 std::string_view to_string(Selector::Target target) noexcept {
     return name_of<Selector::Target::any>(
         target, {"primary", "replica", "sync", "async", "standby_leader", "any"});
