@@ -13,6 +13,23 @@
 #include <utility>
 
 namespace patroni {
+namespace {
+
+/// Members whose round trip is this much longer than the shortest one count as equally near, as in
+/// the drivers of MongoDB.
+constexpr std::chrono::milliseconds k_near{15};
+
+const TopologyMember& nearest(const std::vector<const TopologyMember*>& members,
+                              std::size_t random) {
+    const auto distance = [](const TopologyMember* member) { return *member->round_trip; };
+    const auto limit = distance(*std::ranges::min_element(members, {}, distance)) + k_near;
+    std::vector<const TopologyMember*> near;
+    std::ranges::copy_if(members, std::back_inserter(near),
+                         [&](const auto* member) { return distance(member) <= limit; });
+    return *near[random % near.size()];
+}
+
+}  // namespace
 
 int ClusterWatcher::add(Selector selector, std::chrono::milliseconds timeout,
                         SelectionCallback done) {
@@ -118,7 +135,7 @@ std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector
         clusters_.set_default_scope(topology->scope);
     }
     Selection selection;
-    selection.member = topology::nearest(matching, random_engine()());
+    selection.member = nearest(matching, random_engine()());
     selection.postgres = *selection.member.postgres;
     selection.topology = topology;
     return selection;

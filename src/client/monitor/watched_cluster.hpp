@@ -37,6 +37,8 @@ public:
 
     /// Measures the round trips that a selection lacks.
     void measure(const std::vector<const TopologyMember*>& matching);
+    /// Measures it even if it has a round trip. Call `state_needs` afterwards.
+    void measure_again(const TopologyMember& member, Time now) { needs_.measure(member, now); }
     void set_hung(const HostPort& postgres, bool is_hung) { needs_.set_hung(postgres, is_hung); }
 
     /// Until then, the first overview may still show another leader, or other names.

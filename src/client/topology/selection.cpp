@@ -12,10 +12,6 @@ namespace {
 
 using Target = Selector::Target;
 
-/// Members whose round trip is this much longer than the shortest one count as equally near, as in
-/// the drivers of MongoDB.
-constexpr std::chrono::milliseconds k_near{15};
-
 /// Patroni before 3.0.4 publishes "running" for a standby, later versions how it receives its WAL.
 /// A standby that only restores from the archive is late by a whole segment.
 bool has_running_state(const TopologyMember& member) {
@@ -142,16 +138,6 @@ std::vector<const TopologyMember*> matching_members(const Topology& topology,
         return matching_members(topology, {.target = Target::primary, .names = selector.names});
     }
     return matching;
-}
-
-const TopologyMember& nearest(const std::vector<const TopologyMember*>& members,
-                              std::size_t random) {
-    const auto distance = [](const TopologyMember* member) { return *member->round_trip; };
-    const auto limit = distance(*std::ranges::min_element(members, {}, distance)) + k_near;
-    std::vector<const TopologyMember*> near;
-    std::ranges::copy_if(members, std::back_inserter(near),
-                         [&](const auto* member) { return distance(member) <= limit; });
-    return *near[random % near.size()];
 }
 
 bool may_match_later(const Topology& topology, const Selector& selector) {

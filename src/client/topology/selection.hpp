@@ -27,11 +27,6 @@ std::string mismatch_reason(const Topology& topology, const TopologyMember& memb
 bool is_requested(const Topology& topology, const std::string& name,
                   const std::vector<std::string>& names);
 
-/// Returns the member with the shortest round trip, or one that is about as near, by `random`.
-/// `members` must not be empty, and all must have a round trip.
-const TopologyMember& nearest(const std::vector<const TopologyMember*>& members,
-                              std::size_t random);
-
 /// False if no member will ever match: a standby cluster accepts no writes. The reason is
 /// `Topology::why_not_writable`.
 bool may_match_later(const Topology& topology, const Selector& selector);
