@@ -112,6 +112,12 @@ bool is_primary_unresponsive(const ClusterStatus& cluster) {
     });
 }
 
+bool is_primary_replaced(const ClusterStatus& cluster) {
+    const MemberHealth* primary = cluster.leader();
+    return cluster.lock_holder && primary != nullptr &&
+           primary->has_reason(problem_kind::without_lock);
+}
+
 bool fails_writers(const ClusterStatus& cluster) {
     return topology::commit_path(cluster).is_blocked() ||
            cluster.has_problem(problem_kind::read_only) ||
@@ -126,7 +132,8 @@ bool accepts_writes(const ClusterStatus& cluster) {
         return false;
     }
     if (cluster.has_problem(problem_kind::service_address) || is_primary_misaddressed(cluster) ||
-        is_primary_unresponsive(cluster) || fails_writers(cluster)) {
+        is_primary_unresponsive(cluster) || is_primary_replaced(cluster) ||
+        fails_writers(cluster)) {
         return false;
     }
     const MemberHealth* primary = cluster.leader();

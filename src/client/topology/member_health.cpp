@@ -104,6 +104,8 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
     if (published.lock_known() && (record != nullptr || !published.lock_holder())) {
         row.holds_lock = published.lock_holder() && record != nullptr &&
                          record->name == *published.lock_holder();
+    } else if (published.lock_known() && member.seen_at && !is_found_by_address(member)) {
+        row.holds_lock = member.name == published.lock_holder();  // Its member key has expired.
     }
     if (record != nullptr) {
         row.pod = record->pod;

@@ -218,6 +218,17 @@ TEST(Verdict, PrimaryWithoutLock) {
     EXPECT_EQ(cluster.primary, "p") << "the lock is not the primary";
 }
 
+TEST(Verdict, PrimaryThatWakesUpAfterItsKeysHaveExpiredLacksTheLock) {
+    Picture picture;
+    picture.answers("p", primary_at(5)).answers("r", replica_at(5, 5));
+    picture.discovery.members[0].seen_at = WallTime();
+    picture.store(stored({published("r", Role::primary)}, "r"));
+    const auto cluster = picture.only();
+    EXPECT_EQ(row(cluster, "p").holds_lock, false);
+    EXPECT_THAT(problem_kinds(cluster), Contains("without_lock p"));
+    EXPECT_FALSE(cluster.accepts_writes());
+}
+
 TEST(Verdict, UnknownLockIsNoProblem) {
     Picture picture;
     picture.answers("p", primary_at(5)).answers("r", replica_at(5, 5));
