@@ -149,9 +149,7 @@ void Follower::on_line(std::string_view line) {
     std::visit([&](auto& what) { handle(id, std::move(what)); }, *request);
 }
 
-void Follower::handle(const Value& id, Select select) {
-    const auto target = select.selector.target;
-    const auto max_lag = select.selector.max_lag_bytes;
+void Follower::handle(const Value& id, const Select& select) {
     const std::string key = patroni::codec::to_json(id);
     if (selects_.contains(key)) {
         return answer(id, patctl::misuse("id: a question with this id is still open"));
@@ -161,15 +159,16 @@ void Follower::handle(const Value& id, Select select) {
                                          .message = "too many select questions are open"});
     }
     selects_[key] = followed_.monitor.start_select(
-        std::move(select.selector), select.wait,
-        while_alive([this, id, key, target, max_lag](const Result<patroni::Selection>& selection) {
+        select.selector, select.wait,
+        while_alive([this, id, key,
+                     selector = select.selector](const Result<patroni::Selection>& selection) {
             selects_.erase(key);
             if (!selection) {
                 return answer(id, selection.error());
             }
-            const auto& guard = pool_guard(*selection->topology, target);
+            const auto& guard = pool_guard(*selection->topology, selector.target);
             const auto generation =
-                patroni::PoolGuardAccess::generation(guard, selection->postgres, max_lag);
+                patroni::PoolGuardAccess::generation(guard, selection->postgres, selector);
             answer(id, selection_value(*selection, generation));
         }));
 }

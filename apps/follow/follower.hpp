@@ -78,7 +78,7 @@ private:
     void on_event(const patroni::TopologyEvent& event);
     void answer(const patroni::Value& id, patroni::Result<patroni::Value> answer);
     void finish_request();
-    void handle(const patroni::Value& id, Select select);
+    void handle(const patroni::Value& id, const Select& select);
     void handle(const patroni::Value& id, const Report& report);
     void handle(const patroni::Value& id, const Cancel& cancel);
     void handle(const patroni::Value& id, const Observe& observe);

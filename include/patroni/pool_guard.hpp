@@ -48,13 +48,16 @@ struct PoolGuardOptions {
 class PoolGuard {
 public:
     /// `selector` describes the members of the pool. With target `primary`, the guard protects
-    /// writes. With any other target, connections stay valid after a role change, and become stale
-    /// in these cases:
+    /// writes. With any other target, connections become stale in these cases:
     ///
     /// - PostgreSQL has not responded for five seconds. `PoolClear::cut_in_use` is true, and the
     ///   Monitor does not select the member until it responds again.
-    /// - The member has left the cluster, or its lag exceeds `max_lag_bytes`. Running statements
-    ///   continue.
+    /// - The member has left the cluster, has diverged, or its lag exceeds `max_lag_bytes`. Running
+    ///   statements continue.
+    /// - The member no longer matches for another reason, and another one does. That takes some
+    ///   seconds. With `generation_per_connection`, they become stale a few at a time.
+    /// - With `generation_per_connection`: a member has joined or returned. All connections become
+    ///   stale once, a few at a time. Select with the same `selector` for each new one.
     /// - A reported error concerns them.
     PoolGuard(Monitor& monitor, Selector selector);
     /// Like the first constructor, with options.
@@ -91,7 +94,8 @@ public:
     ///
     /// After a failed attempt to connect, pass `generation` 0. The SQLSTATE 08001 then means that
     /// the server did not respond. Do not report a rejected login, such as a wrong password: new
-    /// writes would wait for all users of the Monitor.
+    /// writes would wait for all users of the Monitor. Do report 53300 (too many connections), and
+    /// select again. Reads then prefer other members, and writes are not affected.
     ///
     /// If PostgreSQL has ended a session (57P01, or a timeout of the session), this generation is
     /// stale. With `generation_per_connection`, that is one connection. A second 57P01 within 10

@@ -5,6 +5,7 @@
 #include "monitor/cluster_table.hpp"
 #include "monitor/dispatcher.hpp"
 #include "monitor/member_watcher.hpp"
+#include "monitor/read_choice.hpp"
 
 #include <patroni/seeds.hpp>
 #include <patroni/topology.hpp>
@@ -63,6 +64,12 @@ public:
     void report_lost_session(const Selector& pool, const HostPort& postgres);
     /// While a server is hung, a member that was reported as refusing stays unreachable.
     void report_hung(const Selector& pool, const HostPort& postgres, bool is_hung);
+    /// Reads prefer other members for a while. Writes are not affected.
+    void report_full(const Selector& pool, const HostPort& postgres);
+
+    /// For the open connections of a pool. Also measures members that could take some of them, but
+    /// runs no callback.
+    monitoring::Destinations destinations(const Topology& topology, const Selector& selector);
 
     /// Thread-safe.
     std::shared_ptr<const Topology> topology(const std::string& scope,
@@ -97,6 +104,7 @@ private:
         std::unique_ptr<transport::LoopTimer> timer;
         Time deadline;
         std::optional<Name> awaited_cluster = std::nullopt;
+        std::optional<Time> retry_at = std::nullopt;  ///< Even if nothing changes.
     };
 
     // The DCS
@@ -129,7 +137,9 @@ private:
     void report(const Selector& pool, const HostPort& postgres, Function function);
 
     // Selections: cluster_watcher_selections.cpp
-    std::optional<Result<Selection>> select(const Selector& selector);
+    std::optional<Result<Selection>> select(PendingSelection& pending);
+    const TopologyMember* choose(WatchedCluster& cluster, PendingSelection& pending);
+    monitoring::ReadChoice& read_choice(const Topology& topology);
     void retry_selections();
     void try_selection(int number);
     void end_selection(int number, Result<Selection> result);
@@ -164,6 +174,7 @@ private:
     std::map<int, std::shared_ptr<Listener>> listeners_;
     std::set<int> observers_;  ///< Among the listeners.
     std::map<int, PendingSelection> selections_;
+    std::map<Name, monitoring::ReadChoice> read_choices_;
 };
 
 }  // namespace patroni

@@ -1,7 +1,6 @@
 // The part of ClusterWatcher that selects members.
 #include "base/clock.hpp"
 #include "base/deadline_after.hpp"
-#include "base/random_engine.hpp"
 #include "base/text.hpp"
 #include "codec/member_names.hpp"
 #include "dcs/find_endpoints.hpp"
@@ -15,18 +14,20 @@
 namespace patroni {
 namespace {
 
-/// Members whose round trip is this much longer than the shortest one count as equally near, as in
-/// the drivers of MongoDB.
-constexpr std::chrono::milliseconds k_near{15};
+monitoring::ReadChoice::Facts choice_facts(const monitoring::WatchedCluster& cluster) {
+    return {*cluster.live.topology(),
+            [&cluster](const TopologyMember& member) { return cluster.can_return(member); },
+            steady_now()};
+}
 
-const TopologyMember& nearest(const std::vector<const TopologyMember*>& members,
-                              std::size_t random) {
-    const auto distance = [](const TopologyMember* member) { return *member->round_trip; };
-    const auto limit = distance(*std::ranges::min_element(members, {}, distance)) + k_near;
-    std::vector<const TopologyMember*> near;
-    std::ranges::copy_if(members, std::back_inserter(near),
-                         [&](const auto* member) { return distance(member) <= limit; });
-    return *near[random % near.size()];
+/// One slow response must not exclude a member for long.
+void measure_unused(monitoring::WatchedCluster& cluster, monitoring::ReadChoice& choice,
+                    const Selector& selector) {
+    const auto facts = choice_facts(cluster);
+    for (const TopologyMember* member : choice.take_measurements(selector, facts)) {
+        cluster.measure_again(*member, facts.now);
+        cluster.state_needs();
+    }
 }
 
 }  // namespace
@@ -57,14 +58,15 @@ void ClusterWatcher::try_selection(int number) {
         return;
     }
     PendingSelection& pending = found->second;
-    if (auto result = select(pending.selector)) {
+    pending.retry_at.reset();
+    if (auto result = select(pending)) {
         return end_selection(number, *std::move(result));
     }
     const auto now = steady_now();
-    if (now >= pending.deadline) {
+    if (now >= pending.deadline && !pending.retry_at) {
         return end_selection(number, selection_timeout(pending.selector));
     }
-    pending.timer->start(pending.deadline, [this, number] {
+    pending.timer->start(pending.retry_at.value_or(pending.deadline), [this, number] {
         const auto self = shared_from_this();  // A callback may destroy the Monitor.
         try_selection(number);
     });
@@ -98,7 +100,8 @@ void ClusterWatcher::retry_selections() {
 }
 
 /// Returns nullopt if no member matches yet.
-std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector) {
+std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pending) {
+    const Selector& selector = pending.selector;
     if (refuses_selections_) {
         return monitor_closed();
     }
@@ -124,21 +127,72 @@ std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector
             return std::move(checked).error();
         }
     }
-    auto matching = topology::matching_members(*topology, selector);
-    (*cluster)->measure(matching);
-    std::erase_if(matching,
-                  [&](const TopologyMember* member) { return !(*cluster)->can_return(*member); });
-    if (matching.empty()) {
+    const TopologyMember* member = choose(**cluster, pending);
+    if (member == nullptr) {
         return std::nullopt;
     }
     if (selector.scope.empty()) {
         clusters_.set_default_scope(topology->scope);
     }
     Selection selection;
-    selection.member = nearest(matching, random_engine()());
+    selection.member = *member;
     selection.postgres = *selection.member.postgres;
     selection.topology = topology;
     return selection;
+}
+
+const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, PendingSelection& pending) {
+    const Selector& selector = pending.selector;
+    const auto facts = choice_facts(cluster);
+    if (selector.target == Selector::Target::primary) {
+        const auto primary = topology::matching_members(facts.cluster, selector);
+        cluster.measure(primary);
+        return !primary.empty() && cluster.can_return(*primary.front()) ? primary.front() : nullptr;
+    }
+    monitoring::ReadChoice& choice = read_choice(facts.cluster);
+    const auto candidates = choice.candidates(selector, facts);
+    cluster.measure(candidates);
+    if (const auto until = choice.awaited_until(candidates, facts);
+        until && *until < pending.deadline) {
+        pending.retry_at = until;
+        return nullptr;
+    }
+    const TopologyMember* chosen = choice.choose(selector, facts);
+    if (chosen != nullptr) {
+        measure_unused(cluster, choice, selector);
+    }
+    return chosen;
+}
+
+monitoring::Destinations ClusterWatcher::destinations(const Topology& topology,
+                                                      const Selector& selector) {
+    WatchedCluster* cluster = clusters_.find(topology.scope, topology.group);
+    if (cluster == nullptr || refuses_selections_ || !cluster->is_ready_for(selector)) {
+        return {};
+    }
+    const auto facts = choice_facts(*cluster);
+    monitoring::ReadChoice& choice = read_choice(facts.cluster);
+    monitoring::Destinations found = choice.destinations(selector, facts);
+    measure_unused(*cluster, choice, selector);
+    return found;
+}
+
+void ClusterWatcher::report_full(const Selector& pool, const HostPort& postgres) {
+    const auto cluster = clusters_.topology(pool.scope, pool.group);
+    if (cluster && topology::member_at(*cluster, postgres) != nullptr) {
+        read_choice(*cluster).on_full(postgres, steady_now());
+    }
+}
+
+monitoring::ReadChoice& ClusterWatcher::read_choice(const Topology& topology) {
+    const Name name{topology.scope, topology.group};
+    if (!read_choices_.contains(name)) {
+        std::erase_if(read_choices_,
+                      [this](const auto& entry) { return !clusters_.contains(entry.first); });
+    }
+    monitoring::ReadChoice& choice = read_choices_[name];
+    choice.distances.update(topology, dispatcher_->contacts());
+    return choice;
 }
 
 Result<ClusterWatcher::WatchedCluster*> ClusterWatcher::find_cluster(const Selector& selector) {

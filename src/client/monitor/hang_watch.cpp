@@ -89,7 +89,10 @@ std::map<HostPort, HangWatch::Use> HangWatch::review_pools() {
         if (!cluster) {
             continue;
         }
-        const std::vector<ServerUse> servers = pool->review(*cluster);
+        const auto find = [&](const Selector& wanted) {
+            return watcher_->destinations(*cluster, wanted);
+        };
+        const std::vector<ServerUse> servers = pool->review(*cluster, find);
         for (const ServerUse& server : servers) {
             Use& use = used[server.endpoint];
             use.pool = {.scope = cluster->scope, .group = cluster->group};

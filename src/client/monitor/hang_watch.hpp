@@ -2,6 +2,7 @@
 
 #include "monitor/cluster_watcher.hpp"
 #include "monitor/hang_rules.hpp"
+#include "monitor/read_moves.hpp"
 #include "monitor/read_servers.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -24,7 +25,8 @@ public:
 
     virtual const Selector& selector() const noexcept = 0;
     /// Clears the connections that have become stale, and returns the servers of the pool.
-    virtual std::vector<ServerUse> review(const Topology& cluster) = 0;
+    virtual std::vector<ServerUse> review(const Topology& cluster,
+                                          const monitoring::ReadMoves::FindDestinations& find) = 0;
     /// Called again and again, also for servers of other pools.
     virtual void set_hung(const HostPort& endpoint, bool is_hung) = 0;
 };
@@ -32,7 +34,7 @@ public:
 /// Finds the hung servers among those with read connections. All pools of a Monitor share the
 /// probes. The pools cut their connections to a hung server, and the Monitor does not select it.
 ///
-/// It reviews the pools every second, because a change of the lag has no event. That sends nothing.
+/// It reviews the pools every second, because a change of the lag has no event.
 class HangWatch : public std::enable_shared_from_this<HangWatch> {
 public:
     /// `has_dcs`: the source of the Monitor is a DCS.

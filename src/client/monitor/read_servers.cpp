@@ -1,7 +1,5 @@
 #include "monitor/read_servers.hpp"
 
-#include "base/byte_size.hpp"
-#include "base/text.hpp"
 #include "topology/selection.hpp"
 
 #include <utility>
@@ -20,16 +18,9 @@ const TopologyMember* listed_member(const Topology& cluster, const HostPort& end
     return member != nullptr && member->role != Role::gone ? member : nullptr;
 }
 
-bool ReadServers::on_opened(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes,
-                            Time now) {
+bool ReadServers::on_opened(const HostPort& endpoint, Time now) {
     const auto [entry, is_new] = servers_.try_emplace(endpoint);
     Server& server = entry->second;
-    const bool is_stricter =
-        max_lag_bytes && (!server.max_lag_bytes || *max_lag_bytes < *server.max_lag_bytes);
-    if (server.state != State::current || is_stricter) {
-        server.max_lag_bytes = max_lag_bytes;
-    }
-    server.state = State::current;
     server.listed_at = server.used_at = now;
     return is_new;
 }
@@ -48,49 +39,23 @@ void ReadServers::on_failed(const HostPort& endpoint, Time now) {
 
 bool ReadServers::set_hung(const HostPort& endpoint, bool is_hung) {
     const auto found = servers_.find(endpoint);
-    if (found == servers_.end() || (found->second.state == State::hung) == is_hung) {
-        return false;
-    }
-    found->second.state = is_hung ? State::hung : State::stale;
-    return true;
+    return found != servers_.end() && std::exchange(found->second.is_hung, is_hung) != is_hung;
 }
 
 bool ReadServers::is_hung(const HostPort& endpoint) const {
     const auto found = servers_.find(endpoint);
-    return found != servers_.end() && found->second.state == State::hung;
+    return found != servers_.end() && found->second.is_hung;
 }
 
-std::string ReadServers::why_stale(const HostPort& endpoint, const Topology& cluster) const {
-    const auto found = servers_.find(endpoint);
-    if (found == servers_.end() || found->second.state != State::current) {
-        return {};
-    }
-    const TopologyMember* member = listed_member(cluster, endpoint);
-    if (member == nullptr) {
-        return "the member has left the cluster";
-    }
-    const auto& limit = found->second.max_lag_bytes;
-    if (topology::is_standby(member->role) && limit && member->lag && *member->lag > *limit) {
-        return shown_word(member->name) + " is " + byte_size_text(*member->lag) + " behind";
-    }
-    return {};
-}
-
-std::map<HostPort, std::string> ReadServers::take_stale(const Topology& cluster, Time now) {
-    std::map<HostPort, std::string> stale;
+void ReadServers::forget_former(const Topology& cluster, Time now) {
     for (auto& [endpoint, server] : servers_) {
         if (listed_member(cluster, endpoint) != nullptr) {
             server.listed_at = now;
-        }
-        if (std::string reason = why_stale(endpoint, cluster); !reason.empty()) {
-            server.state = State::stale;
-            stale.emplace(endpoint, std::move(reason));
         }
     }
     std::erase_if(servers_, [now](const auto& entry) {
         return now - entry.second.listed_at > k_last_statement_time;
     });
-    return stale;
 }
 
 std::vector<ServerUse> ReadServers::servers() const {

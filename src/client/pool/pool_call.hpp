@@ -8,6 +8,7 @@
 #include <optional>
 #include <stop_token>
 #include <string>
+#include <vector>
 
 namespace patroni {
 
@@ -40,6 +41,8 @@ public:
 
     /// Why the last try to get a connection has failed. It becomes the error of a timeout.
     std::optional<Error> last_error;
+    /// The servers that had no room for a connection of this call.
+    std::vector<HostPort> full_servers;
 
 private:
     struct Forward {

@@ -60,7 +60,6 @@ PoolConnections::PoolConnections(Monitor::Impl& monitor, const PoolOptions& opti
       options_(options),
       guard_(guard),
       trusts_recent_checks_(trusts_recent_checks),
-      primary_(primary_of_cluster(options.selector)),
       timer_([this] { return on_timer(); }) {}
 
 PoolEntry* PoolConnections::take(const Selector& wanted) {
@@ -69,7 +68,7 @@ PoolEntry* PoolConnections::take(const Selector& wanted) {
     for (auto next = idle_.begin(); next != idle_.end();) {
         const auto entry = next++;
         PoolCloseReason reason = why_unusable(*entry);
-        if (reason == nullptr && !matches(*entry, wanted)) {
+        if (reason == nullptr && !serves(*entry, wanted)) {
             continue;
         }
         if (reason == nullptr) {
@@ -187,11 +186,27 @@ PoolStatistics PoolConnections::statistics() const {
     return {.in_use = in_use_.size(), .idle = idle_.size(), .closed = closed_};
 }
 
-/// A replica can fall behind, or lose its role. In a pool for writes, the guard decides alone.
-bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) const {
+/// The guard decides alone, unless the pool has reads with a position.
+bool PoolConnections::serves(const PoolEntry& entry, const Selector& wanted) const {
     if (options_.selector.target == Selector::Target::primary) {
         return true;
     }
+    return (&wanted == &options_.selector && !entry.is_primary_for_reads) || matches(entry, wanted);
+}
+
+/// The guard moves such connections within seconds, but a read could hang there in the meantime.
+bool PoolConnections::has_failed_server(const PoolEntry& entry) const {
+    const Selector& selector = options_.selector;
+    if (selector.target == Selector::Target::primary) {
+        return false;
+    }
+    const auto now = monitor_.topology(selector.scope, selector.group);
+    const TopologyMember* member = now ? topology::member_at(*now, entry.endpoint) : nullptr;
+    return member != nullptr && member->unreachable && !member->writable &&
+           !topology::matching_members(*now, selector).empty();
+}
+
+bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) const {
     const auto now = monitor_.topology(selector.scope, selector.group);
     const auto is_its_server = [&](const TopologyMember* member) {
         return member->postgres == entry.endpoint;
@@ -208,7 +223,7 @@ PoolCloseReason PoolConnections::check(PoolEntry& entry) const {
         }
         entry.checked_at = now;
     }
-    if (!is_current(entry)) {
+    if (!is_current(entry) || has_failed_server(entry)) {
         return &ClosedCounts::stale;
     }
     return entry.has_received() ? &ClosedCounts::broken : nullptr;
@@ -218,9 +233,7 @@ PoolCloseReason PoolConnections::why_unusable(const PoolEntry& entry) const {
     if (is_closed_) {
         return &ClosedCounts::pool_closed;
     }
-    const bool is_selected = matches(entry, options_.selector) ||
-                             (entry.is_primary_for_reads && matches(entry, primary_));
-    if (!is_selected || entry.is_cleared) {
+    if (entry.is_cleared) {
         return &ClosedCounts::stale;
     }
     return has_time_limits() ? why_expired(entry, steady_now()) : nullptr;

@@ -25,7 +25,8 @@ public:
     PoolConnections(Monitor::Impl& monitor, const PoolOptions& options, const PoolGuard& guard,
                     bool trusts_recent_checks);
 
-    /// Returns an idle connection to a member that matches `wanted`, or nullptr.
+    /// Returns an idle connection to a member that matches `wanted`, or nullptr. If `wanted` is
+    /// the object in the options, a connection serves until the guard moves it.
     PoolEntry* take(const Selector& wanted);
     /// The new connection is in use. Returns nullptr if it has become stale, or the pool was
     /// closed, while it was opened. Throws Failure (limit).
@@ -46,6 +47,8 @@ public:
 private:
     using Entries = std::list<PoolEntry>;
 
+    bool serves(const PoolEntry& entry, const Selector& wanted) const;
+    bool has_failed_server(const PoolEntry& entry) const;
     bool matches(const PoolEntry& entry, const Selector& selector) const;
     PoolCloseReason why_unusable(const PoolEntry& entry) const;
     PoolCloseReason check(PoolEntry& entry) const;
@@ -59,7 +62,6 @@ private:
     const PoolOptions& options_;
     const PoolGuard& guard_;
     const bool trusts_recent_checks_;
-    const Selector primary_;
     mutable std::mutex mutex_;
     Entries idle_;  ///< The most recently used one is the first.
     Entries in_use_;

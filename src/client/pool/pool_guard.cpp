@@ -1,7 +1,9 @@
 #include "base/clock.hpp"
 #include "monitor/monitor_impl.hpp"
+#include "monitor/read_moves.hpp"
 #include "monitor/read_servers.hpp"
 #include "pool/pool_guard_access.hpp"
+#include "pool/pool_sqlstate.hpp"
 #include "topology/selection.hpp"
 
 #include <patroni/pool_guard.hpp>
@@ -22,6 +24,7 @@ using std::chrono::steady_clock;
 enum class Meaning {
     nothing,
     cannot_connect,  ///< It accepts no connections now.
+    full,            ///< Reads should connect elsewhere.
     session_ended,   ///< It has ended only this session.
     terminated,      ///< It has ended this session, and perhaps all others.
     lost,            ///< It is down or accepts no writes.
@@ -32,6 +35,9 @@ enum class Meaning {
 Meaning meaning_of(std::uint64_t generation, std::string_view sqlstate, bool is_for_writes) {
     if (sqlstate == "25006") {
         return is_for_writes ? Meaning::lost : Meaning::nothing;
+    }
+    if (is_server_full(sqlstate)) {
+        return generation == 0 && !is_for_writes ? Meaning::full : Meaning::nothing;
     }
     // idle_in_transaction_session_timeout, transaction_timeout, database_dropped,
     // idle_session_timeout
@@ -62,9 +68,12 @@ constexpr std::size_t k_max_ended = 1000;
 class PoolGuard::State final : public ReadPool, public std::enable_shared_from_this<State> {
 public:
     State(Monitor::Impl& monitor, Selector selector, PoolGuardOptions options)
-        : monitor_(monitor), selector_(std::move(selector)), options_(options) {}
+        : monitor_(monitor),
+          selector_(std::move(selector)),
+          options_(options),
+          moves_(options.generation_per_connection) {}
 
-    std::uint64_t generation(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes) {
+    std::uint64_t generation(const HostPort& endpoint, const Selector& selector) {
         const std::lock_guard lock(mutex_);
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
         const TopologyMember* member = find(topology.get(), endpoint);
@@ -75,11 +84,14 @@ public:
         if (reads_.is_hung(endpoint)) {
             return 0;
         }
-        if (!is_for_writes() && member != nullptr) {
-            add_read_connection(endpoint, max_lag_bytes);
-        }
         Connections& connections = connections_to(member, endpoint);
-        return options_.generation_per_connection ? ++connections.last : connections.last;
+        if (options_.generation_per_connection) {
+            ++connections.last;
+        }
+        if (!is_for_writes() && member != nullptr) {
+            add_read_connection(endpoint, connections.last, selector);
+        }
+        return connections.last;
     }
 
     bool is_current(const HostPort& endpoint, std::uint64_t generation) {
@@ -93,17 +105,23 @@ public:
         }
         reads_.on_used(endpoint, steady_now());
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
-        return !topology || reads_.why_stale(endpoint, *topology).empty();
+        return !topology || moves_.why_unusable(endpoint, *topology).empty();
     }
 
-    std::vector<ServerUse> review(const Topology& cluster) override {
+    std::vector<ServerUse> review(
+        const Topology& cluster,
+        const monitoring::ReadMoves::FindDestinations& destinations) override {
         std::vector<PoolClear> cleared;
         std::vector<ServerUse> servers;
         {
             const std::lock_guard lock(mutex_);
-            for (auto& [endpoint, reason] : reads_.take_stale(cluster, steady_now())) {
-                cleared.push_back({endpoint, clear_all(endpoint), false, std::move(reason)});
+            const auto now = steady_now();
+            for (auto& [endpoint, generation, reason] :
+                 moves_.take_stale(cluster, destinations, now)) {
+                clear(connections_to(nullptr, endpoint), generation);
+                cleared.push_back({endpoint, generation, false, std::move(reason)});
             }
+            reads_.forget_former(cluster, now);
             servers = reads_.servers();
         }
         for (const PoolClear& clear : cleared) {
@@ -218,6 +236,7 @@ private:
     };
 
     struct Connections {
+        HostPort endpoint;
         std::optional<std::string> member;    ///< Only in a guard for writes.
         std::uint64_t member_generation = 1;  ///< When `first` was opened.
         std::uint64_t first = 1;              ///< Earlier ones are stale.
@@ -226,7 +245,8 @@ private:
         std::optional<Termination> terminated;
     };
 
-    static void clear(Connections& connections, std::uint64_t stale) {
+    void clear(Connections& connections, std::uint64_t stale) {
+        moves_.on_cleared(connections.endpoint, stale);
         connections.first = stale + 1;
         connections.ended.erase(connections.ended.begin(), connections.ended.upper_bound(stale));
         connections.terminated.reset();
@@ -239,15 +259,21 @@ private:
         return connections.last;
     }
 
-    void add_read_connection(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes) {
-        if (reads_.on_opened(endpoint, max_lag_bytes, steady_now())) {
+    void add_read_connection(const HostPort& endpoint, std::uint64_t generation,
+                             const Selector& selector) {
+        moves_.on_opened(endpoint, generation, selector, steady_now());
+        if (reads_.on_opened(endpoint, steady_now())) {
             monitor_.watch_for_hangs(weak_from_this());
         }
     }
 
     /// All connections are stale if the address has another member, or that has a new generation.
     Connections& connections_to(const TopologyMember* member, const HostPort& endpoint) {
-        Connections& connections = connections_[endpoint];
+        const auto [entry, is_new] = connections_.try_emplace(endpoint);
+        Connections& connections = entry->second;
+        if (is_new) {
+            connections.endpoint = endpoint;
+        }
         if (is_for_writes() && member != nullptr) {
             follow_member(connections, *member);
         }
@@ -257,7 +283,7 @@ private:
         return connections;
     }
 
-    void follow_member(Connections& connections, const TopologyMember& member) const {
+    void follow_member(Connections& connections, const TopologyMember& member) {
         const bool is_other = connections.member && connections.member != member.name;
         connections.member = member.name;
         const std::uint64_t now = member.generation;
@@ -316,8 +342,9 @@ private:
     const PoolGuardOptions options_;
     std::mutex mutex_;
     std::map<HostPort, Connections> connections_;
-    ReadServers reads_;   ///< Empty in a guard for writes.
-    std::mutex calling_;  ///< Held while `clear_` is called.
+    ReadServers reads_;            ///< Empty in a guard for writes.
+    monitoring::ReadMoves moves_;  ///< Empty in a guard for writes.
+    std::mutex calling_;           ///< Held while `clear_` is called.
     Callback<void(const PoolClear&)> clear_;
 };
 
@@ -350,13 +377,13 @@ PoolGuard::~PoolGuard() {
 }
 
 std::uint64_t PoolGuard::generation(const HostPort& endpoint) const {
-    return PoolGuardAccess::generation(*this, endpoint, state_->selector().max_lag_bytes);
+    return PoolGuardAccess::generation(*this, endpoint, state_->selector());
 }
 
 std::uint64_t PoolGuardAccess::generation(const PoolGuard& guard, const HostPort& endpoint,
-                                          std::optional<std::uint64_t> max_lag_bytes) {
+                                          const Selector& selector) {
     PoolGuard::State& state = *guard.state_;
-    return state.owner().is_inherited() ? 0 : state.generation(endpoint, max_lag_bytes);
+    return state.owner().is_inherited() ? 0 : state.generation(endpoint, selector);
 }
 
 bool PoolGuard::is_current(const HostPort& endpoint, std::uint64_t generation) const {
@@ -374,6 +401,11 @@ void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
     const Meaning meaning = meaning_of(generation, sqlstate, state_->is_for_writes());
     if (meaning == Meaning::nothing || state_->owner().is_inherited()) {
         return;
+    }
+    if (meaning == Meaning::full) {
+        return monitor_->post([pool = state_->selector(), endpoint](ClusterWatcher& watcher) {
+            watcher.report_full(pool, endpoint);
+        });
     }
     if (meaning != Meaning::session_ended) {
         state_->on_failure(endpoint);

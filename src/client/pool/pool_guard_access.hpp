@@ -3,16 +3,15 @@
 #include <patroni/pool_guard.hpp>
 
 #include <cstdint>
-#include <optional>
 
 namespace patroni {
 
-/// For `patctl follow`, where pools with different selectors share one guard.
+/// For a guard whose connections have different selectors, as in `patctl follow`.
 struct PoolGuardAccess {
-    /// Like `PoolGuard::generation`, with the lag limit of this connection. The lowest limit
-    /// applies to all current connections to the server.
+    /// Like `PoolGuard::generation`, with the selector of this connection. When it becomes stale,
+    /// so do the earlier connections to its server, whatever their selectors are.
     static std::uint64_t generation(const PoolGuard& guard, const HostPort& endpoint,
-                                    std::optional<std::uint64_t> max_lag_bytes);
+                                    const Selector& selector);
 };
 
 }  // namespace patroni

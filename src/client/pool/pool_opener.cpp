@@ -3,9 +3,11 @@
 #include "base/deadline_after.hpp"
 #include "base/start_thread.hpp"
 #include "entry_points/call_loop.hpp"
+#include "pool/pool_guard_access.hpp"
 #include "pool/pool_sqlstate.hpp"
 #include "status/port_probe.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace patroni {
@@ -42,12 +44,13 @@ PoolOpener::~PoolOpener() {
     }
 }
 
-PoolEntry* PoolOpener::open(PoolCall& call, const HostPort& endpoint, PoolQueue::Turn& turn) {
+PoolEntry* PoolOpener::open(PoolCall& call, const Selector& selector, const HostPort& endpoint,
+                            PoolQueue::Turn& turn) {
     using State = Opening::State;
     const std::stop_token cancellation = call.cancellation();
     std::unique_lock lock(mutex_);
     // With the mutex, so that `on_clear` finds every attempt that was current before it.
-    const std::uint64_t generation = guard_.generation(endpoint);
+    const std::uint64_t generation = PoolGuardAccess::generation(guard_, endpoint, selector);
     if (generation == 0) {
         return nullptr;
     }
@@ -75,7 +78,10 @@ PoolEntry* PoolOpener::open(PoolCall& call, const HostPort& endpoint, PoolQueue:
     opening.state = State::ended;
     lock.unlock();
     join_ended();
-    if (outcome.exception) {
+    if (outcome.is_full && selector.target != Selector::Target::primary &&
+        std::ranges::count(call.full_servers, endpoint) == 0) {
+        call.full_servers.push_back(endpoint);
+    } else if (outcome.exception) {
         call.throw_if_cancelled();
         std::rethrow_exception(outcome.exception);
     }
@@ -137,6 +143,14 @@ PoolOpener::Outcome PoolOpener::connect(const HostPort& endpoint, std::uint64_t 
         slot = connect_(endpoint);
     } catch (const std::exception& exception) {
         const auto sqlstate = sessions_.sqlstate(exception);
+        if (sqlstate && is_server_full(*sqlstate)) {
+            guard_.report_error(endpoint, 0, *sqlstate);
+            return {.error = pool_driver_error(ErrorKind::timeout,
+                                               "the server has no room for another connection",
+                                               endpoint, exception),
+                    .exception = std::current_exception(),
+                    .is_full = true};
+        }
         if (!sqlstate || !may_end_session(*sqlstate)) {
             throw;
         }

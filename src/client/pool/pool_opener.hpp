@@ -27,11 +27,13 @@ public:
     ~PoolOpener();
 
     /// Returns a connection in use, or nullptr if a later try may succeed. Throws the exception of
-    /// the driver for a rejected login.
+    /// the driver for a rejected login. A read tries other members before it gives up on a full
+    /// one.
     ///
     /// If the call is cancelled or overdue before, it throws Failure. The attempt then continues
     /// with `turn`, and its connection becomes idle.
-    PoolEntry* open(PoolCall& call, const HostPort& endpoint, PoolQueue::Turn& turn);
+    PoolEntry* open(PoolCall& call, const Selector& selector, const HostPort& endpoint,
+                    PoolQueue::Turn& turn);
 
     /// Calls stop waiting for connections that would be stale.
     void on_clear(const PoolClear& clear);
@@ -41,6 +43,7 @@ private:
         PoolEntry* entry = nullptr;
         std::optional<Error> error = {};  ///< A later try may succeed.
         std::exception_ptr exception = {};
+        bool is_full = false;  ///< It then has both an `error` and an `exception`.
     };
     struct Opening {
         enum class State {

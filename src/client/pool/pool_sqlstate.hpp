@@ -15,6 +15,11 @@ constexpr bool may_end_session(std::string_view sqlstate) {
            sqlstate == "25P03" || sqlstate == "25P04";
 }
 
+/// A login has failed for lack of resources, usually with 53300 (too_many_connections).
+constexpr bool is_server_full(std::string_view sqlstate) {
+    return sqlstate.starts_with("53");
+}
+
 /// A full disk (53), an I/O error (58) or an internal error (XX) can be a PANIC while the commit
 /// record is written, which recovery may still replay.
 constexpr bool always_rejects_commit(std::string_view sqlstate) {

@@ -2,6 +2,7 @@
 
 #include "base/clock.hpp"
 #include "monitor/monitor_impl.hpp"
+#include "topology/selection.hpp"
 
 #include <algorithm>
 #include <string>
@@ -66,8 +67,8 @@ PoolEntry* PoolSupply::find(PoolCall& call, PoolQueue::Turn& turn, const Selecto
         return idle;
     }
     const Waiting waiting(*this);
-    const HostPort endpoint = select(call, selector, call.wait_left()).value();
-    return take_or_open(call, turn, selector, endpoint);
+    const Selection selection = select(call, selector, call.wait_left()).value();
+    return take_or_open(call, turn, selector, selection);
 }
 
 PoolEntry* PoolSupply::find_within(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector,
@@ -76,8 +77,8 @@ PoolEntry* PoolSupply::find_within(PoolCall& call, PoolQueue::Turn& turn, const 
         return idle;
     }
     const Waiting waiting(*this);
-    const Result<HostPort> endpoint = select(call, selector, std::min(wait, call.wait_left()));
-    return endpoint ? take_or_open(call, turn, selector, *endpoint) : nullptr;
+    const Result<Selection> selection = select(call, selector, std::min(wait, call.wait_left()));
+    return selection ? take_or_open(call, turn, selector, *selection) : nullptr;
 }
 
 void PoolSupply::wait_for_member(PoolCall& call, const Selector& selector) {
@@ -109,10 +110,10 @@ void PoolSupply::count_wait(std::chrono::steady_clock::time_point since) noexcep
 
 /// The monitor holds writes while a server refuses connections, so the error keeps the text of the
 /// driver.
-Result<HostPort> PoolSupply::select(PoolCall& call, const Selector& selector,
-                                    std::chrono::milliseconds wait) {
+Result<Selection> PoolSupply::select(PoolCall& call, const Selector& selector,
+                                     std::chrono::milliseconds wait) {
     try {
-        return monitor_.select_until(call.cancellation(), selector, wait).postgres;
+        return monitor_.select_until(call.cancellation(), selector, wait);
     } catch (const Failure& failure) {
         call.throw_if_cancelled();
         Error error = failure.error();
@@ -125,13 +126,18 @@ Result<HostPort> PoolSupply::select(PoolCall& call, const Selector& selector,
 }
 
 /// Another call may have released a connection during the selection. A server must not get a new
-/// connection while it has an idle one, or it could have more than `max_connections`.
+/// connection while it has an idle one, or it could have more than `max_connections`. But if
+/// several members take turns, an unused selection would leave their connections uneven.
 PoolEntry* PoolSupply::take_or_open(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector,
-                                    const HostPort& endpoint) {
-    if (PoolEntry* idle = connections_.take(selector)) {
+                                    const Selection& selection) {
+    const bool takes_turns = topology::matching_members(*selection.topology, selector).size() > 1;
+    if (PoolEntry* idle = takes_turns ? nullptr : connections_.take(selector)) {
         return idle;
     }
-    return opener_.open(call, endpoint, turn);
+    // After a read with a position, a connection to a replica serves the whole pool.
+    const bool needs_primary = selector.target == Selector::Target::primary;
+    return opener_.open(call, needs_primary ? selector : options_.selector, selection.postgres,
+                        turn);
 }
 
 }  // namespace patroni

@@ -48,9 +48,9 @@ private:
 
     void count_wait(std::chrono::steady_clock::time_point since) noexcept;
     PoolEntry* take_or_open(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector,
-                            const HostPort& endpoint);
-    Result<HostPort> select(PoolCall& call, const Selector& selector,
-                            std::chrono::milliseconds wait);
+                            const Selection& selection);
+    Result<Selection> select(PoolCall& call, const Selector& selector,
+                             std::chrono::milliseconds wait);
 
     Monitor::Impl& monitor_;  ///< `guard_` keeps it alive.
     const PoolOptions& options_;

@@ -138,11 +138,10 @@ TEST(ServersOfAReadPool, AMemberThatHasLeftIsStaleOnceAndForgottenLater) {
     const HostPort address{"127.0.0.1", 5432};
     const ReadServers::Time start;
     ReadServers servers;
-    servers.on_opened(address, std::nullopt, start);
-    EXPECT_EQ(servers.take_stale({}, start + 1s).size(), 1U);
-    EXPECT_EQ(servers.take_stale({}, start + 4min).size(), 0U);
+    servers.on_opened(address, start);
+    servers.forget_former({}, start + 4min);
     EXPECT_EQ(servers.servers().size(), 1U) << "it can still hang during a statement";
-    servers.take_stale({}, start + 6min);
+    servers.forget_former({}, start + 6min);
     EXPECT_EQ(servers.servers().size(), 0U);
 }
 

@@ -165,12 +165,13 @@ TEST_F(GuardedReads, AReplicaThatFallsBehindIsNotCut) {
     expect_clear(false);
 }
 
-TEST_F(GuardedReads, AConnectionStaysCurrentWhenItsServerIsPromoted) {
+TEST_F(GuardedReads, AConnectionLeavesAPromotedServerWithoutACut) {
     sim_.add_cluster({});
     connect(dcs(), {.target = Target::replica, .max_lag_bytes = 1'000'000});
     sim_.promote(name_);
     monitor_->select({.names = {name_}}, 60s);
-    EXPECT_TRUE(guard_->is_current(server_, generation_));
+    sim_.advance(20s);
+    expect_clear(false);
 }
 
 }  // namespace

@@ -86,7 +86,34 @@ TEST_F(PoolTest, LeavesAMemberThatNoLongerMatches) {
     const std::string promoted = first == address_of("pg2") ? "pg2" : "pg3";
     sim_.promote(promoted);
     monitor_->select({.names = {promoted}});
-    EXPECT_NE(pool.acquire().endpoint(), first);
+    wait_until([&] { return pool.acquire().endpoint() != first; });
+}
+
+TEST_F(PoolTest, SkipsAFullReplicaButHidesNoOtherError) {
+    auto pool = make_pool({.selector = {.target = Selector::Target::replica}});
+    const auto sqlstate_of_login = [&]() -> std::string {
+        try {
+            pool.acquire();
+            return "";
+        } catch (const SqlError& error) {
+            return error.what();
+        }
+    };
+    database_.connect_errors = {"53300", "28P01"};
+    EXPECT_EQ(sqlstate_of_login(), "28P01");
+    database_.connect_errors.assign(100, "53300");
+    EXPECT_EQ(sqlstate_of_login(), "53300");
+    database_.connect_errors = {"53300"};
+    EXPECT_EQ(sqlstate_of_login(), "");
+}
+
+TEST_F(PoolTest, AFullPrimaryStaysWritable) {
+    auto reads = make_pool({.selector = {.target = Selector::Target::any, .names = {"pg1"}}});
+    auto writes = make_pool();
+    database_.connect_errors.assign(3, "53300");
+    EXPECT_THROW(reads.acquire(), SqlError);
+    EXPECT_THROW(writes.acquire(), SqlError);
+    EXPECT_EQ(monitor_->select({}, std::chrono::milliseconds(0)).member.name, "pg1");
 }
 
 TEST_F(PoolTest, ReplacesAnIdleConnectionThatTheServerHasClosed) {
