@@ -166,6 +166,7 @@ void ClientSession::watch_login() {
     const auto on_end = [this](LoginWatch::End end) {
         if (end == LoginWatch::End::finished) {
             port_.logins().on_finished();
+            port_.servers().on_login_ended(*server_, watch_->reader().is_server_full());
         }
         release_slot();
     };
@@ -208,6 +209,8 @@ void ClientSession::on_server_data(std::string_view bytes) {
         case Greeting::Verdict::unavailable:
             port_.servers().on_refused(*server_, "57P03");
             return retry("it is starting up or shutting down");
+        case Greeting::Verdict::full:
+            return on_server_full();
         case Greeting::Verdict::unencrypted:
             send_all(client_socket_, greeting.release_response());
             if (greeting.client_data().empty()) {
@@ -219,6 +222,18 @@ void ClientSession::on_server_data(std::string_view bytes) {
         case Greeting::Verdict::decided:
             start_relay();
     }
+}
+
+/// The monitor selects a full member again only if there is no other. The client then gets its
+/// error.
+void ClientSession::on_server_full() {
+    port_.servers().on_full(*server_);
+    const bool is_for_reads = port_.settings().selector.target != Selector::Target::primary;
+    if (is_for_reads && steady_clock::now() < login_->deadline &&
+        login_->full_members.insert(server_->member).second) {
+        return retry("it has too many connections");
+    }
+    start_relay();
 }
 
 void ClientSession::on_server_closed() {
@@ -251,6 +266,9 @@ void ClientSession::start_relay() {
 }
 
 void ClientSession::on_relay_end(Relay::End end) {
+    if (server_ && watch_ && watch_->reader().may_hide_error()) {
+        port_.servers().on_encrypted_login_failed(*server_);
+    }
     if (server_ && !pair_->has_client_left()) {
         port_.servers().on_disconnected(*server_);
     }

@@ -15,6 +15,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -84,6 +85,7 @@ private:
     void start_response_timer();
     void read_server();
     void on_server_data(std::string_view bytes);
+    void on_server_full();
     void on_server_closed();
     void drop_server();
     void retry(const std::string& why);
@@ -114,6 +116,7 @@ private:
         /// LoginQueue::finished() at the last look after the deadline.
         std::optional<std::uint64_t> finished_logins;
         std::string refusal;
+        std::set<std::string> full_members;
     };
     std::unique_ptr<Login> login_;
     bool has_slot_ = false;              ///< Counted by the LoginQueue.

@@ -17,6 +17,10 @@ constexpr char k_tls_handshake = 0x16;
 constexpr std::size_t k_error_head = 5;
 constexpr std::size_t k_max_error = 30'000;
 
+constexpr std::string_view k_trusted{"R\0\0\0\x08\0\0\0\0", 9};  // AuthenticationOk
+
+}  // namespace
+
 std::string_view sqlstate_of(std::string_view message) {
     std::size_t at = k_error_head;
     while (at < message.size() && message[at] != '\0') {
@@ -28,8 +32,6 @@ std::string_view sqlstate_of(std::string_view message) {
     }
     return {};
 }
-
-}  // namespace
 
 std::uint32_t number_at(std::string_view bytes, std::size_t at) {
     std::uint32_t number = 0;
@@ -75,21 +77,30 @@ Greeting::Verdict Greeting::on_server_data(std::string_view bytes) {
         client_data_.erase(0, asked.size);
         return Verdict::unencrypted;
     }
-    if (response_.front() != 'E') {
+    // PostgreSQL checks its reserved slots after the authentication, and sends both results
+    // together.
+    std::string_view error = response_;
+    if (error.starts_with(k_trusted)) {
+        error.remove_prefix(k_trusted.size());
+    }
+    if (!error.starts_with('E')) {
         return Verdict::decided;
     }
-    if (response_.size() < k_error_head) {
+    if (error.size() < k_error_head) {
         return Verdict::incomplete;
     }
-    const std::size_t size = std::size_t{number_at(response_, 1)} + 1;
+    const std::size_t size = std::size_t{number_at(error, 1)} + 1;
     // A postmaster that cannot fork sends a text without a length, as in protocol 2.
     if (size > k_max_error) {
         return Verdict::decided;
     }
-    if (response_.size() < size) {
+    if (error.size() < size) {
         return Verdict::incomplete;
     }
-    return sqlstate_of(response_) == "57P03" ? Verdict::unavailable : Verdict::decided;
+    if (sqlstate_of(error) == k_too_many_connections) {
+        return Verdict::full;
+    }
+    return sqlstate_of(error) == "57P03" ? Verdict::unavailable : Verdict::decided;
 }
 
 std::string error_response(std::string_view sqlstate, std::string_view message,

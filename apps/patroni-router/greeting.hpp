@@ -28,6 +28,10 @@ inline constexpr std::size_t k_max_first_packet = 10'000;
 /// Reads four bytes in network order, or fewer at the end of `bytes`.
 std::uint32_t number_at(std::string_view bytes, std::size_t at);
 
+/// Of an ErrorResponse, or of its beginning. Empty if it has none.
+std::string_view sqlstate_of(std::string_view message);
+inline constexpr std::string_view k_too_many_connections = "53300";
+
 FirstPacket parse_first_packet(std::string_view bytes);
 
 /// The beginning of a session, without I/O. It keeps the client's data for another server, in case
@@ -45,6 +49,7 @@ public:
         unencrypted,  ///< The client gets the response and continues without encryption.
         decided,      ///< The client gets the response, and the relay begins.
         unavailable,  ///< The server is starting up or shutting down (SQLSTATE 57P03).
+        full,         ///< It has too many connections. Another server can still get the greeting.
     };
     Verdict on_server_data(std::string_view bytes);
     std::string release_response() { return std::exchange(response_, {}); }

@@ -21,6 +21,8 @@ constexpr std::size_t k_gss_head = 4;
 constexpr std::uint32_t k_authentication_ok = 0;
 constexpr std::uint32_t k_sasl_final = 12;
 constexpr std::size_t k_authentication_head = k_message_head + 4;
+/// The SQLSTATE follows the severity, which can be translated.
+constexpr std::size_t k_error_start = 100;
 
 /// PostgreSQL sends AuthenticationOk, its parameters and ReadyForQuery together, in at least 312
 /// bytes. Its authentication requests and session tickets are shorter, even when encrypted.
@@ -65,12 +67,21 @@ std::size_t LoginReader::full_size(const Frame& frame) const {
     return std::max(k_message_head, std::size_t{number_at(frame.head, 1)} + 1);
 }
 
+std::size_t LoginReader::kept_size(const Frame& frame) const {
+    if (protocol_ == Protocol::plain && frame.head.starts_with('R')) {
+        return k_authentication_head;
+    }
+    if (protocol_ == Protocol::plain && frame.head.starts_with('E')) {
+        return k_error_start;
+    }
+    return k_message_head;
+}
+
 /// Consumes `bytes` up to the end of the next frame.
 std::optional<LoginReader::Frame> LoginReader::read_frame(Frame& partial,
                                                           std::string_view& bytes) const {
     while (!bytes.empty()) {
-        const bool has_code = protocol_ == Protocol::plain && partial.head.starts_with('R');
-        const std::size_t kept = has_code ? k_authentication_head : k_message_head;
+        const std::size_t kept = kept_size(partial);
         const std::string_view piece = bytes.substr(0, full_size(partial) - partial.size);
         partial.head += piece.substr(0, kept - partial.head.size());
         partial.size += piece.size();
@@ -138,6 +149,7 @@ void LoginReader::on_encryption_response(std::string_view& bytes) {
 void LoginReader::on_server_message(const Frame& message) {
     const char type = message.head.front();
     if (type == 'Z' || type == 'E') {
+        is_server_full_ = sqlstate_of(message.head) == k_too_many_connections;
         state_ = State::ended;
     } else if (type == 'R') {
         const std::uint32_t code = number_at(message.head, k_message_head);

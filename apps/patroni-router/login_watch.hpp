@@ -29,6 +29,7 @@ public:
 
     void on_client_data(std::string_view bytes) override;
     void on_server_data(std::string_view bytes) override;
+    const LoginReader& reader() const noexcept { return reader_; }
 
 private:
     using Time = std::chrono::steady_clock::time_point;

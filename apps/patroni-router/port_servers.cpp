@@ -1,6 +1,7 @@
 #include "patroni-router/port_servers.hpp"
 
 #include "daemon_support/listener.hpp"
+#include "patroni-router/greeting.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <algorithm>
@@ -12,6 +13,8 @@ namespace {
 
 constexpr std::chrono::seconds k_avoid_time{10};
 constexpr std::chrono::seconds k_cancel_limit{10};
+/// A single mistyped password must not move the clients.
+constexpr int k_failed_logins_of_full_server = 3;
 
 /// The server closes the connection after reading the request.
 struct CancelRequest : std::enable_shared_from_this<CancelRequest> {
@@ -122,6 +125,25 @@ void PortServers::on_refused(const Server& server, std::string_view sqlstate) {
     // The failure of a pooler is not one of PostgreSQL.
     if (server.address == server.published) {
         guard_->report_error(server.published, 0, sqlstate);
+    }
+}
+
+void PortServers::on_full(const Server& server) {
+    guard_->report_error(server.published, 0, k_too_many_connections);
+}
+
+void PortServers::on_login_ended(const Server& server, bool is_full) {
+    if (is_full) {
+        return on_full(server);
+    }
+    failed_logins_.erase(server.member);
+}
+
+void PortServers::on_encrypted_login_failed(const Server& server) {
+    int& failed = failed_logins_[server.member];
+    failed = std::min(failed + 1, k_failed_logins_of_full_server);
+    if (failed == k_failed_logins_of_full_server) {
+        on_full(server);
     }
 }
 

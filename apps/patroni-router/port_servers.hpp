@@ -39,6 +39,11 @@ public:
     /// `sqlstate`: empty if there was no response.
     void on_refused(const Server& server, std::string_view sqlstate);
     void on_disconnected(const Server& server);
+    /// New reads prefer other members for a while.
+    void on_full(const Server& server);
+    void on_login_ended(const Server& server, bool is_full);
+    /// The error is not visible, so several failures in a row count as a full server.
+    void on_encrypted_login_failed(const Server& server);
 
 private:
     const Server* alternative_to(const std::string& member) const;
@@ -50,6 +55,7 @@ private:
     const PortRoute& route_;
     std::vector<std::weak_ptr<const Server>> in_use_;
     std::map<std::string, std::chrono::steady_clock::time_point> avoided_until_;  ///< By member.
+    std::map<std::string, int> failed_logins_;  ///< In a row, by member.
     std::optional<PoolGuard> guard_;
     std::shared_ptr<const bool> is_current_;  ///< Late results of health checks are ignored.
 };

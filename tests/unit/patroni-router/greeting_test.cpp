@@ -67,6 +67,16 @@ TEST(Greeting, NeedsAnotherServerIfThisOneShutsDown) {
     }
 }
 
+TEST(Greeting, FindsAFullServerUntilTheClientHasSentAPassword) {
+    for (const std::string& before : {""s, "R\0\0\0\x08\0\0\0\0"s}) {
+        Greeting greeting;
+        greeting.on_client_data(k_startup);
+        const std::string response = before + route::error_response("53300", "zu viele", "");
+        EXPECT_EQ(greeting.on_server_data(response), Verdict::full);
+        EXPECT_EQ(greeting.release_response(), response);
+    }
+}
+
 TEST(Greeting, IsDecidedByAWrongPassword) {
     Greeting greeting;
     greeting.on_client_data(k_startup);
