@@ -146,11 +146,22 @@ private:
             const auto lease = (command == "read" ? reads_ : replicas_).acquire(call);
             const std::string value = Driver::query_value(*lease, rest_of(words).c_str());
             std::cout << "server=" << lease.endpoint() << "\tvalue=" << value << '\t';
+        } else if (command == "spread") {
+            print_ports_of_eight_reads();
         } else if (command == "settings") {
             print_settings(handle_of(*writes_.acquire()));
         } else if (command == "pipeline") {
             PQenterPipelineMode(handle_of(*writes_.acquire()));
         }
+    }
+
+    void print_ports_of_eight_reads() {
+        std::vector<typename patroni::Pool<Driver>::Lease> leases;
+        std::string ports;
+        while (leases.size() < 8) {
+            ports += Driver::query_value(*leases.emplace_back(reads_.acquire()), "SHOW port") + " ";
+        }
+        std::cout << "ports=" << ports << '\t';
     }
 
     static PGconn* handle_of(typename Driver::Connection& connection) {
