@@ -92,6 +92,7 @@ func (c *Connector) connect(ctx context.Context) (driver.Conn, error) {
 		ctx, cancel = context.WithTimeout(ctx, defaultWait)
 		defer cancel()
 	}
+	full := map[Address]bool{} // patctl selects a full member again only if there is no other.
 	for {
 		selection, err := c.watcher.Select(ctx, c.target, c.options...)
 		if err != nil {
@@ -108,6 +109,10 @@ func (c *Connector) connect(ctx context.Context) (driver.Conn, error) {
 			if ctx.Err() == nil || time.Since(start) >= minLoginTime(selection) {
 				selection.Generation = 0
 				c.watcher.ReportError(selection, err)
+			}
+			if ctx.Err() == nil && c.target != Primary && isFull(err) && !full[selection.pool.postgres] {
+				full[selection.pool.postgres] = true
+				continue
 			}
 			if ctx.Err() != nil || !isTemporary(err) {
 				return nil, err
@@ -160,6 +165,12 @@ func minLoginTime(selection Selection) time.Duration {
 		return loginTime + loginRoundTrips*time.Duration(*roundTrip)*time.Microsecond
 	}
 	return loginTime
+}
+
+// isFull reports whether a login has failed for lack of resources, usually because of max_connections.
+func isFull(err error) bool {
+	state, _ := stateOf(err, false)
+	return strings.HasPrefix(state, "53")
 }
 
 // isTemporary returns false if the server has rejected the user, database or password.

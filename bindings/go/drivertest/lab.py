@@ -5,6 +5,8 @@
     kill      kill -9 of the primary and its Patroni
     hang      suspends Patroni and PostgreSQL on every replica
     resume    resumes them
+    fill      leaves no connection for the role `reader` on one replica, and prints its port
+    empty     frees them
     register  writes the entries of registrator, and prints their URL
 
 Prints the name of the primary after each other command. Without the lab, it prints "missing: REASON".
@@ -19,7 +21,7 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tests/integration"))
 sys.dont_write_bytecode = True
 
-from lab import cluster, etcd, parts, processes, registrator, waiting, workspace
+from lab import cluster, etcd, parts, processes, readers, registrator, waiting, workspace
 
 
 def primary_with_standby(members):
@@ -48,6 +50,7 @@ def main():
         return
     print(f"etcd3://{store.address}", flush=True)
     frozen, hung = None, []
+    filled = contextlib.ExitStack()
     for command in map(str.strip, sys.stdin):
         if command == "thaw":
             frozen.signal(signal.SIGCONT)
@@ -60,7 +63,15 @@ def main():
             registrator.register(store, [primary, *members.replicas()])
             print("registrator+" + registrator.url(store), flush=True)
             continue
-        if command == "freeze":
+        if command == "fill":
+            readers.create_role(members)
+            replica = members.replicas()[0]
+            filled.enter_context(readers.filled(replica))
+            print(replica.postgres_port, flush=True)
+            continue
+        if command == "empty":
+            filled.close()
+        elif command == "freeze":
             primary.signal(signal.SIGSTOP)
             frozen = primary
         elif command == "kill":

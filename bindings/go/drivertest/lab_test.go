@@ -20,6 +20,7 @@ type lab struct {
 	t       testing.TB
 	input   io.Writer
 	output  *bufio.Scanner
+	source  string
 	watcher *patroni.Watcher
 }
 
@@ -50,7 +51,7 @@ func startLab(t testing.TB) *lab {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { watcher.Close() })
-	l.watcher = watcher
+	l.source, l.watcher = source, watcher
 	return l
 }
 

@@ -32,6 +32,13 @@ func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Tar
 	if config.ConnConfig.ConnectTimeout <= 0 {
 		config.ConnConfig.ConnectTimeout = connectTime
 	}
+	next := func(ctx context.Context) (*session, error) {
+		selection, err := watcher.Select(ctx, target, options...)
+		if err != nil {
+			return nil, err
+		}
+		return newSession(watcher, selection, target), nil
+	}
 	beforeConnect := config.BeforeConnect
 	config.BeforeConnect = func(ctx context.Context, one *pgx.ConnConfig) error {
 		if beforeConnect != nil {
@@ -39,14 +46,18 @@ func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Tar
 				return err
 			}
 		}
-		selection, err := watcher.Select(ctx, target, options...)
+		first, err := next(ctx)
 		if err != nil {
 			return err
 		}
-		if err := setAddress(one, selection); err != nil {
+		if err := setAddress(one, first.selection); err != nil {
 			return err
 		}
-		newSession(watcher, selection, target).install(&one.Config)
+		if target == patroni.Primary {
+			first.install(&one.Config)
+		} else {
+			installForReads(&one.Config, first, next)
+		}
 		return nil
 	}
 

@@ -12,7 +12,7 @@ from typing import Any, Callable, TypeVar
 
 from .base import BaseMonitor
 from .errors import PatroniError
-from .login import is_parameter_error, sqlstate_of_login
+from .login import is_parameter_error, may_be_full, sqlstate_of_login
 from .model import Selection
 from .retry import is_retryable, mark
 from .watched import Watched
@@ -63,7 +63,9 @@ class Guard:
             else:
                 is_temporary = isinstance(error, (OSError, asyncio.TimeoutError)) or is_retryable(error, idempotent=True)
             mark(error, is_temporary=is_temporary)
-            if is_temporary and not sqlstate.startswith("53"):  # A full server is still the primary.
+            if self._should_skip(error):
+                self._monitor.report_error(self.selection, "53300", is_connected=False)
+            elif is_temporary and not sqlstate.startswith("53"):  # A full server is still the primary.
                 self._monitor.report_error(self.selection, sqlstate, is_connected=False)
             raise
 
@@ -100,6 +102,10 @@ class Guard:
         """Reports an error that has ended the connection: its SQLSTATE, or "" if the socket failed. See `Monitor.report_error`."""
         self._monitor.report_error(self.selection, sqlstate)
 
+    def _should_skip(self, error: Exception) -> bool:
+        """Whether a read should try another member after this failed login."""
+        return not self.selection.is_for_writes and may_be_full(error)
+
     def _retire(self, sqlstate: str) -> None:
         """Makes only this connection stale. With the generation 0, the Monitor queries the member and clears nothing."""
         self._is_retired = True
@@ -117,8 +123,8 @@ def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection]
                       operational_error: type[Exception]) -> tuple[Guard, T]:
     """Opens a connection for a framework. `select` gets the seconds that are left of `wait`. Its errors become an `operational_error`."""
     deadline, attempts_left = time.monotonic() + wait, ATTEMPTS
+    full = set()  # patctl selects a full member again only if there is no other.
     while True:
-        attempts_left -= 1
         try:
             guard = Guard(monitor, select(max(0.0, deadline - time.monotonic())))
         except PatroniError as error:
@@ -129,6 +135,10 @@ def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection]
             with guard.connecting():
                 return guard, connect(guard.selection)
         except Exception as error:
+            if guard._should_skip(error) and guard.selection.member.name not in full:
+                full.add(guard.selection.member.name)
+                continue
+            attempts_left -= 1
             # `connecting` has reported the error, so the Monitor waits for the next primary.
             if not attempts_left or not is_retryable(error):
                 raise

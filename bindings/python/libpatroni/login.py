@@ -26,6 +26,21 @@ PROTOCOL_VIOLATION = "08P01"
 
 def sqlstate_of_login(error: BaseException) -> str:
     """Returns 08001 if the server did not respond, and "" if the connection has failed without a message of the server."""
+    sqlstate = _known_sqlstate(error)
+    if sqlstate is not None:
+        return sqlstate
+    # Before the password, an unknown message is most likely about a full or starting server.
+    return "28000" if getattr(getattr(error, "pgconn", None), "used_password", False) else "53000"
+
+
+def may_be_full(error: BaseException) -> bool:
+    """Whether the server may have too many connections. It checks its reserved slots after the password."""
+    sqlstate = _known_sqlstate(error)
+    return sqlstate is None or sqlstate.startswith("53")
+
+
+def _known_sqlstate(error: BaseException) -> str | None:
+    """Returns None if the message of the server is unknown, or translated."""
     reported = sqlstate_of(error) or (sqlstate_of(error.__cause__) if error.__cause__ else "")
     if reported and reported != PROTOCOL_VIOLATION:
         return reported
@@ -39,8 +54,7 @@ def sqlstate_of_login(error: BaseException) -> str:
         return "28000"
     if reported or not FROM_SERVER.search(text):
         return reported
-    # The message is unknown, or translated. Before the password, it is most likely about a full or starting server.
-    return "28000" if getattr(getattr(error, "pgconn", None), "used_password", False) else "53000"
+    return None
 
 
 def is_parameter_error(error: BaseException) -> bool:

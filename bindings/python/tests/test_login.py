@@ -2,7 +2,7 @@
 
 import pytest
 
-from libpatroni.login import sqlstate_of_login
+from libpatroni.login import may_be_full, sqlstate_of_login
 
 BEGIN = 'connection to server at "10.0.0.1", port 5432 failed: '
 
@@ -34,3 +34,12 @@ def test_pgbouncer_has_one_sqlstate_for_everything(text, sqlstate):
     error = Exception(text)
     error.sqlstate = "08P01"
     assert sqlstate_of_login(error) == sqlstate
+
+
+@pytest.mark.parametrize(("text", "expected"), [
+    ("FATAL:  sorry, too many clients already", True),
+    ("FATAL:  die verbleibenden Verbindungen sind für Superuser reserviert", True),
+    ('FATAL:  password authentication failed for user "app"', False),
+    ("timeout expired", False)])
+def test_a_translated_rejection_may_mean_a_full_server(text, expected):
+    assert may_be_full(Exception(BEGIN + text)) == expected
