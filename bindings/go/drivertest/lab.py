@@ -21,7 +21,16 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tests/integration"))
 sys.dont_write_bytecode = True
 
-from lab import cluster, etcd, parts, processes, readers, registrator, waiting, workspace
+from lab import (
+    cluster,
+    etcd,
+    parts,
+    processes,
+    readers,
+    registrator,
+    waiting,
+    workspace,
+)
 
 
 def primary_with_standby(members):
