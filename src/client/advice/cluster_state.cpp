@@ -115,7 +115,8 @@ bool is_primary_unresponsive(const ClusterStatus& cluster) {
 bool is_primary_replaced(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.leader();
     return cluster.lock_holder && primary != nullptr &&
-           primary->has_reason(problem_kind::without_lock);
+           primary->has_reason(problem_kind::without_lock) &&
+           primary->has_reason(problem_kind::gone);
 }
 
 bool fails_writers(const ClusterStatus& cluster) {

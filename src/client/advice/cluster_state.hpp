@@ -45,7 +45,7 @@ bool is_primary_misaddressed(const ClusterStatus& cluster);
 
 /// True if its port is open, but Patroni cannot query it. A full disk can fail each login.
 bool is_primary_unresponsive(const ClusterStatus& cluster);
-/// True if another member holds the leader lock, so that Patroni is about to demote the primary.
+/// True if the primary's member key has expired, and another member holds the leader lock.
 bool is_primary_replaced(const ClusterStatus& cluster);
 
 /// True if the primary is running, but a client that connects now is known to be unable to write.
