@@ -6,7 +6,7 @@
 #include "console/watch/poll_pace.hpp"
 #include "dcs/backend.hpp"
 #include "entry_points/runtime_impl.hpp"
-#include "status/stall_check.hpp"
+#include "status/progress_check.hpp"
 
 #include <algorithm>
 
@@ -58,6 +58,7 @@ struct WatchedStore::Poll {
     Name name;
     patroni::Discovery targets;
     std::vector<Observation> responses;
+    patroni::SamplesByAddress replicas;
     std::size_t waiting = 0;
     steady_clock::time_point began = steady_clock::now();
 };
@@ -401,6 +402,7 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
     const auto& members = poll->targets.members;
     poll->responses.assign(members.size(), {Error{}, {}, {}});
     poll->waiting = members.size();
+    poll->replicas = last_polls_[name].replicas;
     ++active_polls_;
     last_polls_[name].started = poll->began;
     for (std::size_t i = 0; i < members.size(); ++i) {
@@ -415,7 +417,7 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
                 if (const auto self = weak.lock()) {
                     self->on_response(*poll, i, std::move(response));
                     if (--poll->waiting == 0) {
-                        self->check_stalls(poll);
+                        self->check_replicas(poll);
                     }
                 }
             });
@@ -442,15 +444,17 @@ void WatchedStore::on_response(Poll& poll, std::size_t index, Observation respon
     poll.responses[index] = std::move(response);
 }
 
-void WatchedStore::check_stalls(const std::shared_ptr<Poll>& poll) {
-    const auto behind = patroni::standbys_behind(poll->targets.members, poll->responses);
-    if (behind.empty()) {
+void WatchedStore::check_replicas(const std::shared_ptr<Poll>& poll) {
+    auto questions = patroni::sample_replicas(poll->targets.members, poll->responses,
+                                              poll->replicas, steady_clock::now());
+    if (questions.empty()) {
         return finish_poll(*poll);
     }
-    patroni::check_for_stalls(
+    patroni::check_progress(
         loop_.http(),
         {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + k_response_timeout}},
-        poll->targets.members, poll->responses, behind, [weak = weak_from_this(), poll] {
+        poll->targets.members, poll->responses, poll->replicas, std::move(questions),
+        [weak = weak_from_this(), poll] {
             if (const auto self = weak.lock()) {
                 self->finish_poll(*poll);
             }
@@ -476,6 +480,7 @@ void WatchedStore::finish_poll(Poll& poll) {
         return;
     }
     last_polls_[poll.name].ended = poll.began;
+    last_polls_[poll.name].replicas = std::move(poll.replicas);
     WatchedCluster& cluster = *found->second;
     const auto now = patroni::wall_now();
     cluster.leadership().expire_change(cluster.status(), now);

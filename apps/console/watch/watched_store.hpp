@@ -9,6 +9,7 @@
 #include "entry_points/call_loop.hpp"
 #include "entry_points/store_watcher.hpp"
 #include "status/observe_member.hpp"
+#include "status/replica_samples.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/client.hpp>
@@ -115,7 +116,7 @@ private:
     void poll_due_clusters();
     void poll(const Name& name, const WatchedCluster& cluster);
     void on_response(Poll& poll, std::size_t index, patroni::topology::Observation response);
-    void check_stalls(const std::shared_ptr<Poll>& poll);
+    void check_replicas(const std::shared_ptr<Poll>& poll);
     void finish_poll(Poll& poll);
     void on_evidence(const Name& name, const patroni::sql::Evidence& evidence);
 
@@ -145,6 +146,7 @@ private:
     struct LastPolls {
         std::chrono::steady_clock::time_point started{};
         std::chrono::steady_clock::time_point ended{};
+        patroni::SamplesByAddress replicas;  ///< Of the poll that has ended.
     };
     std::map<Name, LastPolls> last_polls_;
     AbsenceDetector absences_;

@@ -8,6 +8,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
 #include "topology/member_notes.hpp"
+#include "topology/standby_progress.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -106,7 +107,7 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
         return refused("the only failover candidate has a pod that is being deleted: " +
                        escape_untrusted((*found)->name));
     }
-    if ((*found)->has_reason(problem_kind::not_streaming)) {
+    if (topology::has_lost_stream(**found)) {
         return refused(
             "no failover candidate is streaming from the leader, so a switchover could lose "
             "data: " +

@@ -144,6 +144,11 @@ std::int64_t number_in_effect(const Value& config, std::string_view name) {
         std::clamp(read.value_or(setting.default_value), -k_max, k_max));
 }
 
+std::uint64_t maximum_lag_on_failover(const Value& config) {
+    return static_cast<std::uint64_t>(
+        std::max<std::int64_t>(number_in_effect(config, "maximum_lag_on_failover"), 0));
+}
+
 std::chrono::seconds loop_wait(const Value& config) {
     return std::chrono::seconds(
         std::clamp<std::int64_t>(number_in_effect(config, "loop_wait"), 1, 600));

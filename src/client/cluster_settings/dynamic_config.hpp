@@ -54,6 +54,8 @@ std::optional<double> read_number(const DynamicSetting& setting, const Value& va
 std::int64_t number_in_effect(const Value& config, std::string_view name);
 
 std::chrono::seconds loop_wait(const Value& config);
+/// In bytes; 0 for a negative setting.
+std::uint64_t maximum_lag_on_failover(const Value& config);
 
 /// How long Patroni waits for a starting primary before it fails over. 0: not at all.
 std::chrono::seconds primary_start_timeout(const Value& config);

@@ -3,12 +3,13 @@
 #include "base/clock.hpp"
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
+#include "codec/member_decoder.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/registrator.hpp"
 #include "roster/listing.hpp"
 #include "roster/placement.hpp"
 #include "status/port_probe.hpp"
-#include "status/stall_check.hpp"
+#include "status/progress_check.hpp"
 #include "transport/connect_limit.hpp"
 
 #include <algorithm>
@@ -36,6 +37,32 @@ bool may_report_itself(const Seeds& seeds, const Error& error) {
            (error.kind == ErrorKind::http_status ||
             (error.delivery != Delivery::not_sent &&
              (error.kind == ErrorKind::timeout || error.kind == ErrorKind::reset)));
+}
+
+/// Returns the members without a member key that a primary still lists as synchronous standbys, and
+/// whose port was not checked. The pointers are into `discovery`.
+std::vector<GoneMember*> awaited_gone_members(
+    Discovery& discovery, const std::vector<topology::Observation>& observations) {
+    std::vector<GoneMember*> awaited;
+    const auto add_from = [&](std::vector<GoneMember>& all, std::string_view scope) {
+        for (GoneMember& gone : all) {
+            const auto waits_for_it = [&](const topology::Observation& seen) {
+                return seen.answer && waits_for(*seen.answer, gone.name) &&
+                       codec::identity_mismatch(*seen.answer, scope, "", "").empty();
+            };
+            if (gone.postgres && !gone.may_have_led &&
+                std::ranges::any_of(observations, waits_for_it)) {
+                awaited.push_back(&gone);
+            }
+        }
+    };
+    for (auto& [scope, cluster] : discovery.clusters) {
+        add_from(cluster.gone, scope);
+    }
+    if (discovery.seed_overview) {
+        add_from(discovery.seed_overview->gone, "");
+    }
+    return awaited;
 }
 
 }  // namespace
@@ -313,7 +340,7 @@ void MemberPoll::check_gone_standbys() {
     const auto standbys = is_cancelled_ ? std::vector<GoneMember*>()
                                         : awaited_gone_members(discovery_, observations_);
     if (standbys.empty()) {
-        return check_stalls();
+        return check_replicas();
     }
     pending_ = standbys.size();
     for (GoneMember* standby : standbys) {
@@ -322,24 +349,26 @@ void MemberPoll::check_gone_standbys() {
             [this, owner = owner_.lock(), standby](const PostgresPort& port) {
                 standby->postgres_listens = port.listens;
                 if (--pending_ == 0) {
-                    check_stalls();
+                    check_replicas();
                 }
             }));
     }
 }
 
-void MemberPoll::check_stalls() {
+void MemberPoll::check_replicas() {
     // A repeated poll has the results of the first one.
-    const auto behind = memory_.checks_health && !is_cancelled_ && earlier_.empty()
-                            ? standbys_behind(discovery_.members, observations_)
-                            : std::vector<StandbyBehind>();
-    if (behind.empty()) {
+    if (!memory_.checks_health || is_cancelled_ || !earlier_.empty()) {
         return end(std::nullopt);
     }
-    operations_.push_back(check_for_stalls(
-        http_, access(behind.front().index, part_of(request_.deadline, k_members_percent)),
-        discovery_.members, observations_, behind,
-        [this, owner = owner_.lock()] { end(std::nullopt); }));
+    auto questions =
+        sample_replicas(discovery_.members, observations_, memory_.replicas, steady_now());
+    if (questions.empty()) {
+        return end(std::nullopt);
+    }
+    auto shared = access(questions.front().asked, part_of(request_.deadline, k_members_percent));
+    operations_.push_back(check_progress(http_, std::move(shared), discovery_.members,
+                                         observations_, memory_.replicas, std::move(questions),
+                                         [this, owner = owner_.lock()] { end(std::nullopt); }));
 }
 
 void MemberPoll::end(std::optional<Error> error) {

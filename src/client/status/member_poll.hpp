@@ -3,6 +3,7 @@
 #include "discovery/discover.hpp"
 #include "rest/member_access.hpp"
 #include "status/observe_member.hpp"
+#include "status/replica_samples.hpp"
 #include "status/unlisted_seeds.hpp"
 #include "topology/grouping.hpp"
 #include "transport/http_client.hpp"
@@ -31,7 +32,8 @@ transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);
 struct PollMemory {
     UncheckedMembers unchecked = {};
     UnlistedSeeds seeds = {};
-    bool checks_health = false;  ///< Also looks for stalled standbys and a hung primary.
+    SamplesByAddress replicas = {};
+    bool checks_health = false;  ///< Also checks the progress of replicas, and for a hung primary.
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
@@ -81,7 +83,7 @@ private:
     bool needs_hang_check(const DiscoveredMember& member) const;
     void on_observation(std::size_t index, topology::Observation&& seen);
     void check_gone_standbys();
-    void check_stalls();
+    void check_replicas();
     void end(std::optional<Error> error);
 
     transport::HttpClient& http_;

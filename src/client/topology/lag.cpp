@@ -95,7 +95,27 @@ bool is_synchronous(const ReplicationConnection& standby) {
 }
 
 bool tells_replication(const MemberHealth& member) {
-    return knows_replication(member.patroni_version) && member.server_version.value_or(0) >= 90600;
+    return tells_replication(member.patroni_version, member.server_version);
+}
+
+bool tells_replication(std::string_view patroni_version,
+                       std::optional<std::int64_t> server_version) {
+    return server_version >= 90600 && knows_replication(patroni_version);
+}
+
+bool reports_wal_source(const PublishedMember& member) {
+    return member.state == "streaming" || member.state == "in archive recovery";
+}
+
+std::optional<bool> is_streaming(const PublishedMember& member, const Cluster& cluster) {
+    if (member.state == "streaming") {
+        return true;
+    }
+    if (knows_replication(member.patroni_version) &&
+        std::ranges::any_of(cluster.members, reports_wal_source)) {
+        return false;
+    }
+    return std::nullopt;
 }
 
 std::optional<bool> is_streaming(const MemberHealth& member, const ClusterStatus& cluster) {

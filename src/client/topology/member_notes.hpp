@@ -1,5 +1,7 @@
 #pragma once
 
+#include "topology/wal_movement.hpp"
+
 #include <patroni/status.hpp>
 
 #include <chrono>
@@ -20,6 +22,11 @@ struct MemberNotes {
     std::optional<bool> is_replay_stalled = false;
     bool reports_failsafe = false;
     std::chrono::seconds silent_for{0};
+
+    // Of a replica
+    Movement receipt = Movement::unknown;
+    Movement replay = Movement::unknown;
+    bool is_ahead_of_primary = false;  ///< Although the primary has responded later.
 };
 
 MemberNotes notes_of(const MemberHealth& member);

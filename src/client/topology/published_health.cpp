@@ -3,10 +3,10 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 #include "cluster_settings/dynamic_config.hpp"
-#include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
 #include "topology/lag.hpp"
+#include "topology/replica_judgement.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -14,20 +14,6 @@
 
 namespace patroni::topology {
 namespace {
-
-/// Patroni >= 3.0.4 publishes how a standby receives its WAL instead of "running".
-bool reports_wal_source(const PublishedMember& member) {
-    return member.state == "streaming" || member.state == "in archive recovery";
-}
-
-/// True if a standby receives no WAL, or a replica only from the archive. The PostgreSQL version is
-/// not published, so another member must report its source.
-bool lacks_stream(const PublishedMember& standby, bool is_leader, const Cluster& cluster) {
-    return standby.state != "streaming" && !(is_leader && reports_wal_source(standby)) &&
-           !settings::is_archive_replica(standby.tags) &&
-           knows_replication(standby.patroni_version) &&
-           std::ranges::any_of(cluster.members, reports_wal_source);
-}
 
 bool is_leading(const PublishedMember& holder) {
     const Role role = parse_role(holder.role_reported);
@@ -39,7 +25,7 @@ const PublishedMember* holder_of_lock(const Cluster& cluster) {
     return cluster.leader ? cluster.find(*cluster.leader) : nullptr;
 }
 
-void check_published(const PublishedMember& member, const Cluster& cluster, std::int64_t max_lag,
+void check_published(const PublishedMember& member, const Cluster& cluster, std::uint64_t max_lag,
                      std::vector<ClusterProblem>& problems) {
     const auto add = [&](const char* kind, std::string message) {
         problems.push_back({kind, member.name, std::move(message)});
@@ -58,21 +44,24 @@ void check_published(const PublishedMember& member, const Cluster& cluster, std:
         add(problem_kind::pod_not_ready, codec::pod_problem(*member.pod));
     }
     const PublishedMember* leader = holder_of_lock(cluster);
-    const bool is_leader = &member == leader;
-    if (leader != nullptr && (!is_leader || cluster.standby_cluster) &&
-        lacks_stream(member, is_leader, cluster)) {
-        add(problem_kind::not_streaming, "is not streaming");
-    }
-    if (is_leader || leader == nullptr) {
+    // A standby leader may get its WAL from an archive.
+    if (leader == nullptr ||
+        (&member == leader && (!cluster.standby_cluster || reports_wal_source(member)))) {
         return;
     }
-    const std::uint64_t tolerated = settings::tolerated_lag(
-        member.tags, static_cast<std::uint64_t>(std::max<std::int64_t>(max_lag, 0)));
-    if (member.lag && std::cmp_greater(*member.lag, tolerated)) {
+    const ReplicaJudgement found = judge_replica({.is_streaming = is_streaming(member, cluster),
+                                                  .timeline = member.timeline,
+                                                  .leader_timeline = leader->timeline,
+                                                  .receipt = {.pending_bytes = member.lag}},
+                                                 member.tags, max_lag);
+    if (found.lacks_stream) {
+        add(problem_kind::not_streaming, "is not streaming");
+    }
+    if (found.receipt == ReplicaProgress::behind) {
         add(problem_kind::lagging,
             "is " + byte_size_text(*member.lag) + " of WAL behind the leader");
     }
-    if (member.timeline && leader->timeline && *member.timeline != *leader->timeline) {
+    if (found.is_on_other_timeline) {
         add(problem_kind::other_timeline, "is on timeline " + std::to_string(*member.timeline) +
                                               ", but the leader is on " +
                                               std::to_string(*leader->timeline));
@@ -120,7 +109,7 @@ bool is_running(const PublishedMember& member) {
 
 std::vector<ClusterProblem> published_problems(const Cluster& cluster) {
     std::vector<ClusterProblem> problems;
-    const auto max_lag = settings::number_in_effect(cluster.config, "maximum_lag_on_failover");
+    const auto max_lag = settings::maximum_lag_on_failover(cluster.config);
     for (const PublishedMember& member : cluster.members) {
         check_published(member, cluster, max_lag, problems);
     }

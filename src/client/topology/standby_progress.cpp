@@ -1,37 +1,28 @@
 #include "topology/standby_progress.hpp"
 
-#include "base/wal_page.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "topology/analysis/severity.hpp"
 #include "topology/member_notes.hpp"
+#include "topology/selection.hpp"
 #include "topology/wal_position.hpp"
 
-#include <cstdint>
-
 namespace patroni::topology {
+
+bool is_only_stalled(const MemberHealth& member) {
+    return notes_of(member).is_stalled == true && !is_sync(member.role) &&
+           member.reasons.size() == 1 && member.has_reason(problem_kind::not_streaming);
+}
+
+bool has_lost_stream(const MemberHealth& member) {
+    return member.has_reason(problem_kind::not_streaming) && !is_only_stalled(member);
+}
 
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster) {
     const MemberHealth* leader = cluster.leader();
     const auto target = leader != nullptr ? position_of(last_position(*leader)) : std::nullopt;
-    const bool should_stream = member.healthy && !settings::is_archive_replica(member.tags);
+    const bool should_stream =
+        (member.healthy || is_only_stalled(member)) && !settings::is_archive_replica(member.tags);
     return target && should_stream && !has_caught_up(position_of(last_position(member)), *target);
-}
-
-std::optional<bool> is_stalled(std::optional<Lsn> before, std::optional<Lsn> after,
-                               std::chrono::steady_clock::duration between) {
-    if (has_advanced(before, after)) {
-        return false;
-    }
-    if (between < k_stall_time) {
-        return std::nullopt;
-    }
-    return true;
-}
-
-bool may_lack_end_of_record(Lsn received, Lsn replayed) {
-    constexpr std::uint64_t k_max_record_bytes = std::uint64_t{1024} * 1024;  // Few are larger.
-    return received.bytes() % k_wal_page_bytes == 0 &&
-           received.bytes() - replayed.bytes() < k_max_record_bytes;
 }
 
 void mark_stalled(MemberHealth& member, ClusterStatus& cluster) {

@@ -1,34 +1,29 @@
-// Whether a standby is stalled. Both ends of a dead connection report `streaming` for a minute, so
-// only two samples of its position can show that.
+// For the checks that take their own samples after a status: those of a change, and those with SQL.
 #pragma once
+
+#include "topology/wal_movement.hpp"
 
 #include <patroni/lsn.hpp>
 #include <patroni/status.hpp>
 
-#include <chrono>
 #include <optional>
 
 namespace patroni::topology {
 
-/// A working standby that lacks WAL makes progress within this time.
-inline constexpr std::chrono::milliseconds k_stall_time{1000};
+/// True if an asynchronous replica is unhealthy only because it has received nothing for a second.
+/// A change gives it more time before it refuses.
+bool is_only_stalled(const MemberHealth& member);
+/// True if it is not streaming, and more time would not change that finding.
+bool has_lost_stream(const MemberHealth& member);
 
-/// True for a healthy member that should stream, and is not known to have all WAL of the leader. It
-/// needs a second sample.
+/// True for a healthy or only stalled member that should stream, and is not known to have all WAL
+/// of the leader. It needs a second sample.
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster);
 
 /// A restart sets the positions back, which is no progress.
 inline bool has_advanced(std::optional<Lsn> before, std::optional<Lsn> after) {
     return after > before;
 }
-
-/// For two positions of a standby that lacked WAL. nullopt if it is too early to tell.
-std::optional<bool> is_stalled(std::optional<Lsn> before, std::optional<Lsn> after,
-                               std::chrono::steady_clock::duration between);
-
-/// Without a commit, the primary sends only whole pages. The last record can then be incomplete,
-/// and cannot be replayed.
-bool may_lack_end_of_record(Lsn received, Lsn replayed);
 
 /// Adds the problem `not_streaming` to a finished status.
 void mark_stalled(MemberHealth& member, ClusterStatus& cluster);

@@ -288,8 +288,7 @@ private:
             const auto record = records_.find(member.name);
             fill_lag(member, leader, record != records_.end() ? record->second : nullptr, view_);
         }
-        const auto max_lag = static_cast<std::uint64_t>(std::max<std::int64_t>(
-            settings::number_in_effect(view_.config(), "maximum_lag_on_failover"), 0));
+        const auto max_lag = settings::maximum_lag_on_failover(view_.config());
         for (auto& member : status_.members) {
             check_health(member, leader, status_, max_lag, status_.problems);
         }

@@ -13,7 +13,6 @@
 #include "doctor/cluster_reader.hpp"
 #include "doctor/connection_advice.hpp"
 #include "doctor/findings.hpp"
-#include "doctor/stalled_replicas.hpp"
 #include "doctor/store_check.hpp"
 #include "topology/cluster_choice.hpp"
 #include "topology/container_problems.hpp"
@@ -261,6 +260,13 @@ bool is_direct(const StatusReport& status) {
     });
 }
 
+bool has_replica_in_doubt(const ClusterStatus& cluster) {
+    return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
+        return member.healthy &&
+               !(member.is_stalled.has_value() && member.is_replay_stalled.has_value());
+    });
+}
+
 void check_members(const Request& request, Deadline end, DoctorReport& report) {
     auto& scope = report.scope;
     try {
@@ -270,9 +276,7 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
             status.clusters = {
                 topology::select_cluster(status.clusters, request.seeds.scope).value()};
         }
-        // The hosts need the rest of the time.
-        const auto latest_start = end - request.options.timeout;
-        if (!mark_stalled_replicas(client, request.options.timeout / 4, latest_start, status)) {
+        if (std::ranges::any_of(status.clusters, has_replica_in_doubt)) {
             report.unexamined.push_back({.scope = {},
                                          .member = {},
                                          .reason = "whether the replicas that lack WAL receive any",

@@ -9,6 +9,7 @@
 #include "codec/pod_text.hpp"
 #include "topology/member_notes.hpp"
 #include "topology/selection.hpp"
+#include "topology/standby_progress.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -94,8 +95,7 @@ void check_candidate_role(CheckedChange& change) {
 void check_candidate_stream(CheckedChange& change) {
     const bool is_named = change.plan.leader_request->candidate.has_value();
     const MemberHealth* next = next_leader(change);
-    if (!is_immediate(change) || next == nullptr ||
-        !next->has_reason(problem_kind::not_streaming) ||
+    if (!is_immediate(change) || next == nullptr || !topology::has_lost_stream(*next) ||
         (!is_named && advice::choose_candidate(change.now))) {
         return;
     }

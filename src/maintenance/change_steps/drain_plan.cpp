@@ -11,6 +11,7 @@
 #include "change_steps/stalled_replicas.hpp"
 #include "topology/cluster_choice.hpp"
 #include "topology/lag.hpp"
+#include "topology/standby_progress.hpp"
 
 #include <patroni/diagnosis.hpp>
 
@@ -220,7 +221,8 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     const std::string while_down = "while " + host_->name() + " is down";
     const std::string leader = local.is_leader ? local.candidate : now.leader()->name;
     const auto is_copy = [&](const MemberHealth& member) {
-        return member.healthy && !is_local(member) && member.name != leader;
+        return (member.healthy || topology::is_only_stalled(member)) && !is_local(member) &&
+               member.name != leader;
     };
     const auto stalled = find_stalled(session_.requests(), now, is_copy).value();
     for (const auto& [name, problem] : stalled) {
@@ -245,7 +247,7 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
         }
     }
     for (const MemberHealth& member : now.members) {
-        if (!member.healthy && !is_local(member)) {
+        if (!member.healthy && !is_local(member) && !is_copy(member)) {
             findings.push_back(make_warning(Finding::Kind::unhealthy, member.name,
                                             escape_untrusted(member.name) + " is unhealthy"));
         }

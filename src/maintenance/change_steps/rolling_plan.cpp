@@ -13,6 +13,7 @@
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/document_values.hpp"
+#include "topology/standby_progress.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -248,7 +249,7 @@ bool RollingRestarter::is_selected(const std::string& member) const {
 }
 
 bool RollingRestarter::is_lost_replica(const MemberHealth& member) const {
-    return member.has_reason(problem_kind::not_streaming) && !is_selected(member.name);
+    return topology::has_lost_stream(member) && !is_selected(member.name);
 }
 
 /// A delayed replica does not stream after a restart or a switchover until its delay has passed.

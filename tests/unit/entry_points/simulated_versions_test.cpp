@@ -20,7 +20,6 @@ protected:
     SimulatedVersion() {
         simulator.add_cluster({.scope = "batman", .patroni_version = GetParam()});
         simulator.register_in_etcd("postgres");
-        simulator.lag("pg3", 4096, 8192);
     }
 
     Seeds seeds(Way way) const {
@@ -44,11 +43,12 @@ protected:
 };
 
 TEST_P(SimulatedVersion, StatusFromEachSource) {
+    simulator.lag("pg3", 4096, 8192);  // It stands still.
     for (const Way way : {Way::registrator, Way::store, Way::members}) {
         SCOPED_TRACE(static_cast<int>(way));
         const ClusterStatus cluster = status(way);
         EXPECT_EQ(cluster.scope, "batman");
-        EXPECT_EQ(cluster.verdict, Verdict::ok);
+        EXPECT_EQ(cluster.verdict, Verdict::degraded);
         ASSERT_EQ(cluster.members.size(), 3U);
         // In a list of addresses, a member of 0.90 has no name.
         const bool named = way != Way::members || GetParam() != "0.90";
@@ -59,7 +59,7 @@ TEST_P(SimulatedVersion, StatusFromEachSource) {
             const auto member = std::ranges::find(
                 cluster.members, named ? shown : simulator.api(name).text(), &MemberHealth::name);
             ASSERT_NE(member, cluster.members.end());
-            EXPECT_TRUE(member->healthy);
+            EXPECT_EQ(member->healthy, std::string_view(name) != "pg3");
             EXPECT_EQ(member->error, std::nullopt);
             EXPECT_TRUE(std::string_view(member->patroni_version).starts_with(GetParam()));
             if (std::string_view(name) == "pg1") {

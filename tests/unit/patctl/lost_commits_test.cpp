@@ -78,7 +78,7 @@ TEST_F(StalledReplicas, AreNotPromotedByAnyCommand) {
     commands.clear();
     EXPECT_EQ(sim.leader(), "pg1");
     EXPECT_THAT(run({"explain", "-fpretty"}).out,
-                AllOf(HasSubstr("pg2 is 160 kB behind"), Not(HasSubstr("loses no"))));
+                AllOf(HasSubstr("could lose data: pg2"), Not(HasSubstr("loses no"))));
 }
 
 TEST_F(StalledReplicas, AreFoundWithPatroni090) {

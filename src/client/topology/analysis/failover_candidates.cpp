@@ -9,11 +9,13 @@
 #include "topology/analysis/promotion_rules.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_notes.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <limits>
 
 namespace patroni::topology {
 namespace {
@@ -80,6 +82,16 @@ bool has_every_commit(const ClusterStatus& cluster, const PublishedView& publish
            member.receive_lag_bytes == 0U && is_synchronous_on_primary(cluster, member);
 }
 
+/// During a bulk load, a replica that keeps pace is often too far behind for a moment.
+bool has_candidate_that_keeps_pace(const ClusterStatus& cluster, const PublishedView& published) {
+    const PromotionRules without_lag(cluster, published, std::numeric_limits<std::uint64_t>::max());
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        return member.healthy && member.lag_bytes > 0U &&
+               notes_of(member).receipt == Movement::keeps_pace &&
+               without_lag.obstacle(member).empty();
+    });
+}
+
 }  // namespace
 
 void check_candidates(ClusterStatus& cluster, const PublishedView& published,
@@ -98,13 +110,14 @@ void check_candidates(ClusterStatus& cluster, const PublishedView& published,
     cluster.takes_switchover = rules.accepts_switchover();
 }
 
-Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView&) {
+Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView& published) {
     // A single node, or replicas that all have the nofailover tag, are intended.
     const auto others = cluster.successors();
     const bool is_intended = std::ranges::none_of(others, [](const MemberHealth* member) {
         return settings::allows_promotion(member->tags);
     });
-    if (is_intended || *others.front()->can_take_over) {
+    if (is_intended || *others.front()->can_take_over ||
+        has_candidate_that_keeps_pace(cluster, published)) {
         return {};
     }
     return {{problem_kind::no_candidate, "", "no failover candidate: " + list_obstacles(cluster)}};

@@ -10,15 +10,13 @@
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/member_notes.hpp"
+#include "topology/replica_judgement.hpp"
 #include "topology/selection.hpp"
 
 #include <string>
 
 namespace patroni::topology {
 namespace {
-
-/// One WAL segment of the default size.
-constexpr std::uint64_t k_max_replay_lag = 16'777'216;
 
 /// " (last replayed commit is 250 s old)"
 std::string replay_age(const MemberHealth& member) {
@@ -141,8 +139,9 @@ private:
             check_standby_leader();
         }
         if (member_.state == "running" && is_standby(member_.role)) {
-            check_replication();
-            check_lag();
+            const ReplicaJudgement found = judge_replica(evidence(), member_.tags, max_lag_);
+            check_replication(found);
+            check_lag(found);
         }
     }
 
@@ -213,11 +212,31 @@ private:
         return leader_ != nullptr && leader_->role == Role::standby_leader ? "leader" : "primary";
     }
 
-    void check_replication() {
+    ReplicaEvidence evidence() const {
+        const MemberNotes notes = notes_of(member_);
+        ReplicaEvidence evidence{.timeline = member_.timeline,
+                                 .receipt = {member_.lag_bytes, notes.receipt},
+                                 .replay = {member_.bytes_to_replay(), notes.replay}};
+        if (leader_ != nullptr) {
+            evidence.is_streaming = is_streaming(member_, cluster_);
+            evidence.leader_timeline = leader_->timeline;
+        }
+        if (notes.is_ahead_of_primary) {
+            evidence.has_foreign_wal = true;
+        }
+        return evidence;
+    }
+
+    bool is_lagging(const ReplicaJudgement& found) const {
+        return is_faulty(found.receipt) &&
+               member_.lag_bytes > settings::tolerated_lag(member_.tags, max_lag_);
+    }
+
+    void check_replication(const ReplicaJudgement& found) {
         if (leader_ == nullptr) {
             return;
         }
-        if (member_.timeline && leader_->timeline && *member_.timeline != *leader_->timeline) {
+        if (found.is_on_other_timeline) {
             add_reason(problem_kind::other_timeline,
                        "is on timeline " + std::to_string(*member_.timeline) + ", but the " +
                            leader_word() + " is on " + std::to_string(*leader_->timeline) +
@@ -226,15 +245,20 @@ private:
                                       " lost. Save its data before a reinit"
                                 : ""));
         }
-        if (is_streaming(member_, cluster_) == false &&
-            !settings::is_archive_replica(member_.tags)) {
+        if (found.lacks_stream) {
             add_reason(problem_kind::not_streaming, member_.replication_state
                                                         ? "is in archive recovery, not streaming"
                                                         : "is not streaming");
-        } else if (notes_of(member_).is_stalled == true) {
+        } else if (found.receipt == ReplicaProgress::stands_still &&
+                   (is_sync(member_.role) || !is_lagging(found))) {
             add_reason(problem_kind::not_streaming,
-                       "reports streaming, but receives no WAL. Check its connection to the "
-                       "primary, and its disk");
+                       std::string(member_.replication_state ? "reports streaming, but " : "") +
+                           "receives no WAL. Check its connection to the " + leader_word() +
+                           ", and its disk");
+        } else if (found.progress == ReplicaProgress::diverged && !found.is_on_other_timeline) {
+            add_reason(
+                problem_kind::not_streaming,
+                "has diverged: it has WAL that the primary lacks. Save its data before a reinit");
         } else if (may_have_diverged(member_, *leader_)) {
             add_reason(problem_kind::not_streaming,
                        "reports no timeline and may have diverged from the " + leader_word() +
@@ -242,21 +266,24 @@ private:
         }
     }
 
-    void check_lag() {
+    void check_lag(const ReplicaJudgement& found) {
         const std::string age =
             member_.lag_source == FactSource::live ? "" : " (last published value)";
-        if (member_.lag_bytes > settings::tolerated_lag(member_.tags, max_lag_)) {
+        if (is_lagging(found)) {
             add_reason(problem_kind::lagging, "is " + byte_size_text(*member_.lag_bytes) +
                                                   " of WAL behind the " + leader_word() + age);
         }
-        if (member_.bytes_to_replay() > k_max_replay_lag &&
-            !settings::may_be_delayed(member_.tags)) {
+        if (is_faulty(found.replay) && member_.bytes_to_replay() > k_tolerated_replay_bytes) {
             add_reason(problem_kind::replay_lag,
                        "replay is " + byte_size_text(member_.bytes_to_replay()) + " behind" + age +
                            replay_age(member_) +
                            (member_.replay_paused == true ? "; replay is paused" : ""));
         } else if (member_.replay_paused == true) {
             add_reason(problem_kind::replay_paused, "replay is paused");
+        } else if (found.replay == ReplicaProgress::stands_still) {
+            add_reason(problem_kind::replay_lag, "does not replay the WAL that it has received" +
+                                                     replay_age(member_) +
+                                                     ". A query there may block the replay");
         }
     }
 

@@ -1,5 +1,5 @@
-// What counts as progress of a synchronous standby that lacks WAL.
-#include "status/stall_check.hpp"
+// What counts as progress of a standby that lacks WAL.
+#include "status/progress_check.hpp"
 
 #include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
@@ -88,18 +88,45 @@ TEST(StallCheck, LeavesTheHandshakeOfAStandbyAllOfItsTime) {
     const IdleClock clock;
     const auto deadline = std::chrono::steady_clock::now() + 500ms;
 
-    check_for_stalls(http, {.deadlines = {.total = deadline, .connect = 100ms}}, members,
-                     observations, {{.index = 0, .lacks_wal = true}}, [] {});
+    SamplesByAddress samples;
+    observations[0].notes.is_stalled.reset();
+    check_progress(http, {.deadlines = {.total = deadline, .connect = 100ms}}, members,
+                   observations, samples, {ProgressQuestion()}, [] {});
     context.run();
 
     EXPECT_GE(std::chrono::steady_clock::now(), deadline - 10ms);
     EXPECT_EQ(observations[0].notes.is_stalled, std::nullopt);
 }
 
+/// Patroni 0.90 reports no timeline. The replica is at 6000, and its primary first at 5000.
+bool is_healthy_ahead_of_primary(int second_position) {
+    const auto old_member = [](const std::string& fields) {
+        return python_answer(200, "{" + fields + R"(, "state": "running", )" +
+                                      R"("patroni": {"version": "0.90", "scope": "demo"}})");
+    };
+    std::atomic<int> position = 5000;
+    const ScriptedServer primary([&](const SeenRequest&) {
+        return old_member(R"("role": "master", "xlog": {"location": )" +
+                          std::to_string(position.exchange(second_position)) + "}");
+    });
+    const ScriptedServer replica([&](const SeenRequest&) {
+        return old_member(R"("role": "replica", "xlog": {"replayed_location": 6000})");
+    });
+    Client client(Seeds::members(primary.text() + "," + replica.text()).value());
+    const IdleClock clock;
+    return client.status(60s).clusters.at(0).verdict == Verdict::ok;
+}
+
+TEST(ReplicaAhead, HasDivergedUnlessThePrimaryHasOnlyRespondedFirst) {
+    EXPECT_TRUE(is_healthy_ahead_of_primary(6000));
+    EXPECT_FALSE(is_healthy_ahead_of_primary(5100));
+}
+
 /// The synchronous standby has received all WAL, which ends with a full page.
 class ReplayCheck : public ::testing::Test {
 protected:
     ReplayCheck() {
+        members_[1].api = Origin();
         primary().location = Lsn(k_primary_location);
         primary().replication.resize(1);
         primary().replication[0].application_name = "pg2";
@@ -118,7 +145,10 @@ protected:
     void replay_commit(std::chrono::milliseconds age) {
         standby().replayed_timestamp.emplace().time = observations_[1].at - age;
     }
-    bool is_needed() const { return !standbys_behind(members_, observations_).empty(); }
+    bool is_needed() {
+        SamplesByAddress samples;
+        return !sample_replicas(members_, observations_, samples, {}).empty();
+    }
 
 private:
     std::vector<DiscoveredMember> members_{2};

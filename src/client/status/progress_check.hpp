@@ -1,0 +1,26 @@
+#pragma once
+
+#include "rest/member_access.hpp"
+#include "status/replica_samples.hpp"
+#include "topology/grouping.hpp"
+#include "transport/http_client.hpp"
+
+#include <patroni/callback.hpp>
+#include <patroni/discovery.hpp>
+#include <patroni/operation.hpp>
+
+#include <vector>
+
+namespace patroni {
+
+/// Sends `GET /patroni` for each of `questions`, which is not empty. A replica that stays in doubt
+/// gets it again after one second, and after two. Notes the results in `observations`, and calls
+/// `done`. The deadline of `access` can leave a result unknown. The references must live until
+/// then.
+Operation check_progress(transport::HttpClient& http, rest::MemberAccess access,
+                         const std::vector<DiscoveredMember>& members,
+                         std::vector<topology::Observation>& observations,
+                         SamplesByAddress& samples, std::vector<ProgressQuestion> questions,
+                         Callback<void()> done);
+
+}  // namespace patroni

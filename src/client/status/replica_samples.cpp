@@ -1,0 +1,196 @@
+#include "status/replica_samples.hpp"
+
+#include "base/text.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "rest/member_api.hpp"
+#include "topology/lag.hpp"
+#include "topology/member_identity.hpp"
+#include "topology/replica_judgement.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+using topology::Movement;
+using topology::Observation;
+
+/// The default of `maximum_lag_on_failover`. Without a DCS, the setting is read only later.
+constexpr std::uint64_t k_far_bytes = 1'048'576;
+
+using ScopeAndIdentifier = std::pair<std::string_view, std::optional<std::string_view>>;
+
+ScopeAndIdentifier cluster_of(const MemberStatus& status) {
+    return {status.scope, status.system_identifier};
+}
+
+std::optional<Lsn> leader_position(const MemberStatus& status) {
+    return status.role == Role::standby_leader ? status.standby_position() : status.location;
+}
+
+/// In a split brain, a primary with standbys comes first.
+std::map<ScopeAndIdentifier, std::size_t> find_leaders(
+    const std::vector<Observation>& observations) {
+    std::map<ScopeAndIdentifier, std::size_t> leaders;
+    for (std::size_t index = 0; index < observations.size(); ++index) {
+        const auto& status = observations[index].answer;
+        if (!status || !leader_position(*status)) {
+            continue;
+        }
+        std::size_t& leader = leaders.try_emplace(cluster_of(*status), index).first->second;
+        if (observations[leader].answer->replication.empty()) {
+            leader = index;
+        }
+    }
+    return leaders;
+}
+
+/// Patroni before 3.2 does not report its name, and only a DCS as the source supplies it.
+bool may_wait_for(const MemberStatus& primary, const MemberStatus& standby,
+                  const DiscoveredMember& member) {
+    if (std::ranges::none_of(primary.replication, topology::is_synchronous)) {
+        return false;
+    }
+    const auto name = standby.name ? standby.name : topology::patroni_name(member);
+    return !name || waits_for(primary, *name);
+}
+
+bool may_be_streaming(const MemberStatus& standby) {
+    if (!standby.standby_position() || standby.role == Role::standby_leader) {
+        return false;
+    }
+    return standby.replication_state == "streaming" ||
+           !topology::tells_replication(standby.patroni_version, standby.server_version);
+}
+
+bool has_fresh_commit(const Observation& standby, const MemberStatus& leader) {
+    const auto& commit = standby.answer->replayed_timestamp;
+    if (!commit || !commit->time) {
+        return false;
+    }
+    const auto age =
+        standby.at - *commit->time - leader.clock_lag.value_or(std::chrono::seconds(0));
+    return age > -rest::k_max_clock_error && age < topology::k_stall_time;
+}
+
+/// Usually the primary has only responded first. Newer versions report whether they stream.
+bool seems_ahead(const Observation& replica, const MemberStatus& leader) {
+    return leader.location && replica.answer->standby_position() > leader.location &&
+           !replica.answer->replication_state && !has_fresh_commit(replica, leader);
+}
+
+bool lacks_replay(const MemberStatus& standby) {
+    if (standby.replay_paused == true && standby.replayed_location) {
+        return standby.replayed_location < standby.received_location;
+    }
+    return topology::has_wal_to_replay(standby.received_location, standby.replayed_location);
+}
+
+std::optional<bool> stands_still(Movement movement) {
+    if (movement == Movement::unknown) {
+        return std::nullopt;
+    }
+    return movement == Movement::stands_still;
+}
+
+}  // namespace
+
+bool ReplicaSamples::Step::is_in_doubt() const {
+    return movement == Movement::unknown || (movement == Movement::advances && is_far);
+}
+
+void ReplicaSamples::start_round(const Observation& replica, const MemberStatus& leader,
+                                 bool is_awaited, topology::SampleTime now) {
+    const MemberStatus& status = *replica.answer;
+    const Lsn end = *leader_position(leader);
+    const Lsn received = *status.standby_position();
+    leader_.add(end, now);
+    add_positions(status, now);
+    receipt_.is_far = lag_bytes(end, received) > k_far_bytes;
+    replay_.is_far = lag_bytes(received, status.replayed_location.value_or(received)) >
+                     topology::k_tolerated_replay_bytes;
+    receipt_.movement = replay_.movement = Movement::unknown;
+
+    const bool is_fresh = has_fresh_commit(replica, leader);
+    if (is_awaited) {
+        receipt_.position.has_just_advanced = false;
+        replay_.position.has_just_advanced = is_fresh;
+    } else if (is_fresh) {
+        receipt_.position.has_just_advanced = replay_.position.has_just_advanced = true;
+    }
+    if (!is_awaited && settings::may_be_delayed(status.tags)) {
+        replay_.movement = Movement::too_slow;  // As intended, so it is worth no request.
+    }
+    decide(status);
+}
+
+void ReplicaSamples::add(const MemberStatus& replica, topology::SampleTime now) {
+    add_positions(replica, now);
+    decide(replica);
+}
+
+void ReplicaSamples::add_positions(const MemberStatus& replica, topology::SampleTime now) {
+    receipt_.position.add(*replica.standby_position(), now);
+    if (replica.replayed_location) {
+        replay_.position.add(*replica.replayed_location, now);
+    }
+}
+
+void ReplicaSamples::decide(const MemberStatus& replica) {
+    if (!lacks_replay(replica)) {
+        replay_.movement = Movement::keeps_pace;
+    }
+    for (Step* step : {&receipt_, &replay_}) {
+        if (step->is_in_doubt()) {
+            step->movement = movement_of(step->position, leader_, topology::k_stall_time);
+        }
+    }
+}
+
+void ReplicaSamples::write_to(topology::MemberNotes& notes) const {
+    notes.receipt = receipt_.movement;
+    notes.replay = replay_.movement;
+    notes.is_stalled = stands_still(receipt_.movement);
+    notes.is_replay_stalled = stands_still(replay_.movement);
+}
+
+std::vector<ProgressQuestion> sample_replicas(const std::vector<DiscoveredMember>& members,
+                                              std::vector<Observation>& observations,
+                                              SamplesByAddress& samples, topology::SampleTime now) {
+    const auto leaders = find_leaders(observations);
+    SamplesByAddress earlier = std::exchange(samples, {});
+    std::vector<ProgressQuestion> questions;
+    for (std::size_t index = 0; index < observations.size(); ++index) {
+        Observation& replica = observations[index];
+        if (!replica.answer || !may_be_streaming(*replica.answer)) {
+            continue;
+        }
+        const auto found = leaders.find(cluster_of(*replica.answer));
+        if (found == leaders.end()) {
+            continue;
+        }
+        const MemberStatus& leader = *observations[found->second].answer;
+        const Origin& api = *members[index].api;
+        samples.insert(earlier.extract(api));
+        ReplicaSamples& own = samples[api];
+        own.start_round(replica, leader, may_wait_for(leader, *replica.answer, members[index]),
+                        now);
+        own.write_to(replica.notes);
+        if (own.is_in_doubt()) {
+            questions.push_back({.replica = index, .asked = index});
+        } else if (seems_ahead(replica, leader)) {
+            questions.push_back({.replica = index, .asked = found->second});
+        }
+    }
+    return questions;
+}
+
+bool waits_for(const MemberStatus& primary, std::string_view standby) {
+    return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& connection) {
+        return topology::is_synchronous(connection) &&
+               equals_ignoring_case(connection.application_name, standby);
+    });
+}
+
+}  // namespace patroni

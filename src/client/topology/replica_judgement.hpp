@@ -1,0 +1,54 @@
+// The one judgement of a replica. A status and a Monitor only collect its evidence in different
+// ways: status/progress_check and topology/replica_watch.
+#pragma once
+
+#include "topology/wal_movement.hpp"
+
+#include <patroni/topology.hpp>
+#include <patroni/value.hpp>
+
+#include <cstdint>
+#include <optional>
+
+namespace patroni::topology {
+
+/// One WAL segment of the default size.
+inline constexpr std::uint64_t k_tolerated_replay_bytes = 16'777'216;
+
+struct ReplicaEvidence {
+    /// The receipt or the replay of WAL.
+    struct Step {
+        std::optional<std::uint64_t> pending_bytes = std::nullopt;
+        Movement movement = Movement::unknown;
+    };
+
+    std::optional<bool> is_streaming = std::nullopt;
+    std::optional<std::int64_t> timeline = std::nullopt;
+    std::optional<std::int64_t> leader_timeline = std::nullopt;
+    /// Whether it has WAL that is not in the history of the leader.
+    std::optional<bool> has_foreign_wal = std::nullopt;
+    /// The replicas may not have had the time to follow a new leader.
+    bool is_leader_new = false;
+    Step receipt = {};
+    Step replay = {};
+};
+
+struct ReplicaJudgement {
+    ReplicaProgress progress = ReplicaProgress::unknown;
+
+    // The findings behind it, for messages.
+    bool is_on_other_timeline = false;
+    bool lacks_stream = false;
+    ReplicaProgress receipt = ReplicaProgress::unknown;
+    ReplicaProgress replay = ReplicaProgress::unknown;
+};
+
+/// `tags` exempt delayed and archive replicas. `max_lag` is `maximum_lag_on_failover`: a replica
+/// that lacks more must prove that it keeps pace.
+ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tags,
+                               std::uint64_t max_lag);
+
+/// True for `behind`, `stands_still` and `diverged`.
+bool is_faulty(ReplicaProgress progress);
+
+}  // namespace patroni::topology

@@ -1,0 +1,86 @@
+// The health of a replica whose positions change over time.
+#include "status/replica_samples.hpp"
+#include "unit/topology/picture.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <cstdint>
+
+namespace patroni::testing {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::Contains;
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+
+constexpr std::uint64_t k_bulk_bytes = 40'000'000;
+
+class PolledReplica : public ::testing::Test {
+protected:
+    /// Returns the problems of a round without further requests.
+    std::vector<std::string> poll(std::chrono::seconds time, std::uint64_t written,
+                                  std::uint64_t received, std::uint64_t replayed) {
+        MemberStatus replica = replica_at(received, replayed);
+        replica.tags = tags_;
+        Picture picture;
+        picture.answers("p", primary_at(written)).answers("r", replica);
+        questions_ = sample_replicas(picture.discovery.members, picture.observations, samples_,
+                                     topology::SampleTime(time))
+                         .size();
+        return problem_kinds(picture.only());
+    }
+
+    Value tags_;
+    SamplesByAddress samples_;
+    std::size_t questions_ = 0;
+};
+
+TEST_F(PolledReplica, CostsNoRequestWhileItHasEverything) {
+    EXPECT_THAT(poll(0s, 500, 500, 500), IsEmpty());
+    EXPECT_EQ(questions_, 0U);
+}
+
+TEST_F(PolledReplica, StandsStillHoweverSmallTheDistance) {
+    poll(0s, 501, 500, 500);
+    EXPECT_EQ(questions_, 1U);
+    EXPECT_THAT(poll(30s, 502, 500, 500), ElementsAre("not_streaming r"));
+    EXPECT_EQ(questions_, 0U);
+}
+
+TEST_F(PolledReplica, DoesNotStandStillBecauseThePrimaryWasIdle) {
+    poll(0s, 500, 500, 500);
+    EXPECT_THAT(poll(30s, 600, 500, 500), IsEmpty());
+    EXPECT_EQ(questions_, 1U);
+}
+
+TEST_F(PolledReplica, KeepsPaceWithABulkLoad) {
+    poll(0s, 2 * k_bulk_bytes, k_bulk_bytes, 1);
+    EXPECT_THAT(poll(2s, 4 * k_bulk_bytes, 3 * k_bulk_bytes, 2 * k_bulk_bytes), IsEmpty());
+    EXPECT_EQ(questions_, 0U);
+}
+
+TEST_F(PolledReplica, IsBehindIfItOnlyAdvances) {
+    poll(0s, k_bulk_bytes, 500, 500);
+    EXPECT_THAT(poll(2s, k_bulk_bytes, 600, 600), Contains("lagging r"));
+    EXPECT_EQ(questions_, 0U);
+}
+
+TEST_F(PolledReplica, ProvesNothingByProgressLongAgo) {
+    poll(0s, 600, 500, 500);
+    poll(1h, 900, 700, 700);
+    EXPECT_EQ(questions_, 1U);
+}
+
+TEST_F(PolledReplica, MayStopItsReplayOnlyIfItIsDelayed) {
+    poll(0s, 600, 600, 500);
+    EXPECT_THAT(poll(2s, 700, 700, 500), ElementsAre("replay_lag r"));
+    tags_ = Value::object({{"nofailover", true}, {"noloadbalance", true}});
+    EXPECT_THAT(poll(4s, 800, 800, 500), IsEmpty());
+    EXPECT_EQ(questions_, 0U);
+}
+
+}  // namespace
+}  // namespace patroni::testing
