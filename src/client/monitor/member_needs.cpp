@@ -4,6 +4,7 @@
 #include "base/own_name.hpp"
 #include "base/proxy.hpp"
 #include "base/random_engine.hpp"
+#include "topology/selection.hpp"
 
 #include <algorithm>
 
@@ -70,6 +71,7 @@ bool has_working_leader(const Topology& topology) {
 
 std::vector<Need> MemberNeeds::update(const Facts& facts, Time now) {
     due_.reset();
+    awaits_first_samples_ = false;
     if (source_ != facts.live.source()) {
         on_source_changed(facts.live.source(), now);
     }
@@ -83,6 +85,9 @@ std::vector<Need> MemberNeeds::update(const Facts& facts, Time now) {
     if (!is_watched()) {
         add_search(facts, now, needs);
         add_poll(facts, now, needs);
+    }
+    if (facts.interest.reads) {
+        add_samples(facts, now, needs);
     }
     for (const TopologyMember& member : facts.live.topology()->members) {
         if (member.unreachable) {  // It usually accepts connections again soon.
@@ -261,6 +266,7 @@ void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
         if (poll.others_from && member.first != leader_api &&
             !has_result_since(facts.contacts.at(member.first), *poll.others_from)) {
             needs.push_back(patient_status_of(member, *poll.others_from));
+            needs.back().pace = first_poll_until_ ? Pace::punctual : Pace::search;
             is_complete = false;
         }
     }
@@ -281,6 +287,41 @@ void MemberNeeds::start_polls(const Facts& facts, Time now) {
     poll_->leader_from = now - topology::k_late_response;
     polls_from_ = *poll_->leader_from;
     first_poll_until_ = now + k_time_for_all_members;
+}
+
+void MemberNeeds::add_samples(const Facts& facts, Time now, Needs& needs) {
+    const topology::ReplicaWatch& replicas = facts.live.replicas();
+    due_ = earlier(due_, replicas.due());
+    for (const TopologyMember& member : facts.live.topology()->members) {
+        if (!member.api || !topology::serves_reads(member)) {
+            continue;
+        }
+        const Contact& contact = facts.contacts.at(member.api);
+        if (replicas.lacks_first_sample(member) && !contact.has_result()) {
+            needs.push_back(status_of(*member.api, member.postgres, Time()));
+            if (!contact.is_late(now)) {
+                awaits_first_samples_ = true;
+                due_ = earlier(due_, std::optional(contact.open_since.value_or(now) +
+                                                   topology::k_late_response));
+            }
+            continue;
+        }
+        const auto due = replicas.sample_due(member);
+        if (!due) {
+            continue;
+        }
+        if (facts.poll_affordable_at > now) {  // A failover needs the rest of the budget.
+            due_ = earlier(due_, std::optional(facts.poll_affordable_at));
+            continue;
+        }
+        const Time since = std::max(*due, contact.ended_at + topology::k_sample_interval);
+        Need need = patient_status_of({*member.api, member.postgres}, since);
+        need.pace = Pace::search;
+        if (is_watched()) {  // All clients see the same key at the same time.
+            need.spread = topology::k_sample_interval;
+        }
+        needs.push_back(std::move(need));
+    }
 }
 
 void MemberNeeds::add_measurements(const Facts& facts, Time now, Needs& needs) {

@@ -21,6 +21,7 @@ using Addresses = std::map<Origin, std::optional<HostPort>>;
 /// - It *searches* the other members while the leader is in doubt, unless it watches the DCS.
 /// - It *polls* them for a program that observes the cluster, unless it watches the DCS.
 /// - It *measures* the members that a selection may return.
+/// - It *samples* the position of a replica for a program that reads, when ReplicaWatch lacks it.
 ///
 /// No I/O and no clock: call `update` after each event, and at `due`.
 class MemberNeeds {
@@ -45,6 +46,8 @@ public:
     std::optional<Time> first_poll_until() const noexcept { return first_poll_until_; }
     /// An earlier result of a replica is from a time without polls.
     Time polls_from() const noexcept { return polls_from_; }
+    /// True for a moment while a replica may turn out to be within the lag limit.
+    bool awaits_first_samples() const noexcept { return awaits_first_samples_; }
 
 private:
     using Needs = std::vector<Need>;
@@ -63,6 +66,7 @@ private:
     void add_search(const Facts& facts, Time now, Needs& needs);
     void add_poll(const Facts& facts, Time now, Needs& needs);
     void start_polls(const Facts& facts, Time now);
+    void add_samples(const Facts& facts, Time now, Needs& needs);
     void add_measurements(const Facts& facts, Time now, Needs& needs);
     void add_port_check(const Facts& facts, const TopologyMember& member, Time since,
                         Needs& needs) const;
@@ -79,6 +83,7 @@ private:
     Time polls_from_{};
     std::optional<Time> first_poll_until_;
     std::map<std::string, Time> measured_from_;  ///< By member.
+    bool awaits_first_samples_ = false;
     std::set<HostPort> hung_;
     std::optional<Time> due_;
 };

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/earlier.hpp"
+
 #include <patroni/seeds.hpp>
 #include <patroni/topology.hpp>
 #include <patroni/url.hpp>
@@ -71,16 +73,25 @@ inline constexpr Duration k_while_stated{0};
 struct Interest {
     bool is_selected = false;  ///< The program may have sessions there.
     bool is_observed = false;  ///< It reads from replicas, or uses the topology or its events.
+    bool reads = false;
+    std::optional<std::uint64_t> lag_limit = std::nullopt;  ///< The lowest of its selectors.
 
     bool is_any() const noexcept { return is_selected || is_observed; }
     Interest operator|(Interest other) const noexcept {
-        return {is_selected || other.is_selected, is_observed || other.is_observed};
+        return {is_selected || other.is_selected, is_observed || other.is_observed,
+                reads || other.reads, earlier(lag_limit, other.lag_limit)};
     }
     friend bool operator==(Interest, Interest) = default;
 };
 
 inline Interest interest_of(const Selector& selector) {
-    return {.is_selected = true, .is_observed = selector.target != Selector::Target::primary};
+    if (selector.target == Selector::Target::primary) {
+        return {.is_selected = true};
+    }
+    return {.is_selected = true,
+            .is_observed = true,
+            .reads = true,
+            .lag_limit = selector.max_lag_bytes};
 }
 
 }  // namespace patroni::monitoring

@@ -2,6 +2,7 @@
 
 #include "base/clock.hpp"
 #include "base/earlier.hpp"
+#include "topology/selection.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -33,6 +34,10 @@ void WatchedCluster::set_interest(Interest interest) {
         live.protect_writes(steady_now());
     }
     interest_.is_observed = interest.is_observed;
+    interest_.reads = interest.reads;
+    if (std::exchange(interest_.lag_limit, interest.lag_limit) != interest.lag_limit) {
+        live.set_lag_limit(interest.lag_limit, steady_now());
+    }
 }
 
 void WatchedCluster::state_needs() {
@@ -44,14 +49,15 @@ void WatchedCluster::state_needs() {
         lock_holder_ = holder != nullptr ? holder->name : "";
         budget.refill();
     }
-    std::vector<Need> needs =
-        needs_.update({.live = live,
-                       .contacts = dispatcher_.contacts(),
-                       .addresses = addresses,
-                       .interest = interest_,
-                       .is_awaited = awaited != Awaited::nothing,
-                       .poll_affordable_at = budget.ready_at(addresses.size())},
-                      now);
+    std::vector<Need> needs = needs_.update(
+        {.live = live,
+         .contacts = dispatcher_.contacts(),
+         .addresses = addresses,
+         .interest = interest_,
+         .is_awaited = awaited != Awaited::nothing,
+         .poll_affordable_at =
+             budget.ready_at(addresses.empty() ? topology.members.size() : addresses.size())},
+        now);
     if (interest_.is_any()) {
         for (const auto& overview : overviews) {
             if (auto need = overview->update(dispatcher_.contacts(), overview_facts(), now)) {
@@ -111,7 +117,17 @@ bool WatchedCluster::is_ready_for(const Selector& selector) const {
     if (overview_awaited_until()) {
         return false;
     }
-    return selector.target == Selector::Target::primary || !needs_.first_poll_until();
+    if (selector.target == Selector::Target::primary) {
+        return true;
+    }
+    if (selector.max_lag_bytes && needs_.awaits_first_samples()) {
+        Selector without_primary = selector;
+        without_primary.or_primary = false;
+        if (topology::matching_members(*live.topology(), without_primary).empty()) {
+            return false;
+        }
+    }
+    return !needs_.first_poll_until();
 }
 
 bool WatchedCluster::can_return(const TopologyMember& member) const {

@@ -87,6 +87,7 @@ void LiveCluster::set_source(RouteRules::Source source, Time now) {
     source_ = source;
     rules_.lock_expiry().set_probed(protects_writes_ && source != RouteRules::Source::store);
     rules_.set_source(source, now);
+    replicas_.set_watched(source == RouteRules::Source::store, now);
     update(now);
 }
 
@@ -96,6 +97,17 @@ void LiveCluster::protect_writes(Time now) {
         rules_.drop_old_evidence(now);
     }
     set_source(source_, now);
+}
+
+void LiveCluster::set_lag_limit(std::optional<std::uint64_t> bytes, Time now) {
+    replicas_.set_lag_limit(bytes);
+    update(now);
+}
+
+void LiveCluster::set_config(Value config) {
+    config_ = std::move(config);
+    rules_.lock_expiry().set_timing(lock_timing(config_));
+    replicas_.set_config(config_);
 }
 
 void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
@@ -112,8 +124,8 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     scheduled_switchover_ = cluster->scheduled_switchover;
     set_members(make_members(cluster->members));
     find_failsafe_leader(*cluster);
-    config_ = cluster->config;
-    rules_.lock_expiry().set_timing(lock_timing(config_));
+    set_config(cluster->config);
+    replicas_.on_keys(*cluster, now);
     rules_.on_config_changed(route_config(*cluster, members_), now);
     rules_.on_lock_changed(lock_of(*cluster), now);
     for (const PublishedMember& member : cluster->members) {
@@ -155,6 +167,7 @@ void LiveCluster::update_system_identifier(const std::string& identifier) {
     }
     if (!system_identifier_.empty()) {
         rules_.on_cluster_replaced();
+        replicas_.on_cluster_replaced();
     }
     system_identifier_ = identifier;
 }
@@ -167,12 +180,12 @@ void LiveCluster::on_status(const ClusterStatus& status, OverviewFacts overview,
     if (overview.config.is_null()) {
         overview.config = config_;
     }
-    config_ = overview.config;
-    rules_.lock_expiry().set_timing(lock_timing(config_));
+    set_config(overview.config);
     exists_ = true;
     update_system_identifier(status.system_identifier.value_or(""));
     scheduled_switchover_ = status.scheduled_switchover;
-    set_members(status, contacts);
+    set_members(status);
+    replicas_.on_status(status, contacts);
     unlisted_successor_ = unlisted_successor(status, overview);
     update_pause(contacts, now);
     update_succession(contacts);
@@ -254,6 +267,11 @@ void LiveCluster::on_contact(TopologyMember& member, const Contact& contact, Tim
     }
     rules_.on_member_status(member.name, contact, now);
     stops_.on_member_status(member.name, *response);
+    if (!runs_as_leader(*response)) {
+        replicas_.on_replica_response(member.name, contact);
+    } else if (member.name == rules_.last_leader()) {
+        replicas_.on_leader_response(member.name, contact);
+    }
 }
 
 /// Returns an empty text if the response is the member's own.
@@ -365,15 +383,11 @@ void LiveCluster::set_members(std::vector<TopologyMember> members) {
     members_ = std::move(members);
 }
 
-void LiveCluster::set_members(const ClusterStatus& status, const Contacts& contacts) {
-    const MemberHealth* primary = status.leader();
-    const Contact& leader =
-        contacts.at(primary != nullptr ? primary->discovered.api : std::nullopt);
+void LiveCluster::set_members(const ClusterStatus& status) {
     std::vector<TopologyMember> members;
     missing_.clear();
     for (const MemberHealth* row : one_row_for_each_name(status)) {
-        TopologyMember member =
-            make_member(*row, find(row->name), contacts.at(row->discovered.api), leader);
+        TopologyMember member = make_member(*row, find(row->name));
         // Another server can get its address. The leader's probes would notice that.
         const bool is_leader = row->name == rules_.last_leader() || row->holds_lock == true;
         if (!is_missing_container(*row) || is_leader) {
@@ -416,8 +430,10 @@ void LiveCluster::start_events() {
 
 void LiveCluster::update(Time now) {
     const auto& lock = rules_.lock();
-    stops_.update(is_standby_cluster_ && lock ? lock->holder : rules_.route().writable.value_or(""),
-                  now);
+    const std::string leader =
+        is_standby_cluster_ && lock ? lock->holder : rules_.route().writable.value_or("");
+    stops_.update(leader, now);
+    replicas_.judge(members_, lock.has_value() || !leader.empty(), now);
     update_topology();
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "topology/announced_stops.hpp"
+#include "topology/replica_watch.hpp"
 #include "topology/reported_lock.hpp"
 #include "topology/route_rules.hpp"
 
@@ -46,6 +47,8 @@ public:
     void set_source(RouteRules::Source source, Time now);
     /// From now on the leader is probed in time, so that its silence holds writes.
     void protect_writes(Time now);
+    /// See `ReplicaWatch::set_lag_limit`.
+    void set_lag_limit(std::optional<std::uint64_t> bytes, Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
     void on_cluster_changed(const Cluster* cluster, Time now);
     void on_watch_gap() { rules_.on_watch_gap(); }
@@ -71,12 +74,14 @@ public:
     std::optional<Probe> probe() const;
     std::optional<Time> due() const;
     const LockExpiry& lock_expiry() const noexcept { return rules_.lock_expiry(); }
+    const ReplicaWatch& replicas() const noexcept { return replicas_; }
     RouteRules::Source source() const noexcept { return source_; }
 
 private:
+    void set_config(Value config);
     void find_failsafe_leader(const Cluster& cluster);
     void update_system_identifier(const std::string& identifier);
-    void set_members(const ClusterStatus& status, const Contacts& contacts);
+    void set_members(const ClusterStatus& status);
     bool is_premature(const LockReport& report, const Contacts& contacts, Time now);
     void update_pause(const Contacts& contacts, Time now);
     void update_succession(const Contacts& contacts);
@@ -97,6 +102,7 @@ private:
     std::optional<int> group_;
     RouteRules rules_;
     AnnouncedStops stops_;
+    ReplicaWatch replicas_;
     RouteRules::Source source_ = RouteRules::Source::store;
     std::string system_identifier_;
     Value config_;  ///< The dynamic configuration; null: unknown.

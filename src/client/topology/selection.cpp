@@ -64,6 +64,9 @@ std::string state_mismatch(const TopologyMember& member,
     if (settings::is_truthy(member.tags.find("noloadbalance"))) {
         return "has the noloadbalance tag";
     }
+    if (member.progress == ReplicaProgress::diverged) {
+        return "has diverged from the leader";
+    }
     if (max_lag_bytes && !member.lag) {
         return "has an unknown lag";
     }
@@ -73,18 +76,8 @@ std::string state_mismatch(const TopologyMember& member,
     return "";
 }
 
-}  // namespace
-
-bool is_requested(const Topology& topology, const std::string& name,
-                  const std::vector<std::string>& names) {
-    return names.empty() || std::ranges::any_of(names, [&](const std::string& requested) {
-               const TopologyMember* found = topology.find(requested);
-               return (found != nullptr ? found->name : requested) == name;
-           });
-}
-
-std::string mismatch_reason(const Topology& topology, const TopologyMember& member,
-                            const Selector& selector) {
+std::string own_mismatch(const Topology& topology, const TopologyMember& member,
+                         const Selector& selector) {
     if (!is_requested(topology, member.name, selector.names)) {
         return "is not one of the requested members";
     }
@@ -105,12 +98,42 @@ std::string mismatch_reason(const Topology& topology, const TopologyMember& memb
     return selector.target == Target::primary ? "" : state_mismatch(member, selector.max_lag_bytes);
 }
 
+}  // namespace
+
+bool is_requested(const Topology& topology, const std::string& name,
+                  const std::vector<std::string>& names) {
+    return names.empty() || std::ranges::any_of(names, [&](const std::string& requested) {
+               const TopologyMember* found = topology.find(requested);
+               return (found != nullptr ? found->name : requested) == name;
+           });
+}
+
+std::string mismatch_reason(const Topology& topology, const TopologyMember& member,
+                            const Selector& selector) {
+    if (auto reason = own_mismatch(topology, member, selector); !reason.empty()) {
+        return reason;
+    }
+    const auto is_better = [&](const TopologyMember& other) {
+        return is_standby(other.role) && other.progress != ReplicaProgress::stands_still &&
+               own_mismatch(topology, other, selector).empty();
+    };
+    if (member.progress == ReplicaProgress::stands_still && is_standby(member.role) &&
+        std::ranges::any_of(topology.members, is_better)) {
+        return "does not follow the leader, unlike another replica";
+    }
+    return "";
+}
+
 bool is_sync(Role role) {
     return role == Role::sync_standby || role == Role::quorum_standby;
 }
 
 bool is_standby(Role role) {
     return role == Role::replica || is_sync(role);
+}
+
+bool serves_reads(const TopologyMember& member) {
+    return is_standby(member.role) && state_mismatch(member, std::nullopt).empty();
 }
 
 const TopologyMember* member_at(const Topology& topology, const HostPort& postgres) {

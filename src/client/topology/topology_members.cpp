@@ -51,8 +51,7 @@ std::vector<TopologyMember> make_members(const std::vector<PublishedMember>& pub
     return members;
 }
 
-TopologyMember make_member(const MemberHealth& row, const TopologyMember* before,
-                           const Contact& contact, const Contact& leader) {
+TopologyMember make_member(const MemberHealth& row, const TopologyMember* before) {
     TopologyMember member = to_member(row);
     if (before == nullptr) {
         return member;
@@ -67,10 +66,6 @@ TopologyMember make_member(const MemberHealth& row, const TopologyMember* before
         member.state = before->state;
         member.timeline = before->timeline;
         member.tags = before->tags;
-    }
-    // The WAL that the leader has written since the member's response is no lag.
-    if (is_standby(member.role) && !contact.failing_since && contact.number < leader.number) {
-        member.lag = before->lag;
     }
     return member;
 }

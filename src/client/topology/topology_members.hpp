@@ -1,8 +1,6 @@
 // The members of a Topology, from the keys of the DCS or from the rows of a status.
 #pragma once
 
-#include "topology/contacts.hpp"
-
 #include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
 #include <patroni/topology.hpp>
@@ -15,10 +13,8 @@ namespace patroni::topology {
 
 std::vector<TopologyMember> make_members(const std::vector<PublishedMember>& published);
 
-/// `before` fills the gaps of the row; nullptr: the member is new. The contacts are those of the
-/// member and of its leader.
-TopologyMember make_member(const MemberHealth& row, const TopologyMember* before,
-                           const Contact& contact, const Contact& leader);
+/// `before` fills the gaps of the row; nullptr: the member is new.
+TopologyMember make_member(const MemberHealth& row, const TopologyMember* before);
 
 /// Two members can publish one PostgreSQL address. The leader's is wrong if it is on the host of
 /// the other member's REST API, and not on that of its own.

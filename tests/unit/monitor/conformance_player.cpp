@@ -138,9 +138,9 @@ void ConformancePlayer::play_phase(const Phase& phase) {
 
 void ConformancePlayer::check_words(const Phase& phase) {
     static const std::set<std::string, std::less<>> k_known{
-        "at",          "initialize", "store",      "lock",     "config",
-        "sync",        "keys",       "switchover", "position", "answers",
-        "connections", "sessions",   "overview",   "expect",   "why"};
+        "at",       "initialize", "store",    "lock",    "config",      "sync",
+        "keys",     "switchover", "position", "answers", "connections", "sessions",
+        "overview", "expect",     "why",      "history"};
     for (const auto& [name, value] : fields(&phase)) {
         if (!k_known.contains(name)) {
             failures_.push_back(phase_ + ": unknown word " + name);
@@ -150,6 +150,11 @@ void ConformancePlayer::check_words(const Phase& phase) {
 
 void ConformancePlayer::change_world(const Phase& phase) {
     members_.apply(phase);
+    if (const Value* expected = phase.find("expect")) {
+        for (const auto& [selector, members] : fields(expected->find("select"))) {
+            watcher_->add_interest("demo", monitoring::interest_of(parse_selector(selector)));
+        }
+    }
     if (has_store_) {
         dcs_.apply(phase);
     }

@@ -73,7 +73,7 @@ void ScriptedDcs::write_keys(const Value& phase) {
             write("leader", *holder, number_in(lock->find("revision")));
         }
     }
-    for (const char* name : {"config", "failover", "initialize"}) {
+    for (const char* name : {"config", "failover", "initialize", "history"}) {
         const Value* value = phase.find(std::string_view(name) == "failover" ? "switchover" : name);
         if (value != nullptr) {
             write(name, *value, 0);

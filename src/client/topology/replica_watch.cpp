@@ -1,0 +1,252 @@
+#include "topology/replica_watch.hpp"
+
+#include "base/earlier.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "topology/lag.hpp"
+#include "topology/member_identity.hpp"
+#include "topology/selection.hpp"
+
+#include <algorithm>
+#include <limits>
+
+namespace patroni::topology {
+namespace {
+
+using std::chrono::milliseconds;
+
+/// An HA loop can take this much longer than `loop_wait`.
+constexpr milliseconds k_late_ha_loop{2000};
+/// While a replica seems to lack WAL, time alone can change its judgement.
+constexpr milliseconds k_judgement_interval{1000};
+
+std::optional<std::uint64_t> bytes_between(std::optional<Lsn> position, std::optional<Lsn> end) {
+    if (!position || !end) {
+        return std::nullopt;
+    }
+    return lag_bytes(*end, *position);
+}
+
+Lsn beyond_by(Lsn position, std::uint64_t bytes) {
+    const std::uint64_t room = std::numeric_limits<std::uint64_t>::max() - position.bytes();
+    return Lsn(position.bytes() + std::min(bytes, room));
+}
+
+void add_if_newer(SampledPosition& samples, std::optional<Lsn> position, SampleTime time) {
+    if (position && (!samples.lsn || time >= samples.seen_at)) {
+        samples.add(*position, time);
+    }
+}
+
+}  // namespace
+
+// Events
+
+void ReplicaWatch::set_config(const Value& config) {
+    loop_wait_ = settings::loop_wait(config);
+    failover_lag_ = settings::maximum_lag_on_failover(config);
+}
+
+void ReplicaWatch::set_watched(bool is_watched, Time now) {
+    if (!is_watched) {
+        watched_since_.reset();
+    } else if (!watched_since_) {
+        watched_since_ = now;
+    }
+}
+
+void ReplicaWatch::on_cluster_replaced() {
+    leader_ = LeaderHistory();
+    replicas_.clear();
+}
+
+void ReplicaWatch::on_keys(const Cluster& cluster, Time now) {
+    leader_.on_keys(cluster, now);
+    for (const PublishedMember& key : cluster.members) {
+        if (is_standby(key.role)) {
+            on_replica_key(key, cluster, now);
+        }
+    }
+}
+
+void ReplicaWatch::on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now) {
+    Replica& replica = replicas_[key.name];
+    const Report report{key.timeline, key.position, key.replay_lsn, is_streaming(key, cluster)};
+    const Report before = std::exchange(replica.report, report);
+    if (report != before) {
+        replica.reported_at = now;
+    }
+    if (report.received != before.received || report.replayed != before.replayed) {
+        add_if_newer(replica.received, report.received, now);
+        add_if_newer(replica.replayed, report.replayed, now);
+    }
+}
+
+void ReplicaWatch::on_status(const ClusterStatus& status, const Contacts& contacts) {
+    for (const MemberHealth* row : one_row_for_each_name(status)) {
+        if (!is_standby(row->role) || row->role_source != FactSource::live) {
+            continue;
+        }
+        Replica& replica = replicas_[row->name];
+        replica.report = {row->timeline, std::max(row->received_lsn, row->replayed_lsn),
+                          row->replayed_lsn, is_streaming(*row, status)};
+        replica.reported_at = contacts.at(row->discovered.api).responded_at;
+    }
+}
+
+void ReplicaWatch::on_leader_response(const std::string& name, const Contact& contact) {
+    leader_.on_response(name, contact);
+}
+
+void ReplicaWatch::on_replica_response(const std::string& name, const Contact& contact) {
+    Replica& replica = replicas_[name];
+    replica.has_responded = true;
+    add_if_newer(replica.received, contact.response()->standby_position(), contact.sent_at);
+    add_if_newer(replica.replayed, contact.response()->replayed_location, contact.sent_at);
+}
+
+// The judgement
+
+void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, Time now) {
+    auto earlier_replicas = std::exchange(replicas_, {});
+    for (const TopologyMember& member : members) {
+        if (is_standby(member.role)) {
+            replicas_.insert(earlier_replicas.extract(member.name));
+        }
+    }
+    due_.reset();
+    for (TopologyMember& member : members) {
+        if (!is_standby(member.role)) {
+            continue;
+        }
+        Replica& replica = replicas_[member.name];
+        confirm_unchanged_key(replica, now);
+        member.progress = progress_of(replica, member.tags, has_leader);
+        if (member.progress == ReplicaProgress::diverged) {
+            member.lag.reset();
+            continue;
+        }
+        if (lag_limit_ || replica.received.lsn) {
+            member.lag = lag_of(replica, now);
+        }
+        if (replica.report.position() < leader_.trail().at(now) ||
+            replica.report.timeline != leader_.timeline()) {
+            due_ = now + k_judgement_interval;
+        }
+    }
+}
+
+bool ReplicaWatch::publishes_replay(const Replica& replica) const {
+    return watched_since_ && replica.report.replayed;
+}
+
+milliseconds ReplicaWatch::max_key_age() const {
+    return loop_wait_ + k_late_ha_loop;
+}
+
+/// Patroni writes a member key only if its content has changed.
+void ReplicaWatch::confirm_unchanged_key(Replica& replica, Time now) const {
+    const Time confirmed_at = now - max_key_age();
+    if (!watched_since_ || confirmed_at < *watched_since_ || !replica.report.received) {
+        return;
+    }
+    replica.reported_at = std::max(replica.reported_at, confirmed_at);
+    add_if_newer(replica.received, replica.received.lsn, confirmed_at);
+    if (publishes_replay(replica)) {
+        add_if_newer(replica.replayed, replica.replayed.lsn, confirmed_at);
+    }
+}
+
+ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
+    const Report& report = replica.report;
+    const Time reported_at = replica.reported_at;
+    const SampledPosition& received = replica.received;
+    const SampledPosition& replayed = replica.replayed;
+    const LeaderTrail& trail = leader_.trail();
+    ReplicaEvidence evidence{.is_streaming = report.is_streaming,
+                             .timeline = report.timeline,
+                             .leader_timeline = leader_.timeline(),
+                             .is_leader_new = leader_.changed_at() > reported_at - 2 * loop_wait_};
+    if (const auto position = report.position()) {
+        evidence.has_foreign_wal = leader_.is_foreign(report.timeline, *position, reported_at);
+    }
+    // An unchanged key has already taken one of the two HA loops.
+    const milliseconds receipt_time = watched_since_ ? loop_wait_ : 2 * loop_wait_;
+    evidence.receipt = {bytes_between(received.lsn, trail.at(received.seen_at)),
+                        movement_of(received, trail, receipt_time)};
+    if (has_wal_to_replay(received.lsn, replayed.lsn)) {
+        const auto available = std::min(received.lsn, trail.at(replayed.seen_at));
+        evidence.replay = {bytes_between(replayed.lsn, available),
+                           movement_of(replayed, trail, 2 * loop_wait_)};
+    } else if (replayed.lsn) {
+        evidence.replay.pending_bytes = 0;
+    }
+    return evidence;
+}
+
+ReplicaProgress ReplicaWatch::progress_of(Replica& replica, const Value& tags,
+                                          bool has_leader) const {
+    const auto position = replica.report.position();
+    if (replica.diverged_at && (!position || position == replica.diverged_at)) {
+        return ReplicaProgress::diverged;
+    }
+    ReplicaEvidence evidence = evidence_of(replica);
+    if (!has_leader && evidence.is_streaming == false) {
+        evidence.is_streaming.reset();  // No replica can stream.
+    }
+    const ReplicaProgress progress = judge_replica(evidence, tags, failover_lag_).progress;
+    replica.diverged_at = progress == ReplicaProgress::diverged ? position : std::nullopt;
+    return progress;
+}
+
+std::optional<std::uint64_t> ReplicaWatch::lag_of(const Replica& replica, Time now) const {
+    const SampledPosition& received = replica.received;
+    const SampledPosition& replayed = replica.replayed;
+    if (lag_limit_ && !replayed.lsn) {
+        return std::nullopt;
+    }
+    Time replayed_at = replayed.seen_at;
+    if (lag_limit_ && !publishes_replay(replica)) {  // It may no longer respond.
+        const auto turns = static_cast<int>(replicas_.size()) + 2;
+        replayed_at = std::max(replayed_at, now - turns * k_sample_interval);
+    }
+    std::optional<Lsn> end = leader_.trail().at(replayed_at);
+    if (end && received.seen_at <= replayed.seen_at) {  // It can be newer than that of the leader.
+        end = std::max(end, received.lsn);
+    }
+    return std::max(bytes_between(replayed.lsn, end),
+                    bytes_between(received.lsn, leader_.trail().at(received.seen_at)));
+}
+
+// Requests
+
+/// The first keys have an unknown age, so they can show too much lag.
+bool ReplicaWatch::lacks_first_sample(const TopologyMember& member) const {
+    const auto found = replicas_.find(member.name);
+    return lag_limit_ && found != replicas_.end() && !found->second.has_responded &&
+           (!member.lag || member.lag > lag_limit_);
+}
+
+std::optional<ReplicaWatch::Time> ReplicaWatch::sample_due(const TopologyMember& member) const {
+    const auto found = replicas_.find(member.name);
+    if (found == replicas_.end() || publishes_replay(found->second)) {
+        return std::nullopt;
+    }
+    const SampledPosition& replayed = found->second.replayed;
+    if (!replayed.lsn) {
+        return lag_limit_ ? std::optional(Time()) : std::nullopt;
+    }
+    std::optional<Time> due;
+    if (const auto passed_at = leader_.trail().passed_at(*replayed.lsn)) {
+        due = std::max(*passed_at, replayed.seen_at) + 2 * loop_wait_;
+    }
+    // A position only grows, so the last one is enough until the leader is too far beyond it.
+    if (lag_limit_) {
+        due = earlier(due, leader_.trail().passed_at(beyond_by(*replayed.lsn, *lag_limit_)));
+    }
+    if (!watched_since_ && leader_.standbys_changed_at() > replayed.seen_at) {
+        due = earlier(due, leader_.standbys_changed_at());
+    }
+    return due;
+}
+
+}  // namespace patroni::topology
