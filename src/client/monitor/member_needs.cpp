@@ -85,6 +85,7 @@ std::vector<Need> MemberNeeds::update(const Facts& facts, Time now) {
     if (!is_watched()) {
         add_search(facts, now, needs);
         add_poll(facts, now, needs);
+        add_routine_polls_of_reader(facts, needs);
     }
     if (facts.interest.reads) {
         add_samples(facts, now, needs);
@@ -236,7 +237,9 @@ void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
     Poll& poll = *poll_;
     if (search_from_) {  // The replicas follow a new leader a moment after it was found.
         poll.next_at = now + k_search_spread + random_part_of(k_search_spread);
-    } else if (!poll.leader_from) {
+        poll.is_routine = false;
+    } else if (!poll.leader_from &&
+               (!facts.interest.reads || !poll.is_routine || facts.is_awaited)) {
         Time due = poll.next_at;
         if (facts.is_awaited) {
             due = std::min(due, poll.others_from.value_or(lost_at_) + k_search_interval);
@@ -257,7 +260,7 @@ void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
         } else {
             // The first poll accepts the responses with which the source has found the cluster.
             const Time from = poll.others_from ? now : *poll.leader_from;
-            poll = {std::nullopt, from, now + with_jitter(poll_interval_of(facts.addresses))};
+            poll = {std::nullopt, from, now + with_jitter(poll_interval_of(facts.addresses)), true};
             due_ = earlier(due_, std::optional(now + k_search_interval));
         }
     }
@@ -274,6 +277,17 @@ void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
         first_poll_until_.reset();
     }
     due_ = earlier(due_, first_poll_until_);
+}
+
+/// Each sample postpones the poll of its replica. Reads depend on these, so nothing delays them.
+void MemberNeeds::add_routine_polls_of_reader(const Facts& facts, Needs& needs) const {
+    if (!facts.interest.reads || !poll_ || !poll_->others_from) {
+        return;
+    }
+    for (const auto& member : facts.addresses) {
+        needs.push_back(patient_status_of(member, Time()));
+        needs.back().interval = poll_interval_of(facts.addresses);
+    }
 }
 
 void MemberNeeds::start_polls(const Facts& facts, Time now) {
@@ -310,17 +324,23 @@ void MemberNeeds::add_samples(const Facts& facts, Time now, Needs& needs) {
         if (!due) {
             continue;
         }
+        const auto sample_after = [&](Duration pause, Pace pace) {
+            Need need = patient_status_of({*member.api, member.postgres},
+                                          std::max({*due, contact.ended_at + pause, lost_at_}));
+            need.pace = pace;
+            // All clients see a key, or lose the DCS, at the same time.
+            if ((is_watched() && (need.since == *due || pace == Pace::search)) ||
+                need.since == lost_at_) {
+                need.spread = topology::k_sample_interval;
+            }
+            return need;
+        };
+        needs.push_back(sample_after(replicas.max_sample_interval(), Pace::punctual));
         if (facts.poll_affordable_at > now) {  // A failover needs the rest of the budget.
             due_ = earlier(due_, std::optional(facts.poll_affordable_at));
-            continue;
+        } else {
+            needs.push_back(sample_after(topology::k_sample_interval, Pace::search));
         }
-        const Time since = std::max(*due, contact.ended_at + topology::k_sample_interval);
-        Need need = patient_status_of({*member.api, member.postgres}, since);
-        need.pace = Pace::search;
-        if (is_watched()) {  // All clients see the same key at the same time.
-            need.spread = topology::k_sample_interval;
-        }
-        needs.push_back(std::move(need));
     }
 }
 

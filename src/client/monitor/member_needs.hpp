@@ -57,6 +57,7 @@ private:
         std::optional<Time> leader_from;  ///< Set while the leader's result is missing.
         std::optional<Time> others_from;
         Time next_at{};
+        bool is_routine = false;  ///< No event has set `next_at`.
     };
 
     void on_source_changed(topology::RouteRules::Source source, Time now);
@@ -65,6 +66,7 @@ private:
     void add_routine_probes(const Facts& facts, const TopologyMember& leader, Needs& needs) const;
     void add_search(const Facts& facts, Time now, Needs& needs);
     void add_poll(const Facts& facts, Time now, Needs& needs);
+    void add_routine_polls_of_reader(const Facts& facts, Needs& needs) const;
     void start_polls(const Facts& facts, Time now);
     void add_samples(const Facts& facts, Time now, Needs& needs);
     void add_measurements(const Facts& facts, Time now, Needs& needs);

@@ -171,10 +171,11 @@ ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
     }
     // An unchanged key has already taken one of the two HA loops.
     const milliseconds receipt_time = watched_since_ ? loop_wait_ : 2 * loop_wait_;
-    evidence.receipt = {bytes_between(received.lsn, trail.at(received.seen_at)),
+    // Newer WAL can be in transit to a replica that keeps pace.
+    evidence.receipt = {bytes_between(received.lsn, trail.at(received.seen_at - k_pace_time)),
                         movement_of(received, trail, receipt_time)};
     if (has_wal_to_replay(received.lsn, replayed.lsn)) {
-        const auto available = std::min(received.lsn, trail.at(replayed.seen_at));
+        const auto available = std::min(received.lsn, trail.at(replayed.seen_at - k_pace_time));
         evidence.replay = {bytes_between(replayed.lsn, available),
                            movement_of(replayed, trail, 2 * loop_wait_)};
     } else if (replayed.lsn) {
@@ -206,8 +207,7 @@ std::optional<std::uint64_t> ReplicaWatch::lag_of(const Replica& replica, Time n
     }
     Time replayed_at = replayed.seen_at;
     if (lag_limit_ && !publishes_replay(replica)) {  // It may no longer respond.
-        const auto turns = static_cast<int>(replicas_.size()) + 2;
-        replayed_at = std::max(replayed_at, now - turns * k_sample_interval);
+        replayed_at = std::max(replayed_at, now - max_sample_interval() - k_sample_interval);
     }
     std::optional<Lsn> end = leader_.trail().at(replayed_at);
     if (end && received.seen_at <= replayed.seen_at) {  // It can be newer than that of the leader.
@@ -224,6 +224,11 @@ bool ReplicaWatch::lacks_first_sample(const TopologyMember& member) const {
     const auto found = replicas_.find(member.name);
     return lag_limit_ && found != replicas_.end() && !found->second.has_responded &&
            (!member.lag || member.lag > lag_limit_);
+}
+
+/// At this rate, a budget that a failover has used up still recovers.
+milliseconds ReplicaWatch::max_sample_interval() const {
+    return k_sample_interval * 5 / 4 * std::max(static_cast<int>(replicas_.size()), 2);
 }
 
 std::optional<ReplicaWatch::Time> ReplicaWatch::sample_due(const TopologyMember& member) const {

@@ -50,6 +50,8 @@ public:
     bool lacks_first_sample(const TopologyMember& member) const;
     /// From when on a reader needs a new response of this replica. nullopt: it needs none.
     std::optional<Time> sample_due(const TopologyMember& member) const;
+    /// A sample that is due waits for the budget at most this long after the last one.
+    std::chrono::milliseconds max_sample_interval() const;
 
 private:
     /// One member key or response. Only within it do a timeline and a position belong together.
