@@ -267,20 +267,36 @@ bool has_replica_in_doubt(const ClusterStatus& cluster) {
     });
 }
 
+/// A slow source leaves too little time for the samples of a replica. The next round continues
+/// them.
+StatusReport read_status(Client& client, std::chrono::milliseconds timeout) {
+    StatusReport first = client.status(timeout);
+    if (std::ranges::none_of(first.clusters, has_replica_in_doubt)) {
+        return first;
+    }
+    try {
+        StatusReport second = client.status(timeout);
+        return second.is_remembered && !first.is_remembered ? first : second;
+    } catch (const Failure&) {
+        return first;
+    }
+}
+
 void check_members(const Request& request, Deadline end, DoctorReport& report) {
     auto& scope = report.scope;
     try {
         Client client(request.seeds, request.options.client);
-        auto status = client.status(request.options.timeout);
+        auto status = read_status(client, request.options.timeout);
         if (request.seeds.kind == Seeds::Kind::registrator && !request.seeds.scope.empty()) {
             status.clusters = {
                 topology::select_cluster(status.clusters, request.seeds.scope).value()};
         }
         if (std::ranges::any_of(status.clusters, has_replica_in_doubt)) {
-            report.unexamined.push_back({.scope = {},
-                                         .member = {},
-                                         .reason = "whether the replicas that lack WAL receive any",
-                                         .remedy = "Repeat the command with --timeout 10"});
+            report.unexamined.push_back(
+                {.scope = {},
+                 .member = {},
+                 .reason = "whether the replicas that are behind make progress",
+                 .remedy = "Repeat the command with --timeout 10"});
         }
         for (const auto& cluster : status.clusters) {
             scope.clusters.push_back(cluster.scope);

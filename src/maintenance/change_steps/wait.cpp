@@ -131,6 +131,9 @@ std::optional<std::string> missing_state(const ClusterStatus& cluster, const std
     if (!advice::is_responding(*member)) {
         return escape_untrusted(name) + " is not responding";
     }
+    if (state == "streaming" && member->is_stalled == true) {
+        return escape_untrusted(name) + " receives no WAL";
+    }
     if (member->state == state || member->replication_state == state) {
         return std::nullopt;
     }

@@ -92,6 +92,12 @@ TEST_F(StalledReplica, StopsTheRestartOfAnotherOne) {
     EXPECT_EQ(refusal->member, "pg3");
 }
 
+TEST_F(StalledReplica, DoesNotEndAWaitForItsStream) {
+    const WaitFor task{
+        .state = WaitFor::State::member_state, .member = "pg3", .member_state = "streaming"};
+    EXPECT_THAT(failure_of([&] { plan(task); }).message, HasSubstr("pg3 receives no WAL"));
+}
+
 TEST_F(StalledReplica, MayWaitForItsArchive) {
     sim_.tags("pg3", Value::object({{"nostream", true}}));
     EXPECT_TRUE(plan(RollingRestart{.which = {.names = {"pg2"}}}).succeeded());
