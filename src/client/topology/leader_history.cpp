@@ -1,6 +1,7 @@
 #include "topology/leader_history.hpp"
 
 #include "codec/dcs_values.hpp"
+#include "topology/lock_expiry.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -40,6 +41,12 @@ void LeaderHistory::on_response(const std::string& name, const Contact& contact)
     const auto before = std::exchange(standbys_, standbys_of(status));
     if (before && before != standbys_) {
         standbys_changed_at_ = contact.ended_at;
+    }
+}
+
+void LeaderHistory::on_replica_advanced(Lsn position, Time now) {
+    if (now - asked_at_ > k_leader_silence && position > trail_.at(now)) {
+        trail_.add(position, now);
     }
 }
 

@@ -22,6 +22,8 @@ public:
     void on_keys(const Cluster& cluster, Time now);
     /// The contact must have a response of the lock holder, running as leader.
     void on_response(const std::string& name, const Contact& contact);
+    /// The leader has written at least as much. That counts while its own REST API is silent.
+    void on_replica_advanced(Lsn position, Time now);
 
     const LeaderTrail& trail() const noexcept { return trail_; }
     /// nullopt for a standby leader: Patroni can report the timeline of its last restart point.

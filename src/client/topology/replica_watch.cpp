@@ -39,6 +39,24 @@ void add_if_newer(SampledPosition& samples, std::optional<Lsn> position, SampleT
 
 }  // namespace
 
+void ReplicaWatch::Replica::add_sample(std::optional<Lsn> received_lsn,
+                                       std::optional<Lsn> replayed_lsn, Time time) {
+    add_if_newer(received, received_lsn, time);
+    add_if_newer(replayed, replayed_lsn, time);
+    if (replayed_lsn && replayed.seen_at == time) {
+        received_beside_replayed = received_lsn;
+    }
+}
+
+bool ReplicaWatch::Replica::stays_diverged() const {
+    if (!diverged) {
+        return false;
+    }
+    const bool has_moved = report.position() && report.position() != diverged->position();
+    const bool has_new_timeline = report.timeline && report.timeline != diverged->timeline;
+    return !has_moved && !has_new_timeline;
+}
+
 // Events
 
 void ReplicaWatch::set_config(const Value& config) {
@@ -76,8 +94,7 @@ void ReplicaWatch::on_replica_key(const PublishedMember& key, const Cluster& clu
         replica.reported_at = now;
     }
     if (report.received != before.received || report.replayed != before.replayed) {
-        add_if_newer(replica.received, report.received, now);
-        add_if_newer(replica.replayed, report.replayed, now);
+        replica.add_sample(report.received, report.replayed, now);
     }
 }
 
@@ -100,8 +117,12 @@ void ReplicaWatch::on_leader_response(const std::string& name, const Contact& co
 void ReplicaWatch::on_replica_response(const std::string& name, const Contact& contact) {
     Replica& replica = replicas_[name];
     replica.has_responded = true;
-    add_if_newer(replica.received, contact.response()->standby_position(), contact.sent_at);
-    add_if_newer(replica.replayed, contact.response()->replayed_location, contact.sent_at);
+    const auto before = replica.received.lsn;
+    const MemberStatus& status = *contact.response();
+    replica.add_sample(status.standby_position(), status.replayed_location, contact.sent_at);
+    if (!watched_since_ && !replica.diverged && before && replica.received.lsn > before) {
+        leader_.on_replica_advanced(*replica.received.lsn, contact.ended_at);
+    }
 }
 
 // The judgement
@@ -186,8 +207,7 @@ ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
 
 ReplicaProgress ReplicaWatch::progress_of(Replica& replica, const Value& tags,
                                           bool has_leader) const {
-    const auto position = replica.report.position();
-    if (replica.diverged_at && (!position || position == replica.diverged_at)) {
+    if (replica.stays_diverged()) {
         return ReplicaProgress::diverged;
     }
     ReplicaEvidence evidence = evidence_of(replica);
@@ -195,7 +215,10 @@ ReplicaProgress ReplicaWatch::progress_of(Replica& replica, const Value& tags,
         evidence.is_streaming.reset();  // No replica can stream.
     }
     const ReplicaProgress progress = judge_replica(evidence, tags, failover_lag_).progress;
-    replica.diverged_at = progress == ReplicaProgress::diverged ? position : std::nullopt;
+    replica.diverged.reset();
+    if (progress == ReplicaProgress::diverged) {
+        replica.diverged = replica.report;
+    }
     return progress;
 }
 
@@ -210,8 +233,8 @@ std::optional<std::uint64_t> ReplicaWatch::lag_of(const Replica& replica, Time n
         replayed_at = std::max(replayed_at, now - max_sample_interval() - k_sample_interval);
     }
     std::optional<Lsn> end = leader_.trail().at(replayed_at);
-    if (end && received.seen_at <= replayed.seen_at) {  // It can be newer than that of the leader.
-        end = std::max(end, received.lsn);
+    if (end) {  // The replica can have seen a newer position of the leader than this client.
+        end = std::max(end, replica.received_beside_replayed);
     }
     return std::max(bytes_between(replayed.lsn, end),
                     bytes_between(received.lsn, leader_.trail().at(received.seen_at)));

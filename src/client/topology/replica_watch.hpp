@@ -69,10 +69,15 @@ private:
         Time reported_at{};
         SampledPosition received;
         SampledPosition replayed;
+        std::optional<Lsn> received_beside_replayed;  ///< In the last sample of `replayed`.
         bool has_responded = false;
         /// A diverged replica reports `streaming` at each attempt to connect, and its leader passes
-        /// it. So the judgement stays until it has another position.
-        std::optional<Lsn> diverged_at;
+        /// it. So the judgement stays until it has another position or timeline.
+        std::optional<Report> diverged;
+
+        void add_sample(std::optional<Lsn> received_lsn, std::optional<Lsn> replayed_lsn,
+                        Time time);
+        bool stays_diverged() const;
     };
 
     void on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now);
