@@ -14,6 +14,15 @@ std::string conn_url(const ClusterState& cluster, const MemberState& member) {
     return "postgres://" + user + member.postgres.text() + "/postgres";
 }
 
+/// A standby publishes the larger of its positions, which hides replay lag. Patroni 0.90 publishes
+/// the replayed one.
+std::uint64_t xlog_location(const ClusterState& cluster, const MemberState& member) {
+    if (member.primary) {
+        return member.location;
+    }
+    return cluster.since(1) ? std::max(member.location, member.replayed) : member.replayed;
+}
+
 }  // namespace
 
 std::string_view state_word(Postgres state) {
@@ -108,7 +117,8 @@ const MemberState* ClusterState::source() const {
 
 bool ClusterState::follows(const MemberState& member) const {
     const MemberState* leader = source();
-    if (!member.running() || member.primary || !member.connected || leader == nullptr) {
+    if (!member.running() || member.primary || !member.connected || member.is_stream_refused ||
+        leader == nullptr) {
         return false;
     }
     const auto has_timed_out = [this](std::optional<SimulatedMoment> since) {
@@ -163,9 +173,7 @@ Value member_key(const ClusterState& cluster, const MemberState& member) {
         }
     }
     if (running) {
-        key.set("xlog_location",
-                member.primary ? member.location : std::max(member.location, member.replayed));
-        // Before 4.1 only the larger position is published, so replay lag is invisible.
+        key.set("xlog_location", xlog_location(cluster, member));
         if (!member.primary && cluster.since(4, 1)) {
             key.set("replay_lsn", member.replayed);
             if (member.received_since_start) {

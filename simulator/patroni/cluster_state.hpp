@@ -91,7 +91,10 @@ struct MemberState {
     std::int64_t timeline = 1;
     std::uint64_t location = 0;  ///< Primary: written; standby: received.
     std::uint64_t replayed = 0;
-    bool connected = true;  ///< For a standby: it receives WAL if there is a source.
+    std::uint64_t slot_location = 0;  ///< `location` at the leader's last HA loop.
+    bool connected = true;            ///< For a standby: it receives WAL if there is a source.
+    /// It cannot open a replication connection, as after the removal of WAL that it needs.
+    bool is_stream_refused = false;
     /// Since when its replication connection carries no WAL.
     std::optional<SimulatedMoment> stalled_since;
     std::optional<SimulatedMoment> postgres_hung_since;
@@ -133,9 +136,9 @@ struct ClusterState {
     /// If true, members act in their HA loops. Otherwise they publish changes immediately, and a
     /// free leader lock is acquired only on request.
     bool automatic = false;
-    /// If true, `dcs_last_seen`, `cluster_unlocked` and failsafe mode change exactly when they do
-    /// in Patroni. That needs clients with the same clock. Otherwise a member with a DCS is always
-    /// up to date.
+    /// If true, `dcs_last_seen`, `cluster_unlocked`, failsafe mode and the published facts of
+    /// standbys change exactly when they do in Patroni. That needs clients with the same clock.
+    /// Otherwise a member with a DCS is always up to date.
     bool has_exact_timing = false;
     bool publishes_https = false;
     /// The DCS has a quorum.

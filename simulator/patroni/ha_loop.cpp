@@ -7,6 +7,16 @@
 #include <utility>
 
 namespace patroni::simulation {
+namespace {
+
+/// Nothing wakes Patroni when a standby stops or begins to stream. So its key can show an old state
+/// and timeline for `loop_wait`.
+bool waits_for_loop(const ClusterState& cluster, const MemberState& member) {
+    return cluster.has_exact_timing && !member.primary && cluster.lock != member.name &&
+           member.interim == Interim::none && !member.published.is_null();
+}
+
+}  // namespace
 
 using std::chrono::milliseconds;
 
@@ -39,7 +49,7 @@ void HaLoop::changed(MemberState& member) {
     // automatic failover, a test expects to see changes immediately.
     if (!cluster_.automatic) {
         publish_all(cluster_);
-    } else if (member.alive && member.reaches_store) {
+    } else if (member.alive && member.reaches_store && !waits_for_loop(cluster_, member)) {
         if (cluster_.lock == member.name) {
             publish_leader(cluster_);
         }
@@ -132,6 +142,9 @@ void HaLoop::loop(MemberState& member) {
     cycle(member);
     if (cluster_.has_exact_timing && cluster_.lock == member.name) {
         member.failsafe_until.reset();
+    }
+    if (waits_for_loop(cluster_, member)) {
+        member.published = member_key(cluster_, member);
     }
     changed(member);
 }

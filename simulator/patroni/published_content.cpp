@@ -17,7 +17,8 @@ Value status_key(const ClusterState& cluster) {
     Value names = Value::array();
     for (const MemberState& member : cluster.members) {
         if (member.has_key && member.state != Postgres::creating_replica) {
-            slots.set(member.name, cluster.lock == member.name ? cluster.optime : member.location);
+            const auto position = cluster.has_exact_timing ? member.slot_location : member.location;
+            slots.set(member.name, cluster.lock == member.name ? cluster.optime : position);
             names.push_back(member.name);
         }
     }

@@ -82,6 +82,9 @@ void stream(ClusterState& cluster) {
 void publish_leader(ClusterState& cluster) {
     if (const MemberState* leader = cluster.source()) {
         cluster.optime = leader->location;
+        for (MemberState& member : cluster.members) {
+            member.slot_location = member.location;
+        }
         if (cluster.sync != SimulatedSync::off) {
             choose_sync_standbys(cluster);
         }
