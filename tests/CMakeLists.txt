@@ -66,7 +66,7 @@ if(NOT PATRONI_SANITIZE STREQUAL "thread")
     target_compile_options(tests_allocation PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
 endif()
 
-# Many clients in virtual time: tests/simulation/README.md. These two tests check the simulation itself.
+# Many clients in virtual time: tests/simulation/README.md. These tests check the simulation itself.
 file(GLOB simulation_sources CONFIGURE_DEPENDS "simulation/*.cpp")
 add_executable(simulation ${simulation_sources})
 target_include_directories(simulation PRIVATE ${patroni_private_headers} "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_SOURCE_DIR}")
@@ -75,7 +75,9 @@ set_target_properties(simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_
 add_test(NAME simulation_repeats COMMAND simulation --check-repeat --seeds 1-12 --clients 3)
 add_test(NAME simulation_finds_lost_rows COMMAND simulation --scenario careless-client)
 set_tests_properties(simulation_finds_lost_rows PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 1")
-set_tests_properties(simulation_repeats simulation_finds_lost_rows PROPERTIES LABELS unit)
+add_test(NAME simulation_finds_stale_reads COMMAND simulation --scenario careless-reader --clients 2)
+set_tests_properties(simulation_finds_stale_reads PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 6")
+set_tests_properties(simulation_repeats simulation_finds_lost_rows simulation_finds_stale_reads PROPERTIES LABELS unit)
 add_dependencies(test_unit simulation)
 
 # `scripts/test day`, and no test for ctest: it takes minutes, and the whole machine.

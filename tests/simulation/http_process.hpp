@@ -40,6 +40,7 @@ public:
     void set_hung(bool is_hung);
     /// Scales the costs, so that a whole request takes this long. 0 restores them.
     void slow_down_to(Duration cost);
+    bool is_slow() const { return slow_cost_ > 0s; }
     /// True if only its clients can have delayed a response beyond `k_peer_timeout` since that
     /// time.
     bool was_able_to_respond(Duration since) const;

@@ -39,7 +39,8 @@ bool Servers::is_target(const MemberState& member, Incident::Target target) cons
         return target == all || target == primary;
     }
     return target == all || target == replicas ||
-           (target == replica && member.name == members[1].name);
+           (target == replica && member.name == members[1].name) ||
+           (target == other_replica && member.name == members[2].name);
 }
 
 void Servers::set_on_member(MemberState& member, Incident::Kind kind, bool is_active) {
@@ -83,9 +84,68 @@ void Servers::set_on_member(MemberState& member, Incident::Kind kind, bool is_ac
         case backup_connection:
             member.has_backup_connection = is_active;
             return;
+        case restart:
+            if (is_active) {
+                ha_.restart(member, 1min, [](bool, const std::string&) {});
+            }
+            return;
+        case restore:
+            if (is_active) {
+                restore_primary(member);
+            }
+            return;
+        default:
+            return set_on_replication(member, kind, is_active);
+    }
+}
+
+void Servers::set_on_replication(MemberState& member, Incident::Kind kind, bool is_active) {
+    using enum Incident::Kind;
+    using Replay = Workload::Replay;
+    switch (kind) {
+        case failed_rewind:
+            if (!is_active) {
+                ha_.reinitialize(member);
+            }
+            [[fallthrough]];
+        case closed_stream:
+            member.is_stream_refused = is_active;
+            break;
+        case silent_stream:
+            ha_.stall_replication(member, is_active);
+            break;
+        case paused_replay:
+            member.replay_paused = is_active;
+            break;
+        case blocked_replay:
+            workload_.set_replay(member, is_active ? Replay::blocked : Replay::normal);
+            break;
+        case slow_replay:
+            workload_.set_replay(member, is_active ? Replay::slow : Replay::normal);
+            break;
         default:
             return;
     }
+    stream(cluster_);
+}
+
+/// A busy primary soon passes the position of a replica that has the discarded WAL.
+void Servers::restore_primary(MemberState& primary) {
+    const std::uint64_t discarded = (scenario_.wal == Wal::bulk ? 64 : 1) * k_mebibyte;
+    const std::uint64_t target = primary.location - discarded;
+    ha_.restart(primary, 1min, [](bool, const std::string&) {});
+    for (MemberState& member : cluster_.members) {
+        if (!member.primary && !member.is_stream_refused) {
+            ha_.reinitialize(member);
+        }
+    }
+    // Just before PostgreSQL runs again, so that Patroni never publishes the old timeline for it.
+    clock_.after(cluster_.timings.stop + cluster_.timings.start,
+                 [this, target, name = primary.name] {
+                     MemberState& restored = *cluster_.find(name);
+                     restored.location = target;
+                     begin_timeline(cluster_, restored, clock_.wall());
+                 });
 }
 
 /// Patroni opens its REST API only after it has reached the DCS.

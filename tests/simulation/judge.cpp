@@ -80,8 +80,8 @@ void Judge::on_servers_changed() {
 void Judge::check_sessions(const Writer& writer) {
     for (const auto& [member, due] : close_by_) {
         if (writer.has_session_on(member) && world_.now() >= due.at(writer.number())) {
-            report(1, name_of(writer),
-                   "has a write session on " + member + ", which has lost the lock");
+            violations_.report(1, name_of(writer),
+                               "has a write session on " + member + ", which has lost the lock");
         }
     }
 }
@@ -96,9 +96,10 @@ void Judge::on_crowded_out(const MemberState& member, PeerRequest request) {
         return;
     }
     if (request == PeerRequest::failsafe) {
-        report(2, member.name, "is too busy for POST /failsafe, so the primary is demoted");
+        violations_.report(2, member.name,
+                           "is too busy for POST /failsafe, so the primary is demoted");
     } else if (member.running()) {
-        report(2, member.name, "is too busy, so an election ignores it");
+        violations_.report(2, member.name, "is too busy, so an election ignores it");
     }
 }
 
@@ -114,7 +115,8 @@ void Judge::on_stopped_writing(const Writer& writer, const std::string& reason) 
     const bool applies =
         is_load_supported() && scenario_.has_failsafe_mode && scenario_.late_clients == 0;
     if (applies && is_dcs_down_ && !had_other_fault_) {
-        report(3, name_of(writer), "stops writing while only the DCS is down: " + reason);
+        violations_.report(3, name_of(writer),
+                           "stops writing while only the DCS is down: " + reason);
     }
 }
 
@@ -154,32 +156,13 @@ bool Judge::has_recovered() {
 
 void Judge::on_recovery_timeout() {
     if (!servers_.is_healthy()) {
-        return report(4, "the cluster", "has not recovered");
+        return violations_.report(4, "the cluster", "has not recovered");
     }
     for (const Writer& writer : writers_) {
         if (!recovered_.contains(writer.number())) {
-            report(4, name_of(writer), what_is_missing(writer));
+            violations_.report(4, name_of(writer), what_is_missing(writer));
         }
     }
-}
-
-void Judge::report(int invariant, const std::string& subject, const std::string& text) {
-    Violation& violation = violations_[invariant];
-    if (violation.subjects.empty()) {
-        violation.first = "at " + seconds_text(world_.now()) + ", " + subject + " " + text;
-        timeline_.note("VIOLATION: " + subject + " " + text);
-    }
-    violation.subjects.insert(subject);
-}
-
-std::vector<std::string> Judge::violations() const {
-    std::vector<std::string> lines;
-    for (const auto& [invariant, violation] : violations_) {
-        lines.push_back("invariant " + std::to_string(invariant) + " (" +
-                        std::to_string(violation.subjects.size()) +
-                        " affected): " + violation.first);
-    }
-    return lines;
 }
 
 }  // namespace patroni::many_clients

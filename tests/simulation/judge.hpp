@@ -1,25 +1,26 @@
 #pragma once
 
+#include "simulation/violations.hpp"
 #include "simulation/writer.hpp"
 
 #include <deque>
 #include <map>
 #include <set>
 #include <string>
-#include <vector>
 
 namespace patroni::many_clients {
 
-/// Checks the invariants of README.md against the true state of the servers.
+/// Checks invariants 1 to 4 of README.md against the true state of the servers.
 class Judge {
 public:
     Judge(testing::VirtualWorld& world, const Scenario& scenario, const Servers& servers,
-          const std::deque<Writer>& writers, Timeline timeline)
+          const std::deque<Writer>& writers, Timeline timeline, Violations& violations)
         : world_(world),
           scenario_(scenario),
           servers_(servers),
           writers_(writers),
-          timeline_(timeline) {}
+          timeline_(timeline),
+          violations_(violations) {}
 
     void on_incident(const Incident& incident, bool is_active);
     void on_servers_changed();
@@ -31,33 +32,24 @@ public:
     bool has_recovered();
     void on_recovery_timeout();
 
-    /// One line for each broken invariant.
-    std::vector<std::string> violations() const;
-
 private:
-    struct Violation {
-        std::string first;
-        std::set<std::string> subjects;
-    };
-
     bool is_deposed(const MemberState& member) const;
     Duration time_to_close(const Writer& writer) const;
     void check_sessions(const Writer& writer);
     bool is_load_supported() const;
     std::string what_is_missing(const Writer& writer) const;
-    void report(int invariant, const std::string& subject, const std::string& text);
 
     testing::VirtualWorld& world_;
     const Scenario& scenario_;
     const Servers& servers_;
     const std::deque<Writer>& writers_;
     Timeline timeline_;
+    Violations& violations_;
     /// For each deposed primary and each client: when the sessions must be closed.
     std::map<std::string, std::map<int, Duration>> close_by_;
     bool is_dcs_down_ = false;
     bool had_other_fault_ = false;
     std::set<int> recovered_;
-    std::map<int, Violation> violations_;
 };
 
 }  // namespace patroni::many_clients

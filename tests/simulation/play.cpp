@@ -2,6 +2,7 @@
 
 #include "simulation/dice.hpp"
 #include "simulation/judge.hpp"
+#include "simulation/read_judge.hpp"
 
 #include <algorithm>
 #include <set>
@@ -16,13 +17,16 @@ public:
         for (int number = 0; number < scenario.clients; ++number) {
             const Timeline trace{world_,
                                  number == printing.traced_client ? printing.timeline : nullptr};
-            Writer& writer = writers_.emplace_back(world_, servers_, scenario, trace);
-            writer.on_started_writing = [this, &writer] { judge_.on_started_writing(writer); };
-            writer.on_stopped_writing = [this, &writer](const std::string& reason) {
-                judge_.on_stopped_writing(writer, reason);
-            };
+            Application& application = applications_.emplace_back(world_, trace);
+            if (number >= scenario.readers || scenario.readers_write) {
+                add_writer(application);
+            }
+            if (number < scenario.readers) {
+                add_reader(application);
+            }
         }
         servers_.on_change = [this] { on_servers_changed(); };
+        servers_.on_write = [this] { read_judge_.on_servers_changed(); };
         servers_.on_crowded_out = std::bind_front(&Judge::on_crowded_out, &judge_);
         if (printing.timeline != nullptr) {
             note_load();
@@ -36,11 +40,14 @@ public:
         start_early_clients();
         world_.run_for(scenario_.calm);
         play_incidents();
-        if (!wait_until([this] { return judge_.has_recovered(); }, 1s)) {
+        if (!wait_until([this] { return judge_.has_recovered() && read_judge_.has_recovered(); },
+                        1s)) {
             judge_.on_recovery_timeout();
+            read_judge_.on_recovery_timeout();
         }
+        world_.run_for(scenario_.aftermath);
         Verdict verdict;
-        verdict.violations = judge_.violations();
+        verdict.violations = violations_.lines();
         for (const Writer& writer : writers_) {
             if (writer.first_select()) {
                 verdict.first_selects.push_back(*writer.first_select());
@@ -51,20 +58,37 @@ public:
     }
 
 private:
-    bool is_late(const Writer& writer) const {
-        return writer.number() >= scenario_.clients - scenario_.late_clients;
+    void add_writer(Application& application) {
+        Writer& writer = writers_.emplace_back(application, servers_, scenario_);
+        writer.on_started_writing = [this, &writer] { judge_.on_started_writing(writer); };
+        writer.on_stopped_writing = [this, &writer](const std::string& reason) {
+            judge_.on_stopped_writing(writer, reason);
+        };
+        application.on_start.emplace_back([&writer] { writer.start(); });
     }
 
+    void add_reader(Application& application) {
+        Reader& reader = readers_.emplace_back(application, servers_, scenario_);
+        reader.on_round = std::bind_front(&ReadJudge::on_round, &read_judge_, std::cref(reader));
+        reader.on_login = std::bind_front(&ReadJudge::on_login, &read_judge_, std::cref(reader));
+        application.on_start.emplace_back([&reader] { reader.start(); });
+    }
+
+    void start_after(Duration delay, Application& application) {
+        world_.after(delay, [this, &application] { application.start(servers_.seeds()); });
+    }
+
+    bool is_late(int client) const { return client >= scenario_.clients - scenario_.late_clients; }
+
     void start_early_clients() {
-        for (Writer& writer : writers_) {
-            if (!is_late(writer)) {
-                world_.after(dice_.between(0s, scenario_.start_spread),
-                             [&writer] { writer.start(); });
+        for (Application& application : applications_) {
+            if (!is_late(application.number())) {
+                start_after(dice_.between(0s, scenario_.start_spread), application);
             }
         }
         world_.run_for(scenario_.start_spread + 1s);
         const auto has_started = [this](const Writer& writer) {
-            return is_late(writer) || writer.first_select();
+            return is_late(writer.number()) || writer.first_select();
         };
         // With whole HA loops, the incidents hit the same phase however fast the clients are.
         wait_until([&] { return std::ranges::all_of(writers_, has_started); },
@@ -82,10 +106,9 @@ private:
             world_.after(incident.start + incident.length, [set] { set(false); });
             end = std::max(end, incident.start + incident.length);
         }
-        for (Writer& writer : writers_) {
-            if (is_late(writer)) {
-                world_.after(scenario_.late_start + dice_.between(0s, 1s),
-                             [&writer] { writer.start(); });
+        for (Application& application : applications_) {
+            if (is_late(application.number())) {
+                start_after(scenario_.late_start + dice_.between(0s, 1s), application);
             }
         }
         // The end of an incident can cause an election.
@@ -115,11 +138,12 @@ private:
             }
         }
         judge_.on_servers_changed();
+        read_judge_.on_servers_changed();
     }
 
     void note_load() {
         const auto writing = std::ranges::count_if(writers_, &Writer::is_writing);
-        const std::string load = servers_.take_load_text();
+        const std::string load = read_judge_.take_text() + servers_.take_load_text();
         if (std::exchange(noted_writing_, writing) != writing || !load.empty()) {
             timeline_.note(std::to_string(writing) + " writing" + load);
         }
@@ -131,8 +155,12 @@ private:
     Timeline timeline_;
     Dice dice_{scenario_.seed << 16U};
     Servers servers_{world_, scenario_, timeline_};
+    std::deque<Application> applications_;
     std::deque<Writer> writers_;
-    Judge judge_{world_, scenario_, servers_, writers_, timeline_};
+    std::deque<Reader> readers_;
+    Violations violations_{timeline_};
+    Judge judge_{world_, scenario_, servers_, writers_, timeline_, violations_};
+    ReadJudge read_judge_{world_, scenario_, servers_, violations_};
     std::set<std::string> primaries_;
     std::ptrdiff_t noted_writing_ = 0;
 };

@@ -20,9 +20,12 @@ public:
             dice_.pick({&Self::stop_patroni, &Self::stop_patroni, &Self::lose_dcs, &Self::lose_dcs,
                         &Self::lose_dcs, &Self::lose_dcs_and_patroni, &Self::lose_postgres,
                         &Self::switch_over, &Self::disturb});
-        (this->*story)();
+        is_about_replicas() ? choose_story_of_replicas() : (this->*story)();
         if (dice_.one_in(3)) {
             add(backup_connection, primary, dice_.between(0s, 10s), 15s);
+        }
+        if (is_about_replicas() || scenario_.seed % 4 == 0) {
+            choose_readers();
         }
         return scenario_;
     }
@@ -32,7 +35,11 @@ private:
     using enum Incident::Target;
 
     bool has_2000_clients() const { return scenario_.seed % 333 == 0; }
-    bool is_large() const { return scenario_.seed % 50 == 0 || has_2000_clients(); }
+    bool is_about_replicas() const { return scenario_.seed % 4 == 1 && !has_2000_clients(); }
+    bool is_large() const {
+        const std::uint32_t seed = scenario_.seed;
+        return seed % 50 == 0 || (seed > 200 && seed % 100 == 25) || has_2000_clients();
+    }
 
     void choose_clients(std::optional<int> count) {
         if (is_large()) {
@@ -78,9 +85,82 @@ private:
         scenario_.has_tls = scenario_.has_tls && !dice_.one_in(3);
         scenario_.has_etcd_login =
             scenario_.source == Source::etcd && !cluster.store && dice_.one_in(3);
-        scenario_.writes_wal = dice_.one_in(2);
+        scenario_.wal = dice_.one_in(2) ? Wal::slow : Wal::idle;
         scenario_.latency = dice_.pick({50us, 250us, 1000us, 5000us});
     }
+
+    void choose_readers() {
+        scenario_.readers = is_large() ? scenario_.clients : std::min(scenario_.clients, 3);
+        scenario_.readers_write = is_large() || !dice_.one_in(5);
+        if (!is_about_replicas() && dice_.one_in(2)) {
+            scenario_.wal = Wal::busy;
+        }
+        // A healthy replica stays below the limit.
+        const std::uint64_t limit = (scenario_.wal == Wal::bulk ? 64 : 1) * k_mebibyte;
+        scenario_.max_lag_bytes = dice_.pick<decltype(Scenario::max_lag_bytes)>(
+            {{limit}, {limit, std::nullopt}, {std::nullopt, limit}});
+    }
+
+    void choose_story_of_replicas() {
+        using enum Wal;
+        using Self = ScenarioChooser;
+        scenario_.wal = dice_.pick({idle, sparse, slow, busy, busy, busy, bulk, bulk});
+        if (dice_.one_in(3)) {
+            scenario_.aftermath = k_settle_time + 2s;
+        }
+        const auto story = dice_.pick({&Self::lose_stream, &Self::lose_stream, &Self::hold_replay,
+                                       &Self::hold_replay, &Self::diverge, &Self::diverge,
+                                       &Self::restart_all, &Self::stay_healthy});
+        (this->*story)();
+    }
+
+    void lose_stream() { hold_replica(dice_.pick({closed_stream, silent_stream})); }
+    void hold_replay() {
+        hold_replica(dice_.pick({paused_replay, blocked_replay, blocked_replay, slow_replay}));
+    }
+
+    void hold_replica(Incident::Kind kind) {
+        const Duration length = 5 * scenario_.cluster.loop_wait + dice_.between(25s, 55s);
+        add(kind, dice_.pick({replica, replica, other_replica, replicas}), 0s, length);
+        if (scenario_.has_failsafe_mode && dice_.one_in(6)) {
+            add(stopped_dcs, all, 0s, length);
+        } else {
+            maybe_start_late();
+        }
+    }
+
+    void diverge() {
+        if (scenario_.cluster.patroni_version == "0.90") {  // It reports no timelines.
+            return lose_stream();
+        }
+        const Duration length = 3 * scenario_.cluster.loop_wait + dice_.between(15s, 30s);
+        if (dice_.one_in(3)) {  // The old primary returns with WAL that no replica has received.
+            const Duration absence = scenario_.cluster.ttl + 10s;
+            scenario_.wal = dice_.pick({Wal::slow, Wal::busy});
+            add(silent_stream, replicas, 0s, 2s);
+            add(dead_host, primary, 1500ms, absence);
+            add(failed_rewind, primary, 2s, absence + length);
+        } else {
+            add(failed_rewind, dice_.pick({replica, replicas}), 0s, length);
+            add(restore, primary, 0s, 10s);
+        }
+        maybe_start_late();
+    }
+
+    void restart_all() {
+        const auto kind = dice_.pick({restart, restart, dead_host});
+        const Duration step = dice_.between(10s, 20s);
+        add(kind, replica, 0s, 5s);
+        add(kind, other_replica, step, 5s);
+        if (dice_.one_in(2)) {
+            add(restart, primary, 2 * step, 5s);
+        } else {
+            add(switchover, replica, 2 * step, 5s);
+        }
+        scenario_.aftermath = k_settle_time + 2s;
+    }
+
+    void stay_healthy() { scenario_.aftermath = k_settle_time; }
 
     void stop_patroni() {
         const Duration length = short_or_beyond_ttl();

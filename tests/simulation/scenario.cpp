@@ -6,11 +6,27 @@
 #include <array>
 #include <map>
 #include <stdexcept>
+#include <utility>
 
 namespace patroni::many_clients {
 namespace {
 
 constexpr std::array k_source_names{"etcd", "api", "members", "registrator"};
+constexpr std::array k_wal_names{"no", "sparse", "slow", "busy", "bulk"};
+
+std::string readers_text(const Scenario& scenario) {
+    if (scenario.readers == 0) {
+        return {};
+    }
+    std::string text = ", " + std::to_string(scenario.readers);
+    text += scenario.readers_write ? " reading" : " only reading";
+    const char* separator = " with ";
+    for (const auto& limit : scenario.max_lag_bytes) {
+        text += std::exchange(separator, " or ");
+        text += limit ? std::to_string(*limit / k_mebibyte) + " MiB" : "no limit";
+    }
+    return text;
+}
 
 std::map<std::string, Scenario> named_scenarios() {
     using enum Incident::Kind;
@@ -26,15 +42,30 @@ std::map<std::string, Scenario> named_scenarios() {
         scenario.incidents = {incident};
         return scenario;
     };
+    const auto add_readers = [&](const std::string& name, Source source,
+                                 Incident incident) -> Scenario& {
+        Scenario& scenario = add(name, source, 10, incident);
+        scenario.readers = scenario.clients;
+        scenario.max_lag_bytes = {k_mebibyte};
+        scenario.wal = Wal::busy;
+        return scenario;
+    };
     add("start-in-outage", Source::api, 10, {stopped_dcs, all, 0s, 55s}).late_clients = 10;
     add("killed-patroni", Source::api, 500, {killed_patroni, primary, 0s, 40s}).start_spread = 40s;
     add("hung-dcs", Source::etcd, 500, {hung_dcs, all, 0s, 55s});
     add("careless-client", Source::etcd, 1, {killed_patroni, primary, 0s, 55s}).ignores_cuts = true;
+    add_readers("careless-reader", Source::etcd, {blocked_replay, replica, 0s, 40s}).ignores_cuts =
+        true;
     for (const Source source : {Source::etcd, Source::api, Source::members, Source::registrator}) {
         const std::string name = k_source_names.at(static_cast<std::size_t>(source));
         add("switchover-" + name, source, 10, {switchover, replica, 0s, 5s});
         add("failover-" + name, source, 10, {dead_host, primary, 0s, 55s});
         add("kill-" + name, source, 10, {killed_patroni, primary, 0s, 55s});
+        add_readers("read-" + name, source, {backup_connection, primary, 0s, 2min});
+        add_readers("read-replay-" + name, source, {blocked_replay, replica, 0s, 40s}).aftermath =
+            k_settle_time;
+        add_readers("read-outage-" + name, source, {hung_dcs, all, 0s, 55s});
+        add_readers("read-failover-" + name, source, {dead_host, primary, 0s, 55s});
     }
     return named;
 }
@@ -60,6 +91,9 @@ Scenario named_scenario(const std::string& name, std::uint32_t seed, std::option
     scenario.seed = seed;
     scenario.calm = Dice(seed).between(10s, 20s);
     scenario.clients = clients.value_or(scenario.clients);
+    if (scenario.readers > 0) {
+        scenario.readers = scenario.clients;
+    }
     if (scenario.late_clients > 0) {
         scenario.late_clients = scenario.clients;
         scenario.late_start = 3s;
@@ -68,13 +102,20 @@ Scenario named_scenario(const std::string& name, std::uint32_t seed, std::option
 }
 
 std::string describe(const Incident& incident) {
-    constexpr std::array k_kinds{
-        "killed Patroni",       "hung Patroni",       "dead host",
-        "crashed PostgreSQL",   "slow member",        "very slow member",
-        "dropping firewall",    "rejecting firewall", "switchover",
-        "scheduled switchover", "backup connection",  "new member",
-        "stopped DCS",          "hung DCS",           "DCS without quorum"};
-    constexpr std::array k_targets{"all", "primary", "replica", "replicas", "clients"};
+    constexpr std::array k_kinds{"killed Patroni",    "hung Patroni",
+                                 "dead host",         "crashed PostgreSQL",
+                                 "slow member",       "very slow member",
+                                 "dropping firewall", "rejecting firewall",
+                                 "switchover",        "scheduled switchover",
+                                 "backup connection", "new member",
+                                 "restart",           "restore",
+                                 "failed rewind",     "closed stream",
+                                 "silent stream",     "paused replay",
+                                 "blocked replay",    "slow replay",
+                                 "stopped DCS",       "hung DCS",
+                                 "DCS without quorum"};
+    constexpr std::array k_targets{"all",           "primary",  "replica",
+                                   "other replica", "replicas", "clients"};
     return std::string(k_kinds.at(static_cast<std::size_t>(incident.kind))) + " (" +
            k_targets.at(static_cast<std::size_t>(incident.target)) + ")";
 }
@@ -83,13 +124,14 @@ std::string describe(const Scenario& scenario) {
     const SimulatedCluster& cluster = scenario.cluster;
     std::ostringstream text;
     text << scenario.clients << " clients (" << scenario.late_clients << " late, "
-         << scenario.observers << " observing), source "
+         << scenario.observers << " observing" << readers_text(scenario) << "), source "
          << k_source_names.at(static_cast<std::size_t>(scenario.source)) << ", Patroni "
          << cluster.patroni_version
          << (cluster.store == SimulatedStore::etcd2 ? ", etcd v2" : ", etcd v3") << ", timing "
          << cluster.ttl.count() << '/' << cluster.loop_wait.count() << '/'
          << cluster.retry_timeout.count() << (scenario.has_failsafe_mode ? ", failsafe" : "")
-         << (scenario.has_tls ? ", TLS" : "");
+         << (scenario.has_tls ? ", TLS" : "") << ", "
+         << k_wal_names.at(static_cast<std::size_t>(scenario.wal)) << " WAL";
     for (const Incident& incident : scenario.incidents) {
         text << "; " << describe(incident);
     }

@@ -15,9 +15,15 @@ using Duration = std::chrono::nanoseconds;
 
 /// Invariants 2 and 3 apply up to this number.
 constexpr int k_supported_clients = 500;
+/// After this time, reads must have returned to a replica, and their shares must be even.
+constexpr Duration k_settle_time = 1min;
+constexpr std::uint64_t k_mebibyte = 1U << 20U;
 
 /// `api` and `members` both have the URLs of all members; see `Seeds::Kind`.
 enum class Source { etcd, api, members, registrator };
+
+/// What the primary writes. workload.cpp has the rates.
+enum class Wal { idle, sparse, slow, busy, bulk };
 
 struct Incident {
     enum class Kind {
@@ -33,12 +39,20 @@ struct Incident {
         scheduled_switchover,  ///< It is due at the end of the incident.
         backup_connection,
         new_member,
+        restart,
+        restore,        ///< Of the primary, to an earlier time. The replicas are rebuilt.
+        failed_rewind,  ///< The member keeps its data without a stream, and is rebuilt at the end.
+        closed_stream,
+        silent_stream,  ///< Both sides report streaming until `wal_receiver_timeout`.
+        paused_replay,
+        blocked_replay,  ///< By a query, which Patroni does not show.
+        slow_replay,     ///< At half the speed of the primary.
         stopped_dcs,
         hung_dcs,
         dcs_without_quorum,
     };
     /// The roles are those at the start. `clients` means every second one, and is only for the DCS.
-    enum class Target { all, primary, replica, replicas, clients };
+    enum class Target { all, primary, replica, other_replica, replicas, clients };
 
     Kind kind;
     Target target;
@@ -55,11 +69,15 @@ struct Scenario {
     bool has_failsafe_mode = true;
     bool has_tls = true;  ///< For the REST API.
     bool has_etcd_login = false;
-    bool writes_wal = false;  ///< The member keys change in each HA loop.
+    Wal wal = Wal::idle;
     Duration latency = 250us;
 
     int clients = 20;
-    int observers = 0;     ///< The first ones also call `start_events`.
+    int observers = 0;  ///< The first ones also call `start_events`.
+    int readers = 0;    ///< The first ones also have a pool for replicas.
+    bool readers_write = true;
+    /// Of the readers, in turn.
+    std::vector<std::optional<std::uint64_t>> max_lag_bytes = {std::nullopt};
     int late_clients = 0;  ///< The last ones start within a second after `late_start`.
     Duration start_spread = 0s;
     Duration late_start = 0s;   ///< Counted like `Incident::start`.
@@ -68,6 +86,8 @@ struct Scenario {
     /// The time without incidents after all early clients have found the primary.
     Duration calm = 10s;
     std::vector<Incident> incidents;
+    /// The time that the run continues after the recovery.
+    Duration aftermath = 0s;
 
     bool has_default_timing() const;
 };

@@ -81,6 +81,7 @@ Servers::Servers(testing::VirtualWorld& world, const Scenario& scenario, Timelin
     settle_all(cluster_);
     publish();
     every_second();
+    write_wal();
 }
 
 void Servers::add_host(MemberState& member) {
@@ -143,6 +144,17 @@ bool Servers::has_working_watch(int client) const {
            etcd_nodes_.front().port.firewall(client) == MemberHost::Packets::pass;
 }
 
+bool Servers::is_observable(const MemberState& member) const {
+    const MemberHost& host = hosts_.at(member.name);
+    return member.alive && member.has_key && !member.hangs && !host.patroni.is_slow() &&
+           host.api_firewall == MemberHost::Packets::pass;
+}
+
+bool Servers::keeps_pace(const MemberState& replica) const {
+    return cluster_.streaming(replica) && !replica.receives_nothing() && !replica.replay_paused &&
+           workload_.replay_of(replica) == Workload::Replay::normal;
+}
+
 std::string Servers::take_load_text() {
     std::string text;
     const auto add = [&](const std::string& name, const std::string& load) {
@@ -163,10 +175,15 @@ void Servers::catch_up() {
 
 void Servers::every_second() {
     etcd_.pass();
-    if (scenario_.writes_wal && cluster_.source() != nullptr) {
-        write(cluster_, 1000, clock_.wall());
-    }
     clock_.after(1s, [this] { every_second(); });
+}
+
+void Servers::write_wal() {
+    workload_.write(cluster_, clock_.wall());
+    if (on_write) {
+        on_write();
+    }
+    clock_.after(workload_.interval(), [this] { write_wal(); });
 }
 
 void Servers::publish() {

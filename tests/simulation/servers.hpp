@@ -2,6 +2,7 @@
 
 #include "simulation/member_host.hpp"
 #include "simulation/timeline.hpp"
+#include "simulation/workload.hpp"
 #include "simulator/etcd/etcd_server.hpp"
 #include "simulator/patroni/ha_loop.hpp"
 #include "simulator/patroni/published_keys.hpp"
@@ -31,6 +32,8 @@ public:
 
     /// Called after anything may have changed in `cluster()`.
     std::function<void()> on_change;
+    /// Called after the primary has written WAL.
+    std::function<void()> on_write;
     /// Called when only its clients have kept a member from responding to another one.
     std::function<void(const MemberState&, PeerRequest)> on_crowded_out;
 
@@ -38,6 +41,9 @@ public:
     /// True if all members are running, and the replicas follow the primary.
     bool is_healthy() const;
     bool has_working_watch(int client) const;
+    /// True if the member has a key, and no incident keeps clients from querying its Patroni.
+    bool is_observable(const MemberState& member) const;
+    bool keeps_pace(const MemberState& replica) const;
     Seeds seeds() const;
 
     /// Begins or ends the incident.
@@ -51,6 +57,7 @@ private:
     void add_etcd_node(const std::string& host);
     void catch_up();
     void every_second();
+    void write_wal();
     void publish();
     void answer(const std::string& member, const simulation::HttpRequest& request,
                 const simulation::HttpResponder& responder);
@@ -62,6 +69,8 @@ private:
     void set_on_member(MemberState& member, Incident::Kind kind, bool is_active);
     void set_dcs_outage(const Incident& incident, bool is_active);
     void restart_patroni(MemberState& member);
+    void set_on_replication(MemberState& member, Incident::Kind kind, bool is_active);
+    void restore_primary(MemberState& primary);
     void request_switchover(const Incident& incident);
 
     testing::VirtualWorld& world_;
@@ -72,6 +81,7 @@ private:
     ClusterState cluster_;
     simulation::PublishedKeys keys_;
     simulation::HaLoop ha_;
+    Workload workload_{scenario_};
     std::map<std::string, MemberHost> hosts_;
     std::deque<HttpProcess> etcd_nodes_;
     MemberHost::Packets etcd_firewall_ = MemberHost::Packets::pass;

@@ -4,59 +4,36 @@
 #include <utility>
 
 namespace patroni::many_clients {
-namespace {
-
-/// How long the driver waits for a dead host.
-constexpr Duration k_connect_timeout = 3s;
-constexpr Duration k_stall_timeout = 15s;
-
-}  // namespace
-
-Writer::Writer(testing::VirtualWorld& world, const Servers& servers, const Scenario& scenario,
-               Timeline trace)
-    : world_(world),
-      servers_(servers),
-      scenario_(scenario),
-      trace_(trace),
-      process_(world.add_client()) {}
 
 void Writer::start() {
-    started_at_ = world_.now();
-    MonitorOptions options;
-    if (trace_.out != nullptr) {
-        options.trace = [this](std::string_view line) { trace_.note("  " + std::string(line)); };
+    started_at_ = application_.now();
+    guard_.emplace(application_.monitor(), Selector());
+    guard_->on_clear([this](const PoolClear& clear) { on_clear(clear); });
+    if (is_observer()) {
+        application_.monitor().start_events([this](const TopologyEvent& event) {
+            application_.note("EVENT " + std::string(to_string(event.kind)) + " " + event.member);
+        });
     }
-    process_.run([&] {
-        monitor_.emplace(process_.runtime, servers_.seeds(), std::move(options));
-        guard_.emplace(*monitor_, Selector());
-        guard_->on_clear([this](const PoolClear& clear) { on_clear(clear); });
-        if (is_observer()) {
-            monitor_->start_events([this](const TopologyEvent& event) {
-                trace_.note("  EVENT " + std::string(to_string(event.kind)) + " " + event.member);
-            });
-        }
-        select();
-    });
-    // Clients with different phases also notice a wait that is shorter than a second.
-    after(number() * 381ms % 1s, [this] { begin_transaction(); });
+    select();
+    application_.after(application_.phase(), [this] { begin_transaction(); });
 }
 
 void Writer::select() {
-    monitor_->start_select({}, 30s, [this](const Result<Selection>& selection) {
+    application_.monitor().start_select({}, 30s, [this](const Result<Selection>& selection) {
         if (!selection) {
             last_error_ = selection.error().message;
-            trace_.note("  SELECT FAILS: " + last_error_);
+            application_.note("SELECT FAILS: " + last_error_);
             return select_again();
         }
-        first_select_ = first_select_.value_or(world_.now() - started_at_);
-        after(0s, [this, server = selection->postgres] { connect(server); });
+        first_select_ = first_select_.value_or(application_.now() - started_at_);
+        application_.after(0s, [this, server = selection->postgres] { connect(server); });
     });
 }
 
 /// With the delays of the pool.
 void Writer::select_again() {
     retry_delay_ = std::clamp<Duration>(2 * retry_delay_, 50ms, 1s);
-    after(retry_delay_, [this] { select(); });
+    application_.after(retry_delay_, [this] { select(); });
 }
 
 void Writer::connect(const HostPort& server) {
@@ -66,7 +43,7 @@ void Writer::connect(const HostPort& server) {
         return select_again();
     }
     if (!member.alive) {
-        return after(k_connect_timeout, [this, server] {
+        return application_.after(k_connect_timeout, [this, server] {
             guard_->report_error(server, 0, "08001");
             select_again();
         });
@@ -79,7 +56,7 @@ void Writer::connect(const HostPort& server) {
         guard_->report_error(server, generation, "25006");
         return select_again();
     }
-    trace_.note("  WRITES to " + member.name);
+    application_.note("WRITES to " + member.name);
     sessions_[member.name] = generation;
     current_ = server;
     retry_delay_ = 0s;
@@ -89,7 +66,7 @@ void Writer::connect(const HostPort& server) {
 }
 
 void Writer::begin_transaction() {
-    after(1s, [this] { begin_transaction(); });
+    application_.after(1s, [this] { begin_transaction(); });
     if (current_ && (guard_->generation(*current_) == 0 ||
                      !guard_->is_current(*current_, sessions_.at(current_->host)))) {
         stop_writing("new writes wait");
@@ -107,7 +84,7 @@ void Writer::on_clear(const PoolClear& clear) {
         return;
     }
     if (clear.cut_in_use && !scenario_.ignores_cuts) {
-        trace_.note("  CUT on " + session->first);
+        application_.note("CUT on " + session->first);
         sessions_.erase(session);
     }
     if (current_ == clear.endpoint) {
@@ -128,10 +105,10 @@ void Writer::on_server_stopped(const MemberState& member) {
         select();
     };
     if (member.alive) {
-        return after(scenario_.latency, fail);
+        return application_.after(scenario_.latency, fail);
     }
     stalled_ = session.mapped();
-    after(k_stall_timeout, [this, fail] {
+    application_.after(k_stall_timeout, [this, fail] {
         if (std::exchange(stalled_, std::nullopt)) {
             fail();
         }
@@ -139,19 +116,14 @@ void Writer::on_server_stopped(const MemberState& member) {
 }
 
 void Writer::stop_writing(const std::string& reason) {
-    trace_.note("  STOPS WRITING: " + reason);
+    application_.note("STOPS WRITING: " + reason);
     current_.reset();
-    stopped_at_ = world_.now();
+    stopped_at_ = application_.now();
     on_stopped_writing(reason);
 }
 
 Duration Writer::interruption() const {
-    return past_interruptions_ + world_.now() - stopped_at_.value_or(world_.now());
-}
-
-void Writer::after(Duration delay, Callback<void()> work) {
-    world_.after(delay,
-                 [this, work = std::move(work)]() mutable { process_.run(std::move(work)); });
+    return past_interruptions_ + application_.now() - stopped_at_.value_or(application_.now());
 }
 
 }  // namespace patroni::many_clients

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "simulation/application.hpp"
 #include "simulation/servers.hpp"
 
 #include <patroni/monitor.hpp>
@@ -14,14 +15,13 @@
 
 namespace patroni::many_clients {
 
-/// An application with a pool. It uses only `start_select` and a PoolGuard, unless it is an
+/// A pool for the primary. It uses only `start_select` and a PoolGuard, unless it is an
 /// observer. It begins a transaction every second. Another one never ends, so only a cut or the
 /// server closes its session.
 class Writer {
 public:
-    /// `trace` gets each step of each request.
-    Writer(testing::VirtualWorld& world, const Servers& servers, const Scenario& scenario,
-           Timeline trace);
+    Writer(Application& application, const Servers& servers, const Scenario& scenario)
+        : application_(application), servers_(servers), scenario_(scenario) {}
 
     std::function<void()> on_started_writing;
     std::function<void(const std::string& reason)> on_stopped_writing;
@@ -30,12 +30,12 @@ public:
     /// The member's PostgreSQL has stopped accepting writes.
     void on_server_stopped(const MemberState& member);
 
-    int number() const { return process_.number; }
+    int number() const { return application_.number(); }
     bool has_session_on(const std::string& member) const { return sessions_.contains(member); }
     bool is_writing() const { return current_.has_value(); }
     bool is_observer() const { return number() < scenario_.observers; }
     /// Only for observers, because the call makes the Monitor query the replicas too.
-    std::shared_ptr<const Topology> topology() const { return monitor_->topology(); }
+    std::shared_ptr<const Topology> topology() const { return application_.monitor().topology(); }
     const std::string& last_error() const { return last_error_; }
 
     std::optional<Duration> first_select() const { return first_select_; }
@@ -49,14 +49,10 @@ private:
     void begin_transaction();
     void on_clear(const PoolClear& clear);
     void stop_writing(const std::string& reason);
-    void after(Duration delay, Callback<void()> work);
 
-    testing::VirtualWorld& world_;
+    Application& application_;
     const Servers& servers_;
     const Scenario& scenario_;
-    Timeline trace_;
-    testing::VirtualClient& process_;
-    std::optional<Monitor> monitor_;
     std::optional<PoolGuard> guard_;
     std::map<std::string, std::uint64_t> sessions_;  ///< The newest generation, by member.
     std::optional<HostPort> current_;                ///< Where new transactions go.

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "simulation/servers.hpp"
+
+#include <cstdint>
+#include <optional>
+
+namespace patroni::many_clients {
+
+/// A condition that is true or false since some time. Before the first update, it was false.
+class Condition {
+public:
+    void update(bool is_true, Duration now) {
+        if (is_true != is_true_) {
+            is_true_ = is_true;
+            changed_at_ = now;
+        }
+    }
+    bool is_true_since(Duration time) const { return is_true_ && changed_at_ <= time; }
+
+private:
+    bool is_true_ = false;
+    Duration changed_at_ = Duration::min();
+};
+
+/// The true state of one member, for the readers that have one limit.
+class ReplicaTruth {
+public:
+    void update(const Servers& servers, const MemberState& member,
+                std::optional<std::uint64_t> max_lag_bytes, Duration now);
+
+    Condition primary;
+    Condition diverged;
+    Condition beyond_limit;
+    /// Patroni's own `GET /replica?lag=` shows that it is beyond the limit.
+    Condition fails_health_check;
+    /// It has replayed nothing since the primary wrote WAL that it lacks.
+    Condition stands_still;
+    /// A running replica that is neither diverged nor beyond the limit, and can be observed.
+    Condition usable;
+    /// It is usable, streams, and keeps pace.
+    Condition healthy;
+
+private:
+    std::uint64_t replayed_ = 0;
+    std::uint64_t end_of_wal_ = 0;  ///< Of the last primary.
+};
+
+}  // namespace patroni::many_clients
