@@ -1,0 +1,183 @@
+"""The cluster, the proxies, the writer and the readers of bench/reads.py."""
+
+import bisect
+import contextlib
+import dataclasses
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import threading
+import time
+from typing import Any
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+sys.path.insert(0, str(ROOT / "tests/integration"))
+import lab.cluster  # type: ignore[import-not-found]
+from lab import parts, processes, psql, replica_faults
+from lab.etcd import Etcd  # type: ignore[import-not-found]
+from lab.ports import free_port  # type: ignore[import-not-found]
+from lab.waiting import TimedOut, wait_until  # type: ignore[import-not-found]
+from lab.workspace import Workspace  # type: ignore[import-not-found]
+
+Member = Any  # lab.member.Member, which has no annotations
+LOOP_WAIT = 10
+MAX_LAG_BYTES = 1024 * 1024
+COMMITS_IN_LIMIT = 20
+COMMIT_INTERVAL = 0.25
+LIBPQ_VERSION = 18  # load_balance_hosts needs 16 or later.
+LOGIN = "user=postgres password=super-pass dbname=postgres sslmode=disable gssencmode=disable"
+HAPROXY = """global
+    maxconn 100
+defaults
+    mode tcp
+    retries 2
+    timeout client 30m
+    timeout connect 4s
+    timeout server 30m
+    timeout check 5s
+listen replicas
+    bind 127.0.0.1:{port}
+    balance roundrobin
+    option httpchk OPTIONS /replica?lag={max_lag}
+    http-check expect status 200
+    default-server inter 3s fall 3 rise 2 on-marked-down shutdown-sessions
+{servers}
+"""
+ROUTER = """clusters:
+  demo:
+    {source}
+    ports:
+      replica: {{listen: "127.0.0.1:{port}", role: replica, max_lag: {max_lag}}}
+status_listen: off
+control: {control}
+"""
+
+
+@dataclasses.dataclass(frozen=True)
+class Read:
+    start: float  # time.monotonic()
+    port: int | None = None  # None: the read has failed
+    heartbeat: int = 0
+
+
+class Reader:
+    """A process of replica_reader.cpp."""
+
+    def __init__(self, title: str, program: pathlib.Path, mode: str, options: str, *arguments: str, libpq: str = "") -> None:
+        self.title = title
+        self.reads: list[Read] = []
+        self._command = [str(program), mode, f"{LOGIN} {options}", *arguments]
+        self._environment = {**os.environ, "LD_PRELOAD": libpq}
+        self._start()
+
+    def restart(self) -> None:
+        processes.kill(self._process)
+        self._start()
+
+    def between(self, begin: float, end: float) -> list[Read]:
+        return [read for read in self.reads if begin <= read.start < end]
+
+    def _start(self) -> None:
+        self._process = subprocess.Popen(self._command, stdout=subprocess.PIPE, text=True, env=self._environment)
+        processes.adopt(self._process)
+        threading.Thread(target=self._record, args=(self._process,), daemon=True).start()
+
+    def _record(self, process: "subprocess.Popen[str]") -> None:
+        for line in process.stdout or ():
+            match line.split():
+                case [start, port, heartbeat]:
+                    self.reads.append(Read(float(start), int(port), int(heartbeat)))
+                case [start, "failed"]:
+                    self.reads.append(Read(float(start)))
+
+
+class Heartbeat:
+    """Counts its commits in a table. COMMITS_IN_LIMIT of them write MAX_LAG_BYTES of WAL."""
+
+    def __init__(self, primary: Member) -> None:
+        self._commit_times: list[float] = []
+        primary.sql("CREATE TABLE heartbeat AS SELECT 0 AS n")
+        threading.Thread(target=self._write, args=(primary,), daemon=True).start()
+
+    def exceeds_limit(self, read: Read) -> bool:
+        return bisect.bisect(self._commit_times, read.start) - read.heartbeat > COMMITS_IN_LIMIT
+
+    def _write(self, primary: Member) -> None:
+        statement = "UPDATE heartbeat SET n = %s; SELECT pg_logical_emit_message(true, 'padding', repeat('x', %s))"
+        while True:
+            with contextlib.suppress(parts.library("psycopg2").Error), replica_faults.session(primary) as session:
+                while True:
+                    session.execute(statement, (len(self._commit_times) + 1, MAX_LAG_BYTES // COMMITS_IN_LIMIT))
+                    self._commit_times.append(time.monotonic())
+                    time.sleep(COMMIT_INTERVAL)
+            time.sleep(COMMIT_INTERVAL)
+
+
+class ReadLab:
+    """A primary and two replicas, with Patroni's default timing. The primary stays the same."""
+
+    def __init__(self, reader: pathlib.Path, version: str) -> None:
+        libpq = parts.postgres(LIBPQ_VERSION).parent / "lib/libpq.so.5"
+        self.workspace = Workspace("reads")
+        self.etcd = Etcd(self.workspace).start()
+        self.cluster = lab.cluster.modern_cluster(self.workspace, self.etcd, version=version).start()
+        self.primary, self.replicas = self.cluster.primary(), self.cluster.replicas()
+        self.request(self.primary, "PATCH", "/config", {"ttl": 30, "loop_wait": LOOP_WAIT, "retry_timeout": 10, "postgresql": {"use_pg_rewind": False}})
+        self.heartbeat = Heartbeat(self.primary)
+        self.backup = replica_faults.Backup(self.primary)
+        self._start_readers(reader, str(libpq))
+
+    @staticmethod
+    def request(member: Member, method: str, path: str, body: dict[str, object]) -> None:
+        status, text = member.request(method, path, json.dumps(body))
+        if status != 200:
+            raise RuntimeError(f"{method} {path}: {status} {text}")
+
+    def spread_readers(self) -> None:
+        """Gives the readers a minute to use both replicas again. Kept sessions never return, so they start again."""
+        self.cluster.wait_until_healthy()
+        begin, ports = time.monotonic(), {replica.postgres_port for replica in self.replicas}
+
+        def uses_both(reader: Reader) -> bool:
+            return ports <= {read.port for read in reader.between(begin, time.monotonic())}
+
+        with contextlib.suppress(TimedOut):  # The table shows such a reader.
+            wait_until("reads on both replicas", lambda: all(map(uses_both, [*self.pools, *self.routers, self.haproxy])), 60, 1)
+        for reader in self.kept_sessions:
+            reader.restart()
+        time.sleep(2)
+
+    def _start_readers(self, program: pathlib.Path, libpq: str) -> None:
+        members = self.cluster.members
+        router = program.with_name("patroni-router")
+        haproxy = self._start_haproxy()
+        time.sleep(4)  # Until its first check, HAProxy also uses the primary.
+        dcs_router = self._start_router(router, "dcs-router", f'etcd3: {{hosts: ["{self.etcd.address}"]}}')
+        url_router = self._start_router(router, "url-router", f"api: {json.dumps([member.rest_address for member in members])}")
+        hosts = (f"host={','.join('127.0.0.1' for _ in members)} port={','.join(str(member.postgres_port) for member in members)} "
+                 "target_session_attrs=prefer-standby load_balance_hosts=random")
+        sources = {"DCS": f"etcd3://{self.etcd.address}", "member URLs": ",".join(member.api_url for member in members)}
+        self.pools = [Reader(f"`Pool`, {name}", program, "pool", "", source, str(MAX_LAG_BYTES)) for name, source in sources.items()]
+        self.routers = [Reader("router, DCS", program, "new", dcs_router), Reader("router, member URLs", program, "new", url_router)]
+        self.haproxy = Reader("HAProxy", program, "new", haproxy)
+        self.kept_sessions = [Reader("router, kept sessions", program, "kept", dcs_router), Reader("HAProxy, kept sessions", program, "kept", haproxy)]
+        self.readers = [*self.pools, *self.routers, self.haproxy, Reader("libpq", program, "new", hosts, libpq=libpq), *self.kept_sessions]
+
+    def _start_haproxy(self) -> str:
+        port = free_port()
+        servers = "\n".join(f"    server {one.name} {one.postgres_address} check port {one.rest_port}" for one in self.cluster.members)
+        return self._start_proxy("haproxy", ["haproxy", "-db", "-f"], HAPROXY.format(port=port, max_lag=MAX_LAG_BYTES, servers=servers), port)
+
+    def _start_router(self, program: pathlib.Path, name: str, source: str) -> str:
+        port = free_port()
+        config = ROUTER.format(source=source, port=port, max_lag=MAX_LAG_BYTES, control=self.workspace.path / f"{name}.control")
+        return self._start_proxy(name, [str(program), "-c"], config, port)
+
+    def _start_proxy(self, name: str, command: list[str], config: str, port: int) -> str:
+        """Returns libpq's options for the proxy."""
+        folder = self.workspace.folder(name)
+        processes.start([*command, self.workspace.write(f"{name}.conf", config)], folder.with_suffix(".log"), folder=folder)
+        wait_until(f"a read through {name}", lambda: psql.ask(port, "SELECT 1").returncode == 0)
+        return f"host=127.0.0.1 port={port}"

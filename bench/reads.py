@@ -1,0 +1,184 @@
+#!/usr/bin/python3
+"""Measures how faults of replicas affect programs that read:  bench/reads.py [--reader FILE] [--patroni VERSION] [SCENARIO...]
+
+Pools and routers read from a real cluster, beside HAProxy with /replica?lag= and libpq with load_balance_hosts=random. A run takes six
+minutes, and prints the figures for docs/reference/performance.md, which also has the method. Fails if a target is missed.
+Needs haproxy and scripts/lab-install --postgres 18.
+"""
+
+import argparse
+import dataclasses
+import math
+import os
+import pathlib
+import sys
+import time
+from collections.abc import Iterator
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/integration"))
+from lab import parts, replica_faults  # type: ignore[import-not-found]
+from read_lab import LOOP_WAIT, ROOT, Member, Read, Reader, ReadLab
+
+FAULT_SECONDS = 50
+SPREAD_SECONDS = 60
+FINAL_SECONDS = 10  # The shares are those of the end of a scenario.
+QUIET_SECONDS = 5  # A reader has left a replica if the scenario ends with this time without a read there.
+LARGEST_SHARE = 0.7
+
+
+@dataclasses.dataclass
+class Period:
+    """The time after an event."""
+
+    begin: float
+    end: float
+    bad_ports: set[int]
+    has_discarded_data: bool = False
+
+
+def observe(seconds: float, *bad_replicas: Member) -> Period:
+    begin = time.monotonic()
+    time.sleep(seconds)
+    return Period(begin, time.monotonic(), {replica.postgres_port for replica in bad_replicas})
+
+
+# ---------------------------------------------------------------- scenarios
+
+def start(_lab: ReadLab) -> Period:
+    """The readers have started"""
+    return observe(SPREAD_SECONDS)
+
+
+def lost_stream(lab: ReadLab) -> Period:
+    """Replica 1 has lost its stream"""
+    with replica_faults.lost_stream(lab.primary, lab.replicas[0]):
+        return observe(FAULT_SECONDS, lab.replicas[0])
+
+
+def blocked_replay(lab: ReadLab) -> Period:
+    """The replay of replica 2 is blocked"""
+    with replica_faults.blocked_replay(lab.primary, lab.replicas[1]):
+        return observe(FAULT_SECONDS, lab.replicas[1])
+
+
+def rolling_restart(lab: ReadLab) -> Period:
+    """Patroni has restarted one replica after the other"""
+    for replica in lab.replicas:
+        lab.request(replica, "POST", "/restart", {})
+        lab.cluster.wait_until_healthy()
+    return observe(SPREAD_SECONDS)
+
+
+def diverged(lab: ReadLab) -> Period:
+    """The primary was restored from a backup, and both replicas have diverged"""
+    lab.backup.restore()
+    return dataclasses.replace(observe(FAULT_SECONDS, *lab.replicas), has_discarded_data=True)
+
+
+# They run in this order, because the cluster does not recover from the last one.
+SCENARIOS = {scenario.__name__: scenario for scenario in (start, lost_stream, blocked_replay, rolling_restart, diverged)}
+
+
+# ---------------------------------------------------------------- figures
+
+@dataclasses.dataclass
+class Figures:
+    """Those of one reader in one scenario."""
+
+    reads: int
+    stale: int
+    failed: int
+    shares: list[float]  # replica 1, replica 2, the primary
+    seconds_to_leave: float | None  # None: no read went to a bad replica. Infinite: they still go there.
+
+    def row(self) -> str:
+        shares = " / ".join(f"{share * 100:.0f}" for share in self.shares)
+        if self.seconds_to_leave is None:
+            left = ""
+        elif self.seconds_to_leave == math.inf:
+            left = "stays"
+        else:
+            left = f"{self.seconds_to_leave:.1f} s"
+        return f"{self.reads} | {self.stale / self.reads * 100:.0f} % | {self.failed} | {shares} | {left}"
+
+
+def is_stale(lab: ReadLab, period: Period, read: Read) -> bool:
+    if read.port in (None, lab.primary.postgres_port):
+        return False
+    return lab.heartbeat.exceeds_limit(read) or (period.has_discarded_data and read.start >= period.begin)
+
+
+def seconds_to_leave(reads: list[Read], period: Period) -> float | None:
+    last = max((read.start for read in reads if read.port in period.bad_ports), default=None)
+    if last is None:
+        return None
+    if last > period.end - QUIET_SECONDS:
+        return math.inf
+    return max(0.0, last - period.begin)
+
+
+def figures_of(lab: ReadLab, reader: Reader, begin: float, period: Period) -> Figures:
+    reads = reader.between(begin, period.end)
+    final_ports = [read.port for read in reader.between(period.end - FINAL_SECONDS, period.end)]
+    if not final_ports:
+        sys.exit(f"bench/reads.py: {reader.title} no longer reads")
+    return Figures(reads=len(reads),
+                   stale=sum(is_stale(lab, period, read) for read in reads),
+                   failed=sum(read.port is None for read in reads),
+                   shares=[final_ports.count(member.postgres_port) / len(final_ports) for member in (*lab.replicas, lab.primary)],
+                   seconds_to_leave=seconds_to_leave(reads, period))
+
+
+def misses_in_leaving(lab: ReadLab, figures: dict[Reader, Figures]) -> Iterator[str]:
+    limit = min((figures[lab.haproxy].seconds_to_leave or 0) + LOOP_WAIT, FAULT_SECONDS - QUIET_SECONDS)
+    for reader in (*lab.pools, *lab.routers):
+        seconds = figures[reader].seconds_to_leave
+        if seconds is None:
+            yield f"{reader.title} did not use the replica before its fault"
+        elif seconds > limit:
+            yield f"{reader.title} has not left the bad replica within {limit:.1f} s"
+
+
+def misses_in_spreading(lab: ReadLab, figures: dict[Reader, Figures]) -> Iterator[str]:
+    for pool in lab.pools:
+        *replicas, primary = figures[pool].shares
+        if max(replicas) > LARGEST_SHARE:
+            yield f"{pool.title} sends {max(replicas):.0%} of its reads to one replica"
+        if primary:
+            yield f"{pool.title} sends {primary:.0%} of its reads to the primary"
+
+
+def measure(lab: ReadLab, name: str) -> bool:
+    """Prints the table of a scenario. Returns True if its targets are met."""
+    scenario = SCENARIOS[name]
+    if scenario is not start:
+        lab.spread_readers()
+    begin = time.monotonic()
+    period = scenario(lab)
+    time.sleep(1)  # until the last reads have ended
+    figures = {reader: figures_of(lab, reader, begin, period) for reader in lab.readers}
+    print(f"{scenario.__doc__} (load average {os.getloadavg()[0]:.1f}):\n")
+    print("| reader | reads | stale | failed | % on replica 1 / replica 2 / primary | time to leave |\n" + "|---" * 6 + "|")
+    for reader, its_figures in figures.items():
+        print(f"| {reader.title} | {its_figures.row()} |")
+    find_misses = misses_in_leaving if period.bad_ports else misses_in_spreading
+    misses = [f"MISSED: {miss}." for miss in find_misses(lab, figures)]
+    print("", *(misses or ["The targets are met."]), "", sep="\n", flush=True)
+    return not misses
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--reader", metavar="FILE", type=pathlib.Path, default=ROOT / "build/bench/bin/bench_replica_reader",
+                        help="replica_reader of any build, beside its patroni-router (default: the release build of bench/run)")
+    parser.add_argument("--patroni", metavar="VERSION", default=parts.MODERN, help="such as 3.3.11 (default: %(default)s)")
+    parser.add_argument("scenarios", nargs="*", metavar="SCENARIO", choices=[[], *SCENARIOS], help=", ".join(SCENARIOS))
+    options = parser.parse_args()
+    lab = ReadLab(options.reader.resolve(), options.patroni)
+    results = [measure(lab, name) for name in SCENARIOS if name in (options.scenarios or SCENARIOS)]
+    return 0 if all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
