@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares patroni::Pool with pgxpool and with a bare connection:  bench/pool.py [--rounds N]
 
-Makes a release build, starts a real cluster with one member, and prints the table for bench/README.md. The compared programs take turns, so
+Uses the release build of bench/run, starts a real cluster, and prints the table for bench/README.md. The compared programs take turns, so
 that other load affects them equally. Fails if a target is missed. Needs Go, libpq-dev and scripts/lab-install.
 """
 
@@ -19,7 +19,7 @@ from lab import cluster  # type: ignore[import-not-found]
 from lab.etcd import Etcd  # type: ignore[import-not-found]
 from lab.workspace import Workspace  # type: ignore[import-not-found]
 
-BUILD = ROOT / "build/release"
+BUILD = ROOT / "build/bench"
 LOGIN = "dbname=postgres user=postgres password=super-pass sslmode=disable"
 Sample = tuple[float, float, float]  # the pool and the other side in microseconds, and their ratio
 ROWS = {  # title: the other side, the target
@@ -27,6 +27,7 @@ ROWS = {  # title: the other side, the target
     "wait, 99th percentile": ("pgxpool", None),
     "acquire and release": ("pgxpool", None),
     "`SELECT 1` with a lease": ("bare connection", 1.05),
+    "`SELECT 1` with a lease of a read pool": ("bare connection", 1.05),
     "`SELECT 1` in a transaction": ("bare connection", 1.05),
     "control: `SELECT 1` without the pool": ("bare connection", None),
 }
@@ -40,23 +41,20 @@ def output(*command: str | pathlib.Path) -> str:
 
 
 def build() -> None:
-    output("cmake", "--preset", "release")
-    output("cmake", "--build", "--preset", "release", "--target", "patroni")
-    libraries = output("pkg-config", "--cflags", "--libs", "libpq", "openssl", "libcares", "yaml-0.1").split()
-    output("c++", "-std=c++20", "-O2", "-Iinclude", "bench/pool_load.cpp", BUILD / "src/libpatroni.a", *libraries, "-o", BUILD / "pool_load")
+    output("cmake", "--build", BUILD, "--target", "bench_pool_load")
     output("go", "build", "-C", "bench/pool_pgx", "-o", BUILD / "pool_pgx")
 
 
 def measure_round(source: str, port: int) -> list[Sample]:
     """Returns a sample for each of ROWS."""
     def ours(part: str) -> list[float]:
-        return [float(word) for word in output(BUILD / "pool_load", part, source, LOGIN).split()]
+        return [float(word) for word in output(BUILD / "bin/bench_pool_load", part, source, LOGIN).split()]
 
     samples = []
     for part in ("wait", "acquire"):
         theirs = output(BUILD / "pool_pgx", part, f"{LOGIN} host=127.0.0.1 port={port}").split()
         samples += [(pool, float(other), pool / float(other)) for pool, other in zip(ours(part), theirs, strict=True)]
-    for part in ("query", "transaction", "control"):
+    for part in ("query", "read", "transaction", "control"):
         pool, bare, ratio = ours(part)
         samples.append((pool, bare, ratio))
     return samples
@@ -87,7 +85,7 @@ def main() -> int:
     options = parser.parse_args()
     build()
     etcd = Etcd(Workspace("pool")).start()
-    primary = cluster.modern_cluster(Workspace("member"), etcd, size=1).start().primary()
+    primary = cluster.modern_cluster(Workspace("member"), etcd).start().primary()
     rounds = [measure_round(f"etcd3://{etcd.address}", primary.postgres_port) for _ in range(options.rounds)]
     all_met = print_table(rounds)
     print(f"\nLoad average: {os.getloadavg()[0]:.1f}; usable processors: {len(os.sched_getaffinity(0))}")

@@ -93,6 +93,19 @@ void measure_query(Pool& pool, const std::string& part) {
     }
 }
 
+/// A read pool can replace a connection, so the bare connection is that of the last lease.
+void measure_read(Pool& pool) {
+    PGconn* last = nullptr;
+    const auto query = [&] { patroni::libpq_detail::query_value(last, "SELECT 1"); };
+    compare(
+        [&] {
+            const auto lease = pool.acquire();
+            last = lease->get();
+            query();
+        },
+        query);
+}
+
 /// Prints the time to acquire and to release an idle connection.
 void measure_acquire(Pool& pool) {
     std::vector<double> times(200);
@@ -109,7 +122,13 @@ int main(int argc, char** argv) try {
     }
     const std::string part = argv[1];
     patroni::Monitor monitor{argv[2]};
-    Pool pool{monitor, patroni::Libpq{argv[3]}, {.max_connections = k_connections}};
+    patroni::PoolOptions options{.max_connections = k_connections};
+    if (part == "read") {
+        options.selector = {.target = patroni::Selector::Target::replica,
+                            .max_lag_bytes = 1024 * 1024,
+                            .or_primary = false};
+    }
+    Pool pool{monitor, patroni::Libpq{argv[3]}, options};
     {
         std::vector<Pool::Lease> leases;  // No round measures a login.
         for (int i = 0; i < k_connections; ++i) {
@@ -120,6 +139,8 @@ int main(int argc, char** argv) try {
         measure_wait(pool);
     } else if (part == "acquire") {
         measure_acquire(pool);
+    } else if (part == "read") {
+        measure_read(pool);
     } else {
         measure_query(pool, part);
     }
