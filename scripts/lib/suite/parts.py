@@ -29,7 +29,8 @@ TSAN_SKIPS = (*UNIT_SKIPS, "*: ThreadSanitizer allows no thread after a fork")
 # The same for the long integration tests. They run with Patroni 4.1, and with the other kinds of DCS.
 INTEGRATION_SKIPS = ("*Tour33.test_5_demote_and_promote *: needs Patroni 4.1", "*: a kubeconfig has only one server")
 # The long integration tests that need the processors. A client of the router loses its slot if its response takes a second.
-BUSY_MODULES = ("test_router_logins",)
+# Replicas keep pace with a bulk load only if they get their share.
+BUSY_MODULES = ("test_replica_progress", "test_router_logins")
 PRODUCT_MODULES = ("test_changes", "test_many_clusters", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
 
 
