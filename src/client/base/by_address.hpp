@@ -2,18 +2,23 @@
 
 #include <patroni/url.hpp>
 
-#include <map>
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <unordered_map>
 
 namespace patroni {
 
-/// Thousands of containers share a few hosts, and a port is cheaper to compare than a name.
-struct PortFirst {
-    bool operator()(const HostPort& left, const HostPort& right) const noexcept {
-        return left.port != right.port ? left.port < right.port : left.host < right.host;
+struct AddressHash {
+    // Without noexcept, libstdc++ stores the hash of each entry instead of computing it again.
+    std::size_t operator()(const HostPort& address) const {
+        return std::hash<std::string>()(address.host) + address.port;
     }
 };
 
+/// Each request looks up its address several times. With thousands of members, a tree would miss
+/// the processor's cache at most of its levels.
 template <class T>
-using ByAddress = std::map<HostPort, T, PortFirst>;
+using ByAddress = std::unordered_map<HostPort, T, AddressHash>;
 
 }  // namespace patroni
