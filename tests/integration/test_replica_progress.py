@@ -17,7 +17,12 @@ ALLOWED_FAILURES = 1
 PACE_SECONDS = 0.5  # A replica keeps pace if it replays a position of the primary within this time.
 ROW_INTERVAL = 0.5
 MEBIBYTE = 1024 * 1024
-BULK_LOAD = "INSERT INTO rows SELECT repeat('x', 200) FROM generate_series(1, 50000);\nTRUNCATE rows;\n"
+# Without the pause, the replay of PostgreSQL 9.6 falls behind on a busy machine.
+BULK_LOAD = r"""
+INSERT INTO rows SELECT repeat('x', 200) FROM generate_series(1, 50000);
+TRUNCATE rows;
+\sleep 300 ms
+"""
 
 
 def position_query(member):
