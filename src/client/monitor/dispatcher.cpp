@@ -134,7 +134,9 @@ void Dispatcher::on_status(const Request& request, const Spent& spent, topology:
     const Origin& api = request.need.server;
     unchecked_.note(api, seen.answer);
     if (seen.answer) {
-        spent_.erase(api);
+        if (const auto previous = spent_.extract(api); previous && !request.is_background) {
+            spent->add_previous(*previous.mapped());
+        }
         if (topology::runs_as_leader(*seen.answer) && !spent->is_empty() &&
             (!request.is_background || spent_.size() < k_max_spent_in_background)) {
             spent_[api] = spent;

@@ -1,6 +1,8 @@
 #include "transport/spent_connection.hpp"
 
+#include <algorithm>
 #include <chrono>
+#include <vector>
 
 namespace patroni::transport {
 namespace {
@@ -15,12 +17,16 @@ bool is_reset(std::error_code code) {
 }  // namespace
 
 void SpentConnection::check_port(HttpClient& http, Callback<void(bool is_reached)> done) {
-    // An earlier reset says nothing about the present.
-    const bool is_sent = !is_empty() && send_byte_() == std::error_code();
-    http.wait(k_reset_timeout,
-              [send_byte = std::move(send_byte_), is_sent, done = std::move(done)]() mutable {
-                  done(is_sent && is_reset(send_byte()));
-              });
+    std::vector<Callback<std::error_code()>> sent;
+    for (auto* send_byte : {&send_byte_, &send_on_previous_}) {
+        // An earlier reset says nothing about the present.
+        if (auto taken = std::exchange(*send_byte, nullptr); taken && !taken()) {
+            sent.push_back(std::move(taken));
+        }
+    }
+    http.wait(k_reset_timeout, [sent = std::move(sent), done = std::move(done)]() mutable {
+        done(std::ranges::any_of(sent, [](auto& send_byte) { return is_reset(send_byte()); }));
+    });
 }
 
 }  // namespace patroni::transport

@@ -21,6 +21,11 @@ public:
     /// Takes the result of `Stream::release`, and closes the earlier connection.
     void keep(Callback<std::error_code()> send_byte) noexcept { send_byte_ = std::move(send_byte); }
     bool is_empty() const noexcept { return !send_byte_; }
+    /// A server that hangs just after a response has not closed that connection, so its kernel
+    /// sends no reset. The check therefore also uses the connection before it.
+    void add_previous(SpentConnection& previous) noexcept {
+        send_on_previous_ = std::exchange(previous.send_byte_, nullptr);
+    }
 
     /// Calls `done` with true if packets reach the server's port. False is no evidence. The check
     /// uses up the connection.
@@ -28,6 +33,7 @@ public:
 
 private:
     Callback<std::error_code()> send_byte_;
+    Callback<std::error_code()> send_on_previous_;
 };
 
 }  // namespace patroni::transport

@@ -51,5 +51,23 @@ TEST_F(CheckOfAPort, FailsIfTheByteVanishes) {
     EXPECT_EQ(is_reached(*fetch_from(server)), false);
 }
 
+TEST_F(CheckOfAPort, UsesThePreviousConnectionIfTheLastOneIsStillOpen) {
+    LoopbackServer before([](Peer& peer) {
+        peer.read_request();
+        peer.send(k_json_answer);
+    });
+    LoopbackServer hung([](Peer& peer) {
+        peer.read_request();
+        peer.send(k_json_answer);
+        peer.shut_down_sending();
+        peer.wait_for_close();
+    });
+    const auto previous = fetch_from(before);
+    before.join();
+    const auto spent = fetch_from(hung);
+    spent->add_previous(*previous);
+    EXPECT_EQ(is_reached(*spent), true);
+}
+
 }  // namespace
 }  // namespace patroni::transport::test
