@@ -28,7 +28,8 @@ void ReplicaTruth::update(const Servers& servers, const MemberState& member,
     const bool is_diverged = is_replica && has_diverged(cluster, member);
     const bool is_beyond_limit = is_replica && max_lag_bytes && lag > *max_lag_bytes;
     const bool is_usable = is_replica && !is_diverged && !is_beyond_limit &&
-                           cluster.lock != member.name && servers.is_observable(member);
+                           cluster.lock != member.name && servers.is_observable(member) &&
+                           !member.cut_off;
     if (std::exchange(replayed_, member.replayed) != member.replayed) {
         stands_still.update(false, now);
     }
