@@ -101,6 +101,7 @@ std::string ReadMoves::why_unusable(const HostPort& endpoint, const Topology& cl
 std::vector<ReadMoves::Stale> ReadMoves::take_stale(const Topology& cluster,
                                                     const FindDestinations& find, Time now) {
     std::vector<Stale> stale;
+    const bool was_uneven = is_uneven_;
     bool can_spread = false;
     bool is_moving = false;
     for (auto& [endpoint, server] : servers_) {
@@ -114,6 +115,9 @@ std::vector<ReadMoves::Stale> ReadMoves::take_stale(const Topology& cluster,
     }
     std::erase_if(servers_,
                   [](const auto& entry) { return entry.second.last_by_selector.empty(); });
+    if (is_uneven_ && !was_uneven && !is_moving) {
+        next_step_.reset();  // The renewal needs its own delay, not that of a move that has ended.
+    }
     const bool is_renewal_due = is_uneven_ && can_spread;
     if (!is_renewal_due && !is_moving) {
         next_step_.reset();
