@@ -160,6 +160,7 @@ void ReadMoves::review(const HostPort& endpoint, Server& server, const Topology&
         }
     }
     if (!server.can_spread) {
+        is_uneven_ = is_uneven_ || server.last_to_renew > server.last_stale;  // It is unfinished.
         server.last_to_renew = 0;
     }
     server.has_lost_share = false;
