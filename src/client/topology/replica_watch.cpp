@@ -183,10 +183,14 @@ ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
     const SampledPosition& received = replica.received;
     const SampledPosition& replayed = replica.replayed;
     const LeaderTrail& trail = leader_.trail();
+    auto changed_at = leader_.changed_at();
+    if (changed_at) {  // A DCS that responds again first repeats the keys from before that change.
+        changed_at = std::max(changed_at, watched_since_);
+    }
     ReplicaEvidence evidence{.is_streaming = report.is_streaming,
                              .timeline = report.timeline,
                              .leader_timeline = leader_.timeline(),
-                             .is_leader_new = leader_.changed_at() > reported_at - 2 * loop_wait_};
+                             .is_leader_new = changed_at > reported_at - 2 * loop_wait_};
     if (const auto position = report.position()) {
         evidence.has_foreign_wal = leader_.is_foreign(report.timeline, *position, reported_at);
     }
