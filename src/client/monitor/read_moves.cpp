@@ -142,10 +142,12 @@ void ReadMoves::review(const HostPort& endpoint, Server& server, const Topology&
         const Destinations found = find(selector);
         const bool is_destination = found.servers.contains(endpoint);
         const bool has_other = found.servers.size() > (is_destination ? 1U : 0U);
-        if (!has_other) {
+        // One slow response makes the other member seem far, which must not end a renewal.
+        if (!has_other && (!is_destination || found.matching.size() < 2)) {
             continue;
         }
-        if (found.widened_at > renewed_at_ || (is_destination && server.has_lost_share)) {
+        if (has_other &&
+            (found.widened_at > renewed_at_ || (is_destination && server.has_lost_share))) {
             is_uneven_ = true;
         }
         if (last <= server.last_stale) {
