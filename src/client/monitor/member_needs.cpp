@@ -264,7 +264,9 @@ void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
             due_ = earlier(due_, std::optional(now + k_search_interval));
         }
     }
-    bool is_complete = poll.others_from.has_value();
+    // The responses of the replicas mean little without the position of the leader.
+    bool is_complete =
+        poll.others_from && (!leader_api || facts.contacts.at(leader_api).has_result());
     for (const auto& member : facts.addresses) {
         if (poll.others_from && member.first != leader_api &&
             !has_result_since(facts.contacts.at(member.first), *poll.others_from)) {

@@ -29,6 +29,13 @@ void LeaderHistory::on_keys(const Cluster& cluster, Time now) {
     }
 }
 
+void LeaderHistory::on_listed(const std::string& name, std::optional<std::int64_t> timeline) {
+    if (name_.empty()) {
+        name_ = name;
+        timeline_ = timeline;
+    }
+}
+
 void LeaderHistory::on_response(const std::string& name, const Contact& contact) {
     const MemberStatus& status = *contact.response();
     set_leader(name, status.role == Role::primary ? status.timeline : std::nullopt, status.location,
@@ -53,6 +60,7 @@ void LeaderHistory::on_replica_advanced(Lsn position, Time now) {
 void LeaderHistory::set_leader(const std::string& name, std::optional<std::int64_t> timeline,
                                std::optional<Lsn> position, Time now) {
     if (name == name_ && timeline == timeline_) {
+        first_on_timeline_ = first_on_timeline_ ? first_on_timeline_ : position;
         return;
     }
     if (!name_.empty()) {

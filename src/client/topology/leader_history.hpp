@@ -20,6 +20,8 @@ public:
     using Time = SampleTime;
 
     void on_keys(const Cluster& cluster, Time now);
+    /// From `GET /cluster` of another member. It only counts while nothing else is known.
+    void on_listed(const std::string& name, std::optional<std::int64_t> timeline);
     /// The contact must have a response of the lock holder, running as leader.
     void on_response(const std::string& name, const Contact& contact);
     /// The leader has written at least as much. That counts while its own REST API is silent.

@@ -100,6 +100,9 @@ void ReplicaWatch::on_replica_key(const PublishedMember& key, const Cluster& clu
 
 void ReplicaWatch::on_status(const ClusterStatus& status, const Contacts& contacts) {
     for (const MemberHealth* row : one_row_for_each_name(status)) {
+        if (row->holds_lock == true && row->role == Role::primary) {
+            leader_.on_listed(row->name, row->timeline);
+        }
         if (!is_standby(row->role) || row->role_source != FactSource::live) {
             continue;
         }
@@ -146,8 +149,12 @@ void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, 
             member.lag.reset();
             continue;
         }
-        if (lag_limit_ || replica.received.lsn) {
-            member.lag = lag_of(replica, now);
+        if (const auto lag = lag_of(replica, now); lag || lag_limit_) {
+            member.lag = lag;
+        } else if (has_wal_to_replay(replica.received_beside_replayed, replica.replayed.lsn)) {
+            // The published lag stays, but it may not cover the replay.
+            member.lag = std::max(
+                member.lag, bytes_between(replica.replayed.lsn, replica.received_beside_replayed));
         }
         if (replica.report.position() < leader_.trail().at(now) ||
             replica.report.timeline != leader_.timeline()) {

@@ -199,6 +199,13 @@ TEST_F(RequestsWithMemberUrls, WalSinceTheResponseOfAReplicaIsNoLag) {
     }
 }
 
+TEST_F(RequestsWithMemberUrls, UnreplayedWalIsLagBeforeThePrimaryHasResponded) {
+    change("{answers: {pg1: timeout}}");
+    respond("pg2", "role: replica, xlog: {received_location: 9000, replayed_location: 1000}");
+    ASSERT_EQ(select({.target = Selector::Target::replica}), "pg2");
+    EXPECT_EQ(monitor_.topology()->find("pg2")->lag, 8000U);
+}
+
 TEST(RequestsInANamespace, ProtectTheSelectedClusterAndSpareTheOthers) {
     const IdleClock clock;
     Simulator sim;
