@@ -105,6 +105,7 @@ void ReplicaSamples::start_round(const Observation& replica, const MemberStatus&
     const MemberStatus& status = *replica.answer;
     const Lsn end = *leader_position(leader);
     const Lsn received = *status.standby_position();
+    is_awaited_ = is_awaited;
     leader_.add(end, now);
     add_positions(status, now);
     receipt_.is_far = lag_bytes(end, received) > k_far_bytes;
@@ -151,8 +152,11 @@ void ReplicaSamples::decide(const MemberStatus& replica) {
 void ReplicaSamples::write_to(topology::MemberNotes& notes) const {
     notes.receipt = receipt_.movement;
     notes.replay = replay_.movement;
-    notes.is_stalled = stands_still(receipt_.movement);
-    notes.is_replay_stalled = stands_still(replay_.movement);
+    notes.is_progress_in_doubt = is_in_doubt();
+    if (is_awaited_) {
+        notes.is_stalled = stands_still(receipt_.movement);
+        notes.is_replay_stalled = stands_still(replay_.movement);
+    }
 }
 
 std::vector<ProgressQuestion> sample_replicas(const std::vector<DiscoveredMember>& members,

@@ -38,6 +38,7 @@ private:
     void decide(const MemberStatus& replica);
 
     topology::LeaderTrail leader_;
+    bool is_awaited_ = false;
     Step receipt_;
     Step replay_;
 };

@@ -26,7 +26,8 @@ struct MemberNotes {
     // Of a replica
     Movement receipt = Movement::unknown;
     Movement replay = Movement::unknown;
-    bool is_ahead_of_primary = false;  ///< Although the primary has responded later.
+    bool is_progress_in_doubt = false;  ///< The samples have ended before they could decide.
+    bool is_ahead_of_primary = false;   ///< Although the primary has responded later.
 };
 
 MemberNotes notes_of(const MemberHealth& member);

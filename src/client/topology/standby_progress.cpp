@@ -9,7 +9,7 @@
 namespace patroni::topology {
 
 bool is_only_stalled(const MemberHealth& member) {
-    return notes_of(member).is_stalled == true && !is_sync(member.role) &&
+    return notes_of(member).receipt == Movement::stands_still && !is_sync(member.role) &&
            member.reasons.size() == 1 && member.has_reason(problem_kind::not_streaming);
 }
 

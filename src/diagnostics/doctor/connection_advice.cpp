@@ -377,7 +377,7 @@ std::string stopped_advice(const ClusterStatus& cluster, const MemberHealth& mem
 }
 
 std::string replication_advice(const MemberHealth& member) {
-    if (topology::notes_of(member).is_stalled == true) {
+    if (topology::notes_of(member).receipt == topology::Movement::stands_still) {
         return "Check the network between it and its upstream, its disk, and whether its WAL "
                "receiver is stopped. After wal_receiver_timeout it connects again.";
     }

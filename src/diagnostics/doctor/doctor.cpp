@@ -17,6 +17,7 @@
 #include "topology/cluster_choice.hpp"
 #include "topology/container_problems.hpp"
 #include "topology/member_health.hpp"
+#include "topology/member_notes.hpp"
 
 #include <patroni/client.hpp>
 
@@ -262,8 +263,7 @@ bool is_direct(const StatusReport& status) {
 
 bool has_replica_in_doubt(const ClusterStatus& cluster) {
     return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
-        return member.healthy &&
-               !(member.is_stalled.has_value() && member.is_replay_stalled.has_value());
+        return member.healthy && topology::notes_of(member).is_progress_in_doubt;
     });
 }
 

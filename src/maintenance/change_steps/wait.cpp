@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "codec/member_names.hpp"
 #include "topology/lag.hpp"
+#include "topology/member_notes.hpp"
 
 #include <algorithm>
 #include <array>
@@ -131,7 +132,8 @@ std::optional<std::string> missing_state(const ClusterStatus& cluster, const std
     if (!advice::is_responding(*member)) {
         return escape_untrusted(name) + " is not responding";
     }
-    if (state == "streaming" && member->is_stalled == true) {
+    if (state == "streaming" &&
+        topology::notes_of(*member).receipt == topology::Movement::stands_still) {
         return escape_untrusted(name) + " receives no WAL";
     }
     if (member->state == state || member->replication_state == state) {
