@@ -77,6 +77,7 @@ void Port::schedule_health_check() {
         update();  // A member's address and lag change without an event.
         wait_for_drivers();
         terminate_stalled_sessions();
+        terminate_diverged_sessions();
         servers_.check_health();
         schedule_health_check();
     });
@@ -203,6 +204,19 @@ void Port::terminate_stalled_sessions() {
             return is_lost;
         },
         "silent", "the server does not acknowledge data");
+}
+
+/// They would read discarded data until the replica is rebuilt.
+void Port::terminate_diverged_sessions() {
+    const auto cluster = route_.topology();
+    if (!cluster) {
+        return;
+    }
+    for (const TopologyMember& member : cluster->members) {
+        if (member.progress == ReplicaProgress::diverged && !member.writable) {
+            sessions_.terminate_on(member.name, "diverged", "it has diverged from the primary");
+        }
+    }
 }
 
 std::size_t Port::terminate_sessions(const std::string& name) {

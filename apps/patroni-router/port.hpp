@@ -70,6 +70,7 @@ private:
     void on_event(const TopologyEvent& event);
     void schedule_health_check();
     void terminate_stalled_sessions();
+    void terminate_diverged_sessions();
     void wait_for_drivers();
     void revalidate_sessions();
     void log_change(const PortState& before);

@@ -1,12 +1,13 @@
 """Where the C++ pool and the router send reads on a real cluster."""
 
 import collections
+import json
 import os
 import signal
 import time
 from unittest import mock
 
-from lab import cluster, parts, processes, psql, readers
+from lab import cluster, parts, processes, psql, readers, replica_faults
 from lab.certificates import Authority
 from lab.etcd import Etcd
 from lab.pool_tour import PoolTour
@@ -50,9 +51,9 @@ class Reads(LabTestCase):
         wait_until("the reads have moved", is_spread, LIMIT, 0.1)
         print(f"        on {[one.name for one in members]} after {time.monotonic() - begin:.0f} s", flush=True)
 
-    def router(self):
+    def router(self, port=None):
         """Returns a function that logs in through a new router. That returns the port of the server, or the error."""
-        port = free_port()
+        port = port or free_port()
         config = self.workspace.write(f"router-{port}.yml", f"""
 clusters:
   demo:
@@ -102,3 +103,29 @@ control: {self.workspace.path}/control-{port}
             stopped.resume()
             self.cluster.wait_until_healthy()
         self.wait_for_shares(pool, self.first, self.second)
+
+    def test_4_the_router_ends_sessions_on_a_diverged_replica(self):
+        primary, port = self.cluster.primary(), free_port()
+        self.assertEqual(primary.request("PATCH", "/config", json.dumps({"ttl": 120, "postgresql": {"use_pg_rewind": False}}))[0], 200)
+        log_in = self.router(port)
+        backup = replica_faults.Backup(primary)
+        primary.sql("CREATE TABLE discarded AS SELECT generate_series(1, 100000)")
+        for replica in self.first, self.second:
+            wait_until("the table has arrived", lambda one=replica: one.sql("SELECT to_regclass('discarded')"), LIMIT)
+        driver = parts.library("psycopg2")
+        session = driver.connect(f"host=127.0.0.1 port={port} {readers.LOGIN}")
+        self.addCleanup(session.close)
+        session.autocommit = True
+
+        def has_ended():
+            try:
+                session.cursor().execute("SELECT 1")
+            except driver.Error:
+                return True
+            return False
+
+        self.assertFalse(has_ended())
+        backup.restore()
+        wait_until("new sessions go to the primary", lambda: {log_in(), log_in()} == {primary.postgres_port}, LIMIT)
+        wait_until("the session has ended", has_ended, LIMIT)
+        self.assertIn("has diverged", (self.workspace.path / f"router-{port}.log").read_text())
