@@ -24,7 +24,7 @@ monitoring::ReadChoice::Facts choice_facts(const monitoring::WatchedCluster& clu
 void measure_unused(monitoring::WatchedCluster& cluster, monitoring::ReadChoice& choice,
                     const Selector& selector) {
     const auto facts = choice_facts(cluster);
-    for (const TopologyMember* member : choice.take_measurements(selector, facts)) {
+    for (const TopologyMember* member : choice.members_to_measure(selector, facts)) {
         cluster.measure_again(*member, facts.now);
         cluster.state_needs();
     }

@@ -45,7 +45,7 @@ std::chrono::microseconds Distances::of(const TopologyMember& member) const {
     return std::ranges::min(found->second.round_trips);
 }
 
-bool Distances::take_measurement(const std::string& member, Time now) {
+bool Distances::schedule_measurement(const std::string& member, Time now) {
     Member& known = members_[member];
     if (!known.next_measurement) {
         known.next_measurement = now + random_part_of(k_min_measurement_interval);

@@ -27,7 +27,7 @@ public:
 
     /// For a member that seems far, or has not responded yet. Returns true if it should be measured
     /// now, which is less and less often.
-    bool take_measurement(const std::string& member, Time now);
+    bool schedule_measurement(const std::string& member, Time now);
 
 private:
     struct Member {

@@ -63,12 +63,12 @@ Destinations ReadChoice::destinations(const Selector& selector, const Facts& fac
     return found;
 }
 
-ReadChoice::Members ReadChoice::take_measurements(const Selector& selector, const Facts& facts) {
+ReadChoice::Members ReadChoice::members_to_measure(const Selector& selector, const Facts& facts) {
     const Rotation& rotation = rotation_of(selector, facts.now);
     Members due;
     for (const TopologyMember* member : with_room(rotation, selector, facts)) {
         if (!rotation.nearest.contains(member->name) &&
-            distances.take_measurement(member->name, facts.now)) {
+            distances.schedule_measurement(member->name, facts.now)) {
             due.push_back(member);
         }
     }

@@ -47,7 +47,7 @@ public:
     const TopologyMember* choose(const Selector& selector, const Facts& facts);
     Destinations destinations(const Selector& selector, const Facts& facts);
     /// The matching members that get no connections, and should be measured (again) now.
-    Members take_measurements(const Selector& selector, const Facts& facts);
+    Members members_to_measure(const Selector& selector, const Facts& facts);
     /// The members among which `choose` looks for the nearest ones.
     Members candidates(const Selector& selector, const Facts& facts);
     /// The first selections wait until then if only some of their members have responded.

@@ -98,7 +98,7 @@ std::string ReadMoves::why_unusable(const HostPort& endpoint, const Topology& cl
     return {};
 }
 
-std::vector<ReadMoves::Stale> ReadMoves::take_stale(const Topology& cluster,
+std::vector<ReadMoves::Stale> ReadMoves::mark_stale(const Topology& cluster,
                                                     const FindDestinations& find, Time now) {
     std::vector<Stale> stale;
     const bool was_uneven = is_uneven_;

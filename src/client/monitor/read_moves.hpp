@@ -44,7 +44,7 @@ public:
     /// Empty unless the connections must not be used again, even if no other member matches.
     std::string why_unusable(const HostPort& endpoint, const Topology& cluster) const;
     /// Call it about every second.
-    std::vector<Stale> take_stale(const Topology& cluster, const FindDestinations& find, Time now);
+    std::vector<Stale> mark_stale(const Topology& cluster, const FindDestinations& find, Time now);
 
 private:
     /// All numbers are generations.

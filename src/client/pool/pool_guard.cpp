@@ -117,7 +117,7 @@ public:
             const std::lock_guard lock(mutex_);
             const auto now = steady_now();
             for (auto& [endpoint, generation, reason] :
-                 moves_.take_stale(cluster, destinations, now)) {
+                 moves_.mark_stale(cluster, destinations, now)) {
                 clear(connections_to(nullptr, endpoint), generation);
                 cleared.push_back({endpoint, generation, false, std::move(reason)});
             }

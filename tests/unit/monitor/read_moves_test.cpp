@@ -75,7 +75,7 @@ protected:
     int run(std::chrono::seconds time) {
         const auto find = [this](const Selector& selector) {
             Destinations found = choice_.destinations(selector, facts());
-            for (const TopologyMember* member : choice_.take_measurements(selector, facts())) {
+            for (const TopologyMember* member : choice_.members_to_measure(selector, facts())) {
                 choice_.distances.on_round_trip(member->name, *member->round_trip, now_);
                 ++measurements_;
             }
@@ -85,7 +85,7 @@ protected:
         for (; time > 0s; --time) {
             now_ += 1s;
             int closed = 0;
-            for (const auto& stale : moves_.take_stale(cluster_, find, now_)) {
+            for (const auto& stale : moves_.mark_stale(cluster_, find, now_)) {
                 closed += replace(stale.endpoint, stale.generation);
             }
             largest_step_ = std::max(largest_step_, closed);
