@@ -72,8 +72,8 @@ struct ClientOptions {
 /// members are included. The address of one running member, or of the DCS, is enough.
 ///
 /// Blocking functions run the client's own event loop on the calling thread. Several threads may
-/// use such a client; their calls wait for each other. The `start_` functions need a client on a
-/// Runtime, which may be used only on the Runtime's thread.
+/// use such a client; their calls wait for each other, within their timeouts. The `start_`
+/// functions need a client on a Runtime, which may be used only on the Runtime's thread.
 ///
 /// If the process runs out of file descriptors, a call throws Failure (limit), or the affected
 /// members have an error of that kind. If it runs out of memory, blocking functions throw

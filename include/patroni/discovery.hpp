@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -78,6 +79,8 @@ struct DiscoveredMember {
         std::optional<WallTime> forgotten_at = {};      ///< A later response ends `is_forgotten`.
     };
     Notes notes = {};  ///< Internal, for `ClientOptions::known`.
+    struct Memory;
+    std::shared_ptr<const Memory> memory = {};  ///< Internal: only the library itself uses this.
 
     /// For people: `name`, or `host:port` of the REST API if there is no name.
     std::string display_name() const {

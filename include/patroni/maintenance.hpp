@@ -112,7 +112,9 @@ struct RunOptions {
 /// Runtime describes `fork`: a child process needs its own object.
 class Maintenance {
 public:
-    /// For `run`. Nothing is sent before the first task.
+    /// For `run`. `source` is a URL as for Client. Throws Failure (config) if it is invalid.
+    explicit Maintenance(std::string_view source, MaintenanceOptions options = {});
+    /// For `run`, with any source. Nothing is sent before the first task.
     explicit Maintenance(Seeds seeds, MaintenanceOptions options = {});
     /// For `start`. The Runtime must outlive this object.
     Maintenance(Runtime& runtime, Seeds seeds, MaintenanceOptions options = {});

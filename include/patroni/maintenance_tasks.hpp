@@ -10,6 +10,7 @@
 #include <patroni/status.hpp>
 
 #include <chrono>
+#include <cstddef>
 #include <functional>
 #include <map>
 #include <optional>
@@ -181,13 +182,13 @@ struct Drain {
 };
 
 /// Waits for a state of the cluster, and returns its status. If the time limit passes first, there
-/// is an Error of kind `conflict` with the last state.
+/// is an Error of kind `conflict` with the last state. It judges as `Client::status` does.
 struct WaitFor {
     using Report = ClusterStatus;
 
     enum class State {
         primary,         ///< A primary has the leader lock, and its commits are not blocked.
-        healthy,         ///< The verdict is `ok`.
+        healthy,         ///< The verdict is `ok`, and the source has no problem that concerns it.
         config_applied,  ///< Every member has read the dynamic configuration and needs no restart.
         member_state,    ///< `member` has `member_state`.
     };
@@ -198,6 +199,8 @@ struct WaitFor {
     std::string member_state = {};
     std::string cluster = {};
     bool accepts_published = false;  ///< See `ClientOptions::accepts_published`.
+    /// Also waits until at least this many members are healthy, including the leader.
+    std::size_t members = 0;
 };
 
 std::string_view to_string(WaitFor::State state) noexcept;

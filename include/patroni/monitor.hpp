@@ -94,6 +94,14 @@ public:
     /// Returns the members that the monitor has found. Save them with `known_to_json`.
     Discovery known() const;
 
+    /// Forgets a cluster that was deleted: its members get no more requests, and a cluster that is
+    /// created with this scope counts as a new one. Only new pools and guards can use that one.
+    /// Those that exist lose their connections, and such a pool throws Failure (not_found).
+    ///
+    /// It does not block, and applies to every later call. A cluster that the source still lists
+    /// is found again.
+    void forget(std::string_view scope);
+
     /// Waits for a suitable member and returns it. If there are several, it returns one of the
     /// nearest. A member must have responded first, so the first call can take a few milliseconds
     /// longer.
@@ -104,7 +112,8 @@ public:
     /// - `config` if the scope is missing or no cluster can be watched, or if a name fits two
     ///   members or two clusters (see `Seeds::system_identifier`);
     /// - `cancelled` after `close`;
-    /// - the error of the source if it has never responded.
+    /// - the error of the source if it has never responded. If waiting cannot cure that mistake,
+    ///   such as another protocol, it is thrown within 2 seconds. The monitor keeps trying.
     ///
     /// Do not call it from a callback. On a Runtime, another thread must be running the loop.
     /// Otherwise it would deadlock.

@@ -46,7 +46,7 @@ public:
 
     /// Runs until there are no more pending operations, or until `stop()` is called.
     void run();
-    /// Like `run()`, but returns after `limit` at the latest.
+    /// Like `run()`, but returns after `limit` at the latest. With 0, it runs what is ready.
     void run_for(std::chrono::milliseconds limit);
     /// Runs until `stop()` is called, even without pending operations.
     void run_until_stopped();

@@ -6,12 +6,27 @@
 #include <patroni/url.hpp>
 
 #include <chrono>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 namespace [[gnu::visibility("default")]] patroni {
+
+/// Where this program reaches a member whose published addresses do not work here, such as the
+/// ports of a container on its Docker host. See `Seeds::addresses`.
+struct MemberAddress {
+    std::optional<HostPort> postgres = {};  ///< nullopt: the published address.
+    std::optional<HostPort> api = {};       ///< Of the REST API; nullopt: the published address.
+
+    friend bool operator==(const MemberAddress&, const MemberAddress&) = default;
+};
+
+/// Parses `HOST:POSTGRES_PORT[:REST_PORT]`, such as "localhost:5433:8009". Returns an Error of kind
+/// `config` for any other text.
+Result<MemberAddress> parse_member_address(std::string_view text);
 
 /// Where to find clusters: the addresses and credentials of a DCS, of one Patroni, or of the
 /// members. Every Client, Monitor, Store and Operations needs them.
@@ -127,18 +142,26 @@ struct Seeds {
     /// For registrator: chooses one of several clusters with the same scope. In a URL, append
     /// `?system_identifier=NUMBER`. Empty: any cluster.
     std::string system_identifier = {};
+    /// For registrator, whose entries have no scheme: the members use HTTPS. In a URL, append
+    /// `?members=https`.
+    bool members_use_tls = false;
+    /// Replaces the addresses that members have published, for status, selections and changes. The
+    /// key is the name of a member, or "SCOPE/NAME" if several clusters have that name.
+    std::map<std::string, MemberAddress> addresses = {};
 
     /// Parses a source URL. Separate several hosts with commas. The scheme selects the kind:
     /// - `http://HOST`, `https://HOST` or no scheme: `api`;
     /// - `etcd3://`, `etcd://` (v2), `consul://`, `zookeeper://`: a DCS. Append "-tls" to the
     ///   scheme for TLS. The path is the namespace: "etcd3://10.0.0.1:2379/service";
     /// - `registrator+etcd://HOST/DIRECTORY`, or that prefix and another URL of `registrator`;
+    /// - `http://HOST:2379/v2/keys/DIRECTORY`, as for curl: registrator's directory in etcd;
     /// - `kubernetes://[CONTEXT]/NAMESPACE`: Kubernetes, with the same configuration as kubectl:
     ///   the kubeconfig or the service account of the pod. This reads files. If the kubeconfig
     ///   names a program for the token, it runs when the DCS is first used.
     static Result<Seeds> from_url(std::string_view url);
     /// `etcd://[user:password@]host:port[,host:port...]/DIRECTORY`, `consulkv://.../PREFIX/SERVICE`
     /// or `consul://.../SERVICE`. For TLS: `etcd-tls://`, `consulkv-tls://`, `consul-tls://`.
+    /// It also accepts each URL of registrator that `from_url` does.
     static Result<Seeds> registrator(std::string_view url);
     /// Comma-separated `host[:port]` or URLs. The default port is 2379.
     static Result<Seeds> etcd2(std::string_view hosts, std::string_view scope = {});

@@ -55,6 +55,8 @@ public:
     /// Calls use this if their timeout is omitted or zero.
     static constexpr std::chrono::milliseconds default_timeout{10000};
 
+    /// `source` is the URL of a DCS; see `Seeds::from_url`. Throws Failure (config or unsupported).
+    explicit Store(std::string_view source, StoreOptions options = {});
     /// Needs seeds with is_store(). Their scope is ignored. Throws Failure (config or unsupported).
     explicit Store(Seeds seeds, StoreOptions options = {});
     /// Uses the caller's event loop, which must outlive the store.

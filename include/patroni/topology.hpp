@@ -129,6 +129,8 @@ struct TopologyEvent {
         store_back,
         ended,     ///< The last event. The Monitor has stopped for the reason in `why`.
         draining,  ///< `why` is the new `TopologyMember::draining`, or "over" when it has ended.
+        /// See `Monitor::forget`. `now` has no members. A new cluster begins with `current`.
+        forgotten,
     };
     Kind kind = Kind::current;
     /// The cluster before and after the event; never nullptr. Simultaneous events share both.

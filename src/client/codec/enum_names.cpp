@@ -57,13 +57,13 @@ std::string_view to_string(Topology::Kind kind) noexcept {
 }
 
 std::string_view to_string(TopologyEvent::Kind kind) noexcept {
-    return name_of<TopologyEvent::Kind::draining>(
+    return name_of<TopologyEvent::Kind::forgotten>(
         kind, {"current", "lock_moved", "lock_lost", "split", "cut", "not_writable", "writable",
                // Members.
                "member_joined", "member_left", "role", "state", "tags", "timeline",
                // The cluster.
                "paused", "resumed", "failsafe", "switchover_scheduled", "store_lost", "store_back",
-               "ended", "draining"});
+               "ended", "draining", "forgotten"});
 }
 
 std::string_view to_string(ReplicaProgress progress) noexcept {
