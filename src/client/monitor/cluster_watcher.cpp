@@ -425,15 +425,23 @@ TopologyEvent ClusterWatcher::end_event() const {
 
 void ClusterWatcher::report_refused(const Selector& pool, const HostPort& postgres,
                                     ErrorKind kind) {
-    report(pool, postgres, [kind](topology::LiveCluster& live, const std::string& name) {
+    report(pool, postgres, [&](WatchedCluster& cluster, const std::string& name) {
         const auto now = steady_now();
-        live.on_connect(name, kind, now, now);
+        cluster.identities.on_refused(postgres, now);
+        cluster.live.on_connect(name, kind, now, now);
     });
 }
 
 void ClusterWatcher::report_lost_session(const Selector& pool, const HostPort& postgres) {
-    report(pool, postgres, [](topology::LiveCluster& live, const std::string& name) {
-        live.on_session_lost(name, steady_now());
+    report(pool, postgres, [&](WatchedCluster& cluster, const std::string& name) {
+        cluster.identities.on_dropped(postgres, steady_now());
+        cluster.live.on_session_lost(name, steady_now());
+    });
+}
+
+void ClusterWatcher::report_dropped(const Selector& pool, const HostPort& postgres) {
+    report(pool, postgres, [&](WatchedCluster& cluster, const std::string&) {
+        cluster.identities.on_dropped(postgres, steady_now());
     });
 }
 
@@ -453,7 +461,7 @@ void ClusterWatcher::report(const Selector& pool, const HostPort& postgres, Func
     WatchedCluster& cluster = **found;
     const auto topology = cluster.live.topology();
     if (const TopologyMember* member = topology::member_at(*topology, postgres)) {
-        function(cluster.live, member->name);
+        function(cluster, member->name);
         publish_changes(cluster);
     }
 }

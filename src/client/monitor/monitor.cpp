@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "entry_points/shared_store.hpp"
-#include "monitor/blocked_selection.hpp"
+#include "monitor/blocked_call.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "monitor/until_stopped.hpp"
 
@@ -67,6 +67,8 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
         topology::LiveCluster::Options{{options.lock_grace, options.early_hold},
                                        {options.planned_hold, options.hold_limit}});
     hang_watch_ = std::make_shared<HangWatch>(loop_.http().context(), watcher_, store_ != nullptr);
+    identity_checks_ =
+        std::make_shared<monitoring::IdentityChecks>(loop_.http().context(), watcher_, loop_.log());
     if (options.log.is_enabled(LogLevel::warning)) {  // A trace is only about requests.
         const Log log = log_until(user_detached(), options.log);
         watcher_->add(
@@ -96,6 +98,7 @@ Monitor::Impl::~Impl() {
     if (own_) {
         own_->impl().on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
     }
+    identity_checks_->stop();
     hang_watch_->stop();
     watcher_->stop();
 }
@@ -132,6 +135,16 @@ void Monitor::Impl::watch_for_hangs(std::weak_ptr<ReadPool> pool) const {
     runtime_.post([weak = std::weak_ptr(hang_watch_), pool = std::move(pool)] {
         if (const auto watch = weak.lock()) {
             watch->add(pool);
+        }
+    });
+}
+
+void Monitor::Impl::start_identity_check(monitoring::ConnectedServer server,
+                                         Callback<void(Result<void>)> done) const {
+    runtime_.post([weak = std::weak_ptr(identity_checks_), server = std::move(server),
+                   done = user_callback(runtime_, std::move(done))]() mutable {
+        if (const auto checks = weak.lock()) {
+            checks->add(std::move(server), std::move(done));
         }
     });
 }
@@ -192,7 +205,7 @@ Selection Monitor::Impl::select_until(std::stop_token stop, Selector selector,
                             .message = "Monitor::select cannot wait in a callback: use "
                                        "start_select"});
     }
-    const auto blocked = std::make_shared<BlockedSelection>();
+    const auto blocked = std::make_shared<BlockedCall<Selection>>();
     const auto end = [&] { blocked->end(monitor_closed()); };
     const std::stop_callback on_close(closed_.get_token(), end);
     const std::stop_callback on_gone(std::move(caller_gone), end);

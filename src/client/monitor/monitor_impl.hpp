@@ -3,6 +3,7 @@
 #include "entry_points/call_loop.hpp"
 #include "monitor/cluster_watcher.hpp"
 #include "monitor/hang_watch.hpp"
+#include "monitor/identity_checks.hpp"
 
 #include <patroni/monitor.hpp>
 
@@ -66,6 +67,11 @@ public:
     /// See `HangWatch::add`. Thread-safe.
     void watch_for_hangs(std::weak_ptr<ReadPool> pool) const;
 
+    /// Finds out whether a new connection may be used, within two seconds. After an Error, close
+    /// it and select again. `done` is called on the loop, unless the monitor ends. Thread-safe.
+    void start_identity_check(monitoring::ConnectedServer server,
+                              Callback<void(Result<void>)> done) const;
+
     /// Adds a listener or a selection, which the Operation removes. Thread-safe.
     template <class... Arguments>
     Operation add(Arguments... arguments) const;
@@ -79,6 +85,7 @@ private:
     std::unique_ptr<dcs::Backend> store_;  ///< nullptr if the seeds name members.
     std::shared_ptr<ClusterWatcher> watcher_;
     std::shared_ptr<HangWatch> hang_watch_;
+    std::shared_ptr<monitoring::IdentityChecks> identity_checks_;
     std::stop_source closed_;  ///< Ends blocked selections, even if the loop is not running.
     std::mutex observed_mutex_;
     std::set<std::string, std::less<>> observed_;  ///< Scopes.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "monitor/dispatcher.hpp"
+#include "monitor/identity_rules.hpp"
 #include "monitor/member_needs.hpp"
 #include "monitor/overview_needs.hpp"
 #include "topology/live_cluster.hpp"
@@ -47,8 +48,13 @@ public:
     bool is_ready_for(const Selector& selector) const;
     /// The DCS lists a failed member until its key expires, so a member must have responded once.
     bool can_return(const TopologyMember& member) const;
+    /// Empty if it is unknown. An upgrade removes it from the DCS before it gets a new one.
+    std::string system_identifier() const {
+        return stored ? stored->initialize.value_or("") : live.system_identifier();
+    }
 
     topology::LiveCluster live;
+    IdentityRules identities;
     std::shared_ptr<const Cluster> stored;  ///< In the DCS; nullptr: it has no keys there.
     Awaited awaited = Awaited::nothing;
 

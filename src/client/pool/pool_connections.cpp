@@ -226,7 +226,13 @@ PoolCloseReason PoolConnections::check(PoolEntry& entry) const {
     if (!is_current(entry) || has_failed_server(entry)) {
         return &ClosedCounts::stale;
     }
-    return entry.has_received() ? &ClosedCounts::broken : nullptr;
+    if (!entry.has_received()) {
+        return nullptr;
+    }
+    monitor_.post([pool = options_.selector, server = entry.endpoint](ClusterWatcher& watcher) {
+        watcher.report_dropped(pool, server);
+    });
+    return &ClosedCounts::broken;
 }
 
 PoolCloseReason PoolConnections::why_unusable(const PoolEntry& entry) const {

@@ -30,10 +30,15 @@ PortResponse probe_after_failure(const HostPort& endpoint) {
 }  // namespace
 
 PoolOpener::PoolOpener(PoolCore::Connect connect, const PoolSessions& sessions,
-                       PoolConnections& connections, PoolGuard& guard)
-    : connect_(std::move(connect)), sessions_(sessions), connections_(connections), guard_(guard) {}
+                       PoolConnections& connections, PoolGuard& guard, PoolIdentity identity)
+    : connect_(std::move(connect)),
+      sessions_(sessions),
+      connections_(connections),
+      guard_(guard),
+      identity_(std::move(identity)) {}
 
 PoolOpener::~PoolOpener() {
+    destroyed_.request_stop();
     std::list<Opening> all;
     {
         const std::lock_guard lock(mutex_);
@@ -54,7 +59,7 @@ PoolEntry* PoolOpener::open(PoolCall& call, const Selector& selector, const Host
     if (generation == 0) {
         return nullptr;
     }
-    Opening& opening = start(endpoint, generation);
+    Opening& opening = start(endpoint, generation, call.wait_deadline());
     const auto has_changed = [&] { return opening.state != State::awaited; };
     if (const auto deadline = call.deadline()) {
         changed_.wait_until(lock, cancellation, *deadline, has_changed);
@@ -103,11 +108,13 @@ void PoolOpener::on_clear(const PoolClear& clear) {
 }
 
 /// The caller holds the mutex.
-PoolOpener::Opening& PoolOpener::start(const HostPort& endpoint, std::uint64_t generation) {
+PoolOpener::Opening& PoolOpener::start(const HostPort& endpoint, std::uint64_t generation,
+                                       PoolCall::Time deadline) {
     std::list<Opening> started(1);
     Opening& opening = started.front();
     opening.endpoint = endpoint;
     opening.generation = generation;
+    opening.deadline = deadline;
     opening.thread = start_thread([this, &opening] { run(opening); });
     openings_.splice(openings_.end(), started);
     return opening;
@@ -117,6 +124,9 @@ void PoolOpener::run(Opening& opening) {
     Outcome outcome;
     try {
         outcome = connect(opening.endpoint, opening.generation);
+        if (PoolEntry* entry = std::exchange(outcome.entry, nullptr)) {
+            outcome = identify(*entry, opening.deadline);
+        }
     } catch (...) {
         outcome.exception = std::current_exception();
     }
@@ -162,6 +172,23 @@ PoolOpener::Outcome PoolOpener::connect(const HostPort& endpoint, std::uint64_t 
                                       endpoint, exception)};
     }
     return {.entry = connections_.add(std::move(slot), generation)};
+}
+
+PoolOpener::Outcome PoolOpener::identify(PoolEntry& entry, PoolCall::Time deadline) {
+    Outcome failed;
+    try {
+        auto checked = identity_.check(entry, deadline, destroyed_.get_token());
+        if (!checked) {
+            failed.error = std::move(checked).error();
+            failed.error->kind = ErrorKind::timeout;  // The call fails with it only at its end.
+        } else if (entry.cut == PoolEntry::Cut::none && connections_.is_current(entry)) {
+            return {.entry = &entry};
+        }
+    } catch (...) {
+        failed.exception = std::current_exception();
+    }
+    connections_.release(entry, &PoolStatistics::Closed::stale);
+    return failed;
 }
 
 /// A report withdraws the server from all users of the Monitor. But a rejected login or a wrong

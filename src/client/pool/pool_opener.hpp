@@ -2,6 +2,7 @@
 
 #include "pool/pool_call.hpp"
 #include "pool/pool_connections.hpp"
+#include "pool/pool_identity.hpp"
 #include "pool/pool_queue.hpp"
 #include "pool/pool_sessions.hpp"
 
@@ -14,6 +15,7 @@
 #include <list>
 #include <mutex>
 #include <optional>
+#include <stop_token>
 #include <thread>
 
 namespace patroni {
@@ -23,7 +25,7 @@ namespace patroni {
 class PoolOpener {
 public:
     PoolOpener(PoolCore::Connect connect, const PoolSessions& sessions,
-               PoolConnections& connections, PoolGuard& guard);
+               PoolConnections& connections, PoolGuard& guard, PoolIdentity identity);
     ~PoolOpener();
 
     /// Returns a connection in use, or nullptr if a later try may succeed. Throws the exception of
@@ -55,15 +57,17 @@ private:
         };
         HostPort endpoint;
         std::uint64_t generation = 0;
+        PoolCall::Time deadline;  ///< Of the wait of its call.
         State state = State::awaited;
         Outcome outcome;
         PoolQueue::Turn turn;  ///< Of the call that has left.
         std::thread thread;
     };
 
-    Opening& start(const HostPort& endpoint, std::uint64_t generation);
+    Opening& start(const HostPort& endpoint, std::uint64_t generation, PoolCall::Time deadline);
     void run(Opening& opening);
     Outcome connect(const HostPort& endpoint, std::uint64_t generation);
+    Outcome identify(PoolEntry& entry, PoolCall::Time deadline);
     void report_failure(const HostPort& endpoint, std::string_view sqlstate);
     void join_ended();
 
@@ -71,6 +75,8 @@ private:
     const PoolSessions& sessions_;
     PoolConnections& connections_;
     PoolGuard& guard_;
+    const PoolIdentity identity_;
+    std::stop_source destroyed_;
     std::mutex mutex_;
     std::condition_variable_any changed_;
     std::list<Opening> openings_;

@@ -76,6 +76,8 @@ public:
     const LockExpiry& lock_expiry() const noexcept { return rules_.lock_expiry(); }
     const ReplicaWatch& replicas() const noexcept { return replicas_; }
     RouteRules::Source source() const noexcept { return source_; }
+    /// The last one that was known; empty: none.
+    const std::string& system_identifier() const noexcept { return system_identifier_; }
 
 private:
     void set_config(Value config);

@@ -22,6 +22,14 @@ std::string not_writable_reason(Role role, std::string_view state) {
                                     : "is a replica";
 }
 
+std::string reason_of_connect_error(ErrorKind error) {
+    if (error == ErrorKind::conflict) {
+        return "another server has its PostgreSQL address";
+    }
+    return error == ErrorKind::connect_refused ? "refuses connections"
+                                               : "its PostgreSQL port does not respond";
+}
+
 bool has_wrong_address(const std::optional<Error>& probe_error) {
     return probe_error && probe_error->kind == ErrorKind::conflict;
 }
@@ -287,9 +295,7 @@ void RouteRules::decide_leader(const std::string& name, Member& leader, Time now
         return;
     }
     if (leader.connect_error) {
-        return hold_because(leader.connect_error == ErrorKind::connect_refused
-                                ? "refuses connections"
-                                : "its PostgreSQL port does not respond");
+        return hold_because(reason_of_connect_error(*leader.connect_error));
     }
     if (is_judged_by_port(leader) && now - leader.evidence_valid_from >= k_silent_leader_timeout) {
         return open(name, leader, now);

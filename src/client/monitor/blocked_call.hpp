@@ -1,7 +1,6 @@
 #pragma once
 
 #include <patroni/result.hpp>
-#include <patroni/topology.hpp>
 
 #include <condition_variable>
 #include <mutex>
@@ -10,10 +9,11 @@
 
 namespace patroni {
 
-/// The result that a thread in `Monitor::select` is waiting for. The first one is kept.
-class BlockedSelection {
+/// The result that another thread expects from the Monitor's loop. The first one is kept.
+template <class T>
+class BlockedCall {
 public:
-    void end(Result<Selection> result) {
+    void end(Result<T> result) {
         const std::lock_guard lock(mutex_);
         if (!result_) {
             result_ = std::move(result);
@@ -21,7 +21,7 @@ public:
         }
     }
 
-    Result<Selection> wait() {
+    Result<T> wait() {
         std::unique_lock lock(mutex_);
         ended_.wait(lock, [this] { return result_.has_value(); });
         return *result_;
@@ -30,7 +30,7 @@ public:
 private:
     std::mutex mutex_;
     std::condition_variable ended_;
-    std::optional<Result<Selection>> result_;
+    std::optional<Result<T>> result_;
 };
 
 }  // namespace patroni

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "monitor/need.hpp"
+#include "topology/contacts.hpp"
+
+#include <patroni/topology.hpp>
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace patroni::monitoring {
+
+/// Decides whether a new connection has reached a server of one cluster. Docker gives the address
+/// of a stopped container to the next one, while the source still lists it. conformance/rules.md
+/// has the cases. No I/O and no clock.
+class IdentityRules {
+public:
+    struct Facts {
+        const std::string& scope;
+        const std::string& cluster_identifier;  ///< Empty: unknown.
+        const std::string& server_identifier;   ///< Empty: the connection cannot read it.
+        const TopologyMember& member;           ///< The one with the address of the connection.
+        const topology::Contact& contact;       ///< Of its REST API.
+        Time connected_at;
+    };
+
+    struct Verdict {
+        enum class Kind {
+            undecided,  ///< Query the REST API, and judge again by `due`.
+            accepted,
+            tolerated,  ///< Accepted with a warning.
+            refused,
+        };
+        Kind kind;
+        std::string reason = {};  ///< For the last two.
+    };
+
+    Verdict judge(const Facts& facts, Time now);
+    static Time due(Time connected_at) { return connected_at + topology::k_late_response; }
+
+    /// After either of these, another server may have the address.
+    void on_refused(const HostPort& postgres, Time now);
+    void on_dropped(const HostPort& postgres, Time now);
+    /// Limits the memory.
+    void keep_only_members(const Topology& cluster);
+
+private:
+    struct Address {
+        std::optional<Time> failed_at;  ///< The REST API was not queried since.
+        Time trusted_until{};           ///< Even if it drops more connections.
+    };
+
+    Verdict judge_other_identifier(const Facts& facts, Time now);
+    Verdict judge_by_rest_api(const Facts& facts, Time now);
+
+    bool has_matched_ = false;
+    std::set<std::string> tolerated_;  ///< System identifiers.
+    std::map<HostPort, Address> addresses_;
+};
+
+}  // namespace patroni::monitoring
