@@ -68,6 +68,15 @@ void ClusterTable::remove(const Name& name) {
     newest_.erase(name);
 }
 
+void ClusterTable::forget(const std::string& scope) {
+    if (resolve("") == scope) {
+        interests_.erase("");
+    }
+    interests_.erase(scope);
+    std::erase_if(choices, [&](const auto& entry) { return entry.first.first == scope; });
+    for_each_of(scope, [this](const Name& name, WatchedCluster&) { remove(name); });
+}
+
 void ClusterTable::clear() {
     clusters_.clear();
     const std::lock_guard lock(mutex_);
@@ -101,6 +110,14 @@ void ClusterTable::visit_each(const std::vector<Name>& names, const Visitor& vis
             visit(name, entry(name));
         }
     }
+}
+
+std::string ClusterTable::resolve(const std::string& scope) const {
+    if (!scope.empty()) {
+        return scope;
+    }
+    const auto* usual = find_in(clusters_, default_scope_, std::nullopt);
+    return usual != nullptr ? usual->first.first : default_scope_;
 }
 
 void ClusterTable::set_default_scope(const std::string& scope) {

@@ -38,6 +38,8 @@ public:
     WatchedCluster* find(const std::string& scope, std::optional<int> group) const;
     std::set<std::string> scopes() const;
     void remove(const Name& name);
+    /// Removes the clusters of this scope, with their choices and interests.
+    void forget(const std::string& scope);
     void clear();
 
     using Visitor = std::function<void(const Name&, WatchedCluster&)>;
@@ -46,6 +48,8 @@ public:
     void for_each_of(const std::string& scope, const Visitor& visit);
 
     const std::string& default_scope() const noexcept { return default_scope_; }
+    /// Replaces an empty scope with that of the default cluster, if there is one.
+    std::string resolve(const std::string& scope) const;
     /// It never changes after that, even if the cluster is removed.
     void set_default_scope(const std::string& scope);
 

@@ -250,16 +250,15 @@ void ClusterWatcher::on_answer(const Name& name, const monitoring::Request& requ
         }
     } else {
         cluster.live.on_contacts(dispatcher_->contacts(), steady_now());
-        forget_former_members();
+        if (dispatcher_->contacts().size() > 2 * kept_contacts_) {
+            drop_unused_contacts();
+        }
     }
     publish_changes(cluster);
 }
 
-/// Limits the memory while containers come and go. It works only when their number has doubled.
-void ClusterWatcher::forget_former_members() {
-    if (dispatcher_->contacts().size() <= 2 * kept_contacts_) {
-        return;
-    }
+/// Limits the memory while containers come and go.
+void ClusterWatcher::drop_unused_contacts() {
     std::set<Origin> in_use = members_->addresses();
     clusters_.for_each([&](const Name&, WatchedCluster& cluster) {
         for (const TopologyMember& member : cluster.live.topology()->members) {

@@ -25,6 +25,7 @@ inline Error monitor_closed() {
 inline Error selection_cancelled() {
     return Error{.kind = ErrorKind::cancelled, .message = "the selection was cancelled"};
 }
+Error cluster_forgotten();
 
 /// The work of a Monitor on its event loop: passes the events of the DCS and the answers of the
 /// members to each cluster, and its changes to the listeners and selections. Callbacks may call any
@@ -55,6 +56,10 @@ public:
     void remove(int number);
     /// Ends the pending selections, and all later ones.
     void refuse_selections();
+    /// See `Monitor::forget`.
+    void forget(const std::string& requested);
+    /// See `ClusterTable::resolve`.
+    std::string resolve(const std::string& scope) const { return clusters_.resolve(scope); }
 
     /// What the program uses decides which requests are sent. A selection does this itself.
     void add_interest(const std::string& scope, monitoring::Interest interest);
@@ -123,7 +128,7 @@ private:
     // The members
     void on_clusters_listed() override { is_complete_ = true; }
     void on_cluster_unlisted(const Name& name) override { on_cluster_changed(name, nullptr); }
-    void forget_former_members();
+    void drop_unused_contacts();
 
     // Clusters
     std::unique_ptr<WatchedCluster> make_cluster(const Name& name);
@@ -138,11 +143,17 @@ private:
     template <class Function>
     void report(const Selector& pool, const HostPort& postgres, Function function);
 
+    // cluster_watcher_forget.cpp
+    void end_selections_of(const std::string& scope);
+    void notify_forgotten(const std::shared_ptr<const Topology>& last);
+    void forget_members_of(const std::string& scope);
+
     // Selections: cluster_watcher_selections.cpp
     std::optional<Result<Selection>> select(PendingSelection& pending);
     const TopologyMember* choose(WatchedCluster& cluster, PendingSelection& pending);
     monitoring::ReadChoice& read_choice(const Topology& topology);
     void retry_selections();
+    void note_awaited_clusters();
     void try_selection(int number);
     void end_selection(int number, Result<Selection> result);
     Error selection_timeout(const Selector& selector);

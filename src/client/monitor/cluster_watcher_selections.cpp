@@ -44,6 +44,7 @@ int ClusterWatcher::add(Selector selector, std::chrono::milliseconds timeout,
                                          std::make_unique<transport::LoopTimer>(http_.context()),
                                          deadline_after(timeout)});
     try_selection(number);
+    note_awaited_clusters();
     return number;
 }
 
@@ -86,7 +87,14 @@ void ClusterWatcher::end_selection(int number, Result<Selection> result) {
     if (const auto& name = pending.mapped().awaited_cluster; name && clusters_.contains(*name)) {
         state_needs(clusters_.entry(*name));
     }
+    note_awaited_clusters();
     pending.mapped().done(std::move(result));
+}
+
+/// A new cluster must not wait for the next routine listing.
+void ClusterWatcher::note_awaited_clusters() {
+    members_->set_awaits_cluster(std::ranges::any_of(
+        selections_, [](const auto& entry) { return !entry.second.awaited_cluster; }));
 }
 
 void ClusterWatcher::retry_selections() {

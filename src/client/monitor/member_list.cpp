@@ -131,6 +131,35 @@ void MemberList::recheck_skipped(Time now) {
     }
 }
 
+void MemberList::forget(const std::string& scope) {
+    if (overview_of_seeds_) {
+        overview_of_seeds_ = std::make_shared<OverviewNeeds>();
+    }
+    for (const auto& member : roster_.members_of(scope)) {
+        const auto& response = contacts_.at(member.api).last_response;
+        if (!member.api ||
+            (response && !codec::identity_mismatch(*response, scope, "", "").empty())) {
+            continue;  // Another cluster has its address by now.
+        }
+        contacts_.forget(*member.api);
+        containers_.erase({member.registrator_id, *member.api});
+        if (listing_ && *listing_) {
+            std::erase_if((*listing_)->members,
+                          [&](const auto& listed) { return listed.api == member.api; });
+        }
+    }
+}
+
+void MemberList::list_again(Time now) {
+    listing_needed_from_ = now;
+    if (!overview_of_seeds_ && !listing_) {
+        return;
+    }
+    if (const auto members = list_members()) {
+        note_addresses(*members);
+    }
+}
+
 Result<Discovery> MemberList::list_members() {
     if (overview_of_seeds_) {
         SeedList list =
@@ -239,7 +268,10 @@ std::vector<Need> MemberList::needs(Progress progress, Time now) {
     std::vector<Need> needs;
     const Duration interval =
         progress == Progress::leader ? k_listing_interval : 2 * k_search_interval;
-    Need read{.query = Query::listing, .timeout = k_late_response, .source = seeds_};
+    Need read{.query = Query::listing,
+              .since = listing_needed_from_,
+              .timeout = k_late_response,
+              .source = seeds_};
     if (roster::lists_addresses(seeds_->kind)) {
         read.interval = interval;
         needs.push_back(read);

@@ -39,6 +39,10 @@ public:
     void on_keys(Result<Discovery> stored);
     /// Queries the containers of other clusters once more, because one may have been replaced.
     void recheck_skipped(Time now);
+    /// Drops all that it has read about the members that the roster has for this cluster.
+    void forget(const std::string& scope);
+    /// Starts from the present roster, and reads the source without the usual wait.
+    void list_again(Time now);
 
     /// What the Monitor has found so far.
     enum class Progress { no_cluster, no_leader, leader };
@@ -86,6 +90,7 @@ private:
 
     std::optional<Result<Discovery>> listing_;
     Time listed_at_{};
+    Time listing_needed_from_{};
     std::set<std::pair<std::string, Origin>> containers_;  ///< Of the last listing, with their IDs.
     Addresses members_;
     roster::Members skipped_;

@@ -100,6 +100,22 @@ void MemberWatcher::stop() {
     dispatcher_.remove_owner(owner_);
 }
 
+void MemberWatcher::forget(const std::string& scope) {
+    if (list_) {
+        list_->forget(scope);
+    }
+    roster_.on_cluster_removed(scope);
+}
+
+void MemberWatcher::list_again() {
+    missing_reason_.clear();
+    has_cluster_ = has_cluster_ && !clusters_.empty();
+    if (list_) {
+        list_->list_again(steady_now());
+        state_needs();
+    }
+}
+
 // Answers
 
 void MemberWatcher::on_own_answer(const Request& request, const Answer& answer) {
@@ -173,6 +189,12 @@ void MemberWatcher::note_leader(const Name& name, const WatchedCluster& cluster)
     }
 }
 
+void MemberWatcher::set_awaits_cluster(bool awaits) {
+    if (std::exchange(awaits_cluster_, awaits) != awaits) {
+        state_needs();
+    }
+}
+
 void MemberWatcher::state_needs() {
     if (!list_) {
         return;
@@ -180,8 +202,8 @@ void MemberWatcher::state_needs() {
     std::erase_if(leaderless_, [this](const Name& name) { return !clusters_.contains(name); });
     auto progress = MemberList::Progress::no_cluster;
     if (has_cluster_) {
-        progress =
-            leaderless_.empty() ? MemberList::Progress::leader : MemberList::Progress::no_leader;
+        const bool is_settled = leaderless_.empty() && !awaits_cluster_;
+        progress = is_settled ? MemberList::Progress::leader : MemberList::Progress::no_leader;
     }
     dispatcher_.set_demand(
         owner_, {.needs = list_->needs(progress, steady_now()),
@@ -385,7 +407,8 @@ std::string MemberWatcher::why_missing(const StatusReport& report) const {
                                         : seeds_.system_identifier;
     if (!identifier.empty()) {
         return "the source has no cluster with the system identifier " + shown_word(identifier) +
-               ". If that cluster was replaced, start this program again for the new one";
+               ". If that cluster was replaced, call forget on the Monitor, or start this program "
+               "again";
     }
     if (seeds_.scope.empty()) {
         return {};

@@ -41,6 +41,11 @@ public:
     /// For the requests of a cluster.
     void on_answer(const Name& name, const Request& request, const Answer& answer);
     void note_leader(const Name& name, const WatchedCluster& cluster);
+    /// A selection waits for a cluster that is not known.
+    void set_awaits_cluster(bool awaits);
+    /// Removes a cluster from the roster and the list. Call `list_again` afterwards.
+    void forget(const std::string& scope);
+    void list_again();
 
     /// Why no member is known or responds.
     const std::optional<Error>& error() const noexcept { return error_; }
@@ -78,7 +83,8 @@ private:
     std::optional<MemberList> list_;  ///< nullopt while it is stopped.
     std::optional<Time> report_due_;
     Time updated_at_{};
-    bool has_cluster_ = false;                ///< In the last report.
+    bool has_cluster_ = false;  ///< In the last report.
+    bool awaits_cluster_ = false;
     std::set<Name> leaderless_;               ///< Among the selected clusters.
     std::set<std::string> unlisted_members_;  ///< Of the requested cluster, in its last overview.
     std::optional<Error> error_;

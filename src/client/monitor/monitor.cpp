@@ -117,10 +117,14 @@ void Monitor::Impl::detach_user() {
         user_detached_.request_stop();
         return;
     }
+    run_and_wait([this] { user_detached_.request_stop(); });
+}
+
+void Monitor::Impl::run_and_wait(const std::function<void()>& work) {
     std::promise<void> done;
     const std::future<void> is_done = done.get_future();
-    runtime_.post([this, done = std::move(done)]() mutable {
-        user_detached_.request_stop();
+    runtime_.post([&work, done = std::move(done)]() mutable {
+        work();
         done.set_value();
     });
     is_done.wait();
@@ -129,6 +133,16 @@ void Monitor::Impl::detach_user() {
 void Monitor::Impl::close() {
     closed_.request_stop();
     post([](ClusterWatcher& watcher) { watcher.refuse_selections(); });
+}
+
+void Monitor::Impl::forget(std::string scope) {
+    if (own_ && !runtime_.running_in_this_thread()) {
+        run_and_wait([&] { watcher_->forget(scope); });
+    } else {
+        post([scope = std::move(scope)](ClusterWatcher& watcher) { watcher.forget(scope); });
+    }
+    const std::lock_guard lock(observed_mutex_);
+    observed_.clear();  // The next call of `observe` states its interest again.
 }
 
 void Monitor::Impl::watch_for_hangs(std::weak_ptr<ReadPool> pool) const {
@@ -248,6 +262,11 @@ std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
 Discovery Monitor::known() const {
     refuse_if_inherited(impl_->owner());
     return impl_->watcher().known();
+}
+
+void Monitor::forget(std::string_view scope) {
+    refuse_if_inherited(impl_->owner());
+    impl_->forget(std::string(scope));
 }
 
 Selection Monitor::select(Selector selector, std::chrono::milliseconds wait) {

@@ -7,6 +7,7 @@
 
 #include <patroni/monitor.hpp>
 
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <set>
@@ -40,6 +41,8 @@ public:
 
     /// Thread-safe.
     void close();
+    /// Thread-safe.
+    void forget(std::string scope);
     /// Drops the callbacks and selections of the Monitor's user, and keeps watching.
     void detach_user();
     std::stop_token user_detached() const noexcept { return user_detached_.get_token(); }
@@ -77,6 +80,9 @@ public:
     Operation add(Arguments... arguments) const;
 
 private:
+    /// Only with its own thread, and not on that thread.
+    void run_and_wait(const std::function<void()>& work);
+
     const Source source_;
     std::stop_source user_detached_;
     std::unique_ptr<Runtime> own_;

@@ -81,7 +81,7 @@ public:
         if (is_draining || (is_for_writes() && (member == nullptr || !member->writable))) {
             return 0;
         }
-        if (reads_.is_hung(endpoint)) {
+        if (reads_.is_hung(endpoint) || forgotten.stop_requested()) {
             return 0;
         }
         Connections& connections = connections_to(member, endpoint);
@@ -154,6 +154,13 @@ public:
     }
 
     void on_event(const TopologyEvent& event) {
+        if (forgotten.stop_requested()) {
+            return;
+        }
+        if (event.kind == TopologyEvent::Kind::forgotten &&
+            event.now->scope == monitor_.watcher().resolve(selector_.scope)) {
+            return on_forgotten();
+        }
         const bool is_cut = event.kind == TopologyEvent::Kind::cut && is_for_writes();
         const TopologyMember* member = event.now->find(event.member);
         if (member == nullptr || !member->postgres || !is_watched(*event.now)) {
@@ -226,6 +233,7 @@ public:
     const Selector& selector() const noexcept override { return selector_; }
 
     Operation events;
+    std::stop_source forgotten;  ///< No connection is current after that.
     /// In a child process, the state owns itself so that it is never destroyed.
     std::shared_ptr<State> abandoned;
 
@@ -245,6 +253,22 @@ private:
         std::optional<Termination> terminated;
     };
 
+    void on_forgotten() {
+        forgotten.request_stop();
+        std::vector<PoolClear> cleared;
+        {
+            const std::lock_guard lock(mutex_);
+            for (const auto& [endpoint, connections] : connections_) {
+                cleared.push_back(
+                    {endpoint, clear_all(endpoint), true, "the cluster was forgotten"});
+            }
+            reads_ = {};
+        }
+        for (const PoolClear& clear : cleared) {
+            notify(clear);
+        }
+    }
+
     void clear(Connections& connections, std::uint64_t stale) {
         moves_.on_cleared(connections.endpoint, stale);
         connections.first = stale + 1;
@@ -252,7 +276,7 @@ private:
         connections.terminated.reset();
     }
 
-    /// For reads. Returns the last stale generation.
+    /// Returns the last stale generation.
     std::uint64_t clear_all(const HostPort& endpoint) {
         Connections& connections = connections_to(nullptr, endpoint);
         clear(connections, connections.last);
@@ -386,6 +410,10 @@ std::uint64_t PoolGuardAccess::generation(const PoolGuard& guard, const HostPort
     return state.owner().is_inherited() ? 0 : state.generation(endpoint, selector);
 }
 
+std::stop_token PoolGuardAccess::forgotten(const PoolGuard& guard) {
+    return guard.state_->forgotten.get_token();
+}
+
 bool PoolGuard::is_current(const HostPort& endpoint, std::uint64_t generation) const {
     return !state_->owner().is_inherited() && state_->is_current(endpoint, generation);
 }
@@ -399,7 +427,8 @@ void PoolGuard::on_clear(Callback<void(const PoolClear&)> clear) {
 void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
                              std::string_view sqlstate) {
     const Meaning meaning = meaning_of(generation, sqlstate, state_->is_for_writes());
-    if (meaning == Meaning::nothing || state_->owner().is_inherited()) {
+    if (meaning == Meaning::nothing || state_->owner().is_inherited() ||
+        state_->forgotten.stop_requested()) {
         return;
     }
     if (meaning == Meaning::full) {

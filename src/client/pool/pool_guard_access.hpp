@@ -3,15 +3,18 @@
 #include <patroni/pool_guard.hpp>
 
 #include <cstdint>
+#include <stop_token>
 
 namespace patroni {
 
-/// For a guard whose connections have different selectors, as in `patctl follow`.
+/// What only our own pools need from a guard.
 struct PoolGuardAccess {
     /// Like `PoolGuard::generation`, with the selector of this connection. When it becomes stale,
     /// so do the earlier connections to its server, whatever their selectors are.
     static std::uint64_t generation(const PoolGuard& guard, const HostPort& endpoint,
                                     const Selector& selector);
+    /// Has a stop request after `Monitor::forget` for the cluster of the guard.
+    static std::stop_token forgotten(const PoolGuard& guard);
 };
 
 }  // namespace patroni

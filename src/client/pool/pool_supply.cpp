@@ -2,6 +2,7 @@
 
 #include "base/clock.hpp"
 #include "monitor/monitor_impl.hpp"
+#include "pool/pool_guard_access.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -113,11 +114,15 @@ void PoolSupply::count_wait(std::chrono::steady_clock::time_point since) noexcep
 /// driver.
 Result<Selection> PoolSupply::select(PoolCall& call, const Selector& selector,
                                      std::chrono::milliseconds wait) {
+    const std::stop_token forgotten = PoolGuardAccess::forgotten(guard_);
+    if (forgotten.stop_requested()) {
+        return cluster_forgotten();
+    }
     try {
-        return monitor_.select_until(call.cancellation(), selector, wait);
+        return monitor_.select_until(call.cancellation(), selector, wait, forgotten);
     } catch (const Failure& failure) {
         call.throw_if_cancelled();
-        Error error = failure.error();
+        Error error = forgotten.stop_requested() ? cluster_forgotten() : failure.error();
         if (call.last_error && !call.last_error->server_text.empty()) {
             error.server_text = call.last_error->server_text;
         }

@@ -139,6 +139,11 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     update(now);
 }
 
+void LiveCluster::on_forgotten(Time now) {
+    rules_.on_cluster_replaced();
+    on_cluster_changed(nullptr, now);
+}
+
 /// For a start while only the primary has lost the DCS. Its lock and member key have expired, but
 /// the key `failsafe` still has its REST API.
 void LiveCluster::find_failsafe_leader(const Cluster& cluster) {
@@ -476,7 +481,7 @@ Topology LiveCluster::build() const {
     if (is_outlived_ && !route.writable) {
         topology.why_not_writable =
             "no member responds, and the other cluster of this name has another system identifier. "
-            "If it has replaced this one, restart this program";
+            "If it has replaced this one, call forget on the Monitor, or restart this program";
     }
     topology.scheduled_switchover = scheduled_switchover_;
     topology.members = members_;

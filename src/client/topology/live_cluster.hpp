@@ -51,6 +51,8 @@ public:
     void set_lag_limit(std::optional<std::uint64_t> bytes, Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
     void on_cluster_changed(const Cluster* cluster, Time now);
+    /// The last call: all sessions are stale, and no member is writable.
+    void on_forgotten(Time now);
     void on_watch_gap() { rules_.on_watch_gap(); }
 
     /// A report made from the members' own responses. Ignored while the DCS responds. A member
