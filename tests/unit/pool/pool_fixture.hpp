@@ -19,6 +19,8 @@ namespace patroni::testing::pool {
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 
+constexpr const char* k_own_identifier = "7001";
+
 struct SqlError : std::runtime_error {
     explicit SqlError(const std::string& sqlstate) : std::runtime_error(sqlstate) {}
 };
@@ -113,12 +115,30 @@ struct FakeDriver {
     Database* database;
 };
 
+struct QueryDriver : FakeDriver {
+    static PoolSessionState state(const Connection& connection) {
+        if (connection.server.number() < 0) {
+            return PoolSessionState::closed;
+        }
+        return connection.is_in_transaction ? PoolSessionState::busy : PoolSessionState::idle;
+    }
+    std::string query_value(Connection& connection, const char* statement) const {
+        if (std::string_view(statement).ends_with("pg_control_system()")) {
+            return identify(connection);
+        }
+        return respond(statement);
+    }
+
+    std::function<std::string(std::string_view)> respond = {};
+    std::function<std::string(Connection&)> identify = [](Connection&) { return k_own_identifier; };
+};
+
 using Transaction = FakeDriver::Transaction;
 
 class PoolTest : public ::testing::Test {
 protected:
     PoolTest() {
-        sim_.add_cluster({});
+        sim_.add_cluster({.system_identifier = k_own_identifier});
         monitor_.emplace(Seeds::etcd3(sim_.etcd().text(), "batman").value());
     }
 

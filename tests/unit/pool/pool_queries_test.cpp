@@ -5,20 +5,6 @@
 namespace patroni::testing::pool {
 namespace {
 
-struct QueryDriver : FakeDriver {
-    static PoolSessionState state(const Connection& connection) {
-        if (connection.server.number() < 0) {
-            return PoolSessionState::closed;
-        }
-        return connection.is_in_transaction ? PoolSessionState::busy : PoolSessionState::idle;
-    }
-    std::string query_value(Connection& /*connection*/, const char* statement) const {
-        return respond(statement);
-    }
-
-    std::function<std::string(std::string_view)> respond = {};
-};
-
 TEST_F(PoolTest, SendsNothingOfItsOwnWithoutAPosition) {
     Pool pool(*monitor_, QueryDriver{{&database_}});
     pool.acquire();
