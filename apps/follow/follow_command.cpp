@@ -3,6 +3,7 @@
 #include "base/named_file.hpp"
 #include "base/text.hpp"
 #include "client_config/known_members.hpp"
+#include "codec/public_members.hpp"
 #include "daemon_support/listener.hpp"
 #include "daemon_support/process.hpp"
 #include "daemon_support/systemd.hpp"
@@ -187,7 +188,8 @@ patroni::Discovery known_members(const Options& options, const patroni::Seeds& s
                                               patroni::in_quotes(*options.known_file) + ": " +
                                               saved.error().message));
     }
-    return patroni::roster::merge(*std::move(saved), std::move(cached));
+    return to_public(patroni::roster::merge(to_roster_state(*std::move(saved)),
+                                            to_roster_state(std::move(cached))));
 }
 
 int follow_source(const Options& options, Terminal& terminal) {

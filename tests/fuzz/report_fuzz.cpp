@@ -30,7 +30,7 @@ std::vector<codec::Entry> keys(std::string_view text) {
 }
 
 struct Scene {
-    Discovery discovery;
+    Census discovery;
     std::vector<topology::Observation> observations;
     std::vector<topology::OverviewAnswer> overviews;
 };
@@ -61,7 +61,7 @@ Scene scene(std::string_view text) {
     }
     while (scene.discovery.members.size() < scene.observations.size()) {
         const std::string number = std::to_string(scene.discovery.members.size() + 1);
-        DiscoveredMember member;
+        RosterEntry member;
         member.api = Origin{false, {"10.0.0." + number, 8008}};
         scene.discovery.members.push_back(std::move(member));
     }

@@ -50,7 +50,7 @@ Value published_row(const Cluster& cluster) {
         config.set("standby_cluster", Value::object({{"host", "its source"}}));
     }
     const auto member_row = [](const patroni::PublishedMember& published) {
-        patroni::DiscoveredMember member;
+        patroni::RosterEntry member;
         member.name = published.name;
         member.api = published.api;
         member.postgres = published.postgres;
@@ -71,7 +71,7 @@ Cluster published_of(const Value& row) {
     cluster.config = object_field(row, "config");
     cluster.standby_cluster = cluster.config.find("standby_cluster") != nullptr;
     for (const Value& one : list_field(row, "members")) {
-        const patroni::DiscoveredMember member = patroni::codec::known_member(one);
+        const patroni::RosterEntry member = patroni::codec::known_member(one);
         patroni::PublishedMember& published = cluster.members.emplace_back();
         published.name = member.display_name();
         published.api = member.api;

@@ -296,9 +296,9 @@ void EventLog::on_vanished(const std::string& store, const WatchedCluster& clust
     const auto members = cluster.vanished();
     end_vanished({store, name}, now, [&](const Key& key) {
         return key[1] != name ||
-               std::ranges::count(members, key[3], &patroni::DiscoveredMember::name) > 0;
+               std::ranges::count(members, key[3], &patroni::RosterEntry::name) > 0;
     });
-    for (const patroni::DiscoveredMember& vanished : members) {
+    for (const patroni::RosterEntry& vanished : members) {
         Event row{.at = now,
                   .store = store,
                   .cluster = name,
@@ -313,9 +313,9 @@ void EventLog::on_vanished(const std::string& store, const WatchedCluster& clust
     }
 }
 
-std::vector<patroni::DiscoveredMember> EventLog::vanished(const std::string& store,
-                                                          const std::string& cluster) const {
-    std::vector<patroni::DiscoveredMember> members;
+std::vector<patroni::RosterEntry> EventLog::vanished(const std::string& store,
+                                                     const std::string& cluster) const {
+    std::vector<patroni::RosterEntry> members;
     for (auto row = vanished_.lower_bound({store, cluster});
          row != vanished_.end() && row->first[0] == store && row->first[1] == cluster; ++row) {
         if (const auto json = patroni::codec::parse_json(row->second.text)) {

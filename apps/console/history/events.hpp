@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "console/history/event_history.hpp"
 #include "console/history/outage_log.hpp"
 #include "console/history/outage_text.hpp"
@@ -62,8 +63,8 @@ public:
     /// Stores the members without a key in the history, because nothing else has their addresses.
     void on_vanished(const std::string& store, const WatchedCluster& cluster,
                      patroni::WallTime now);
-    std::vector<patroni::DiscoveredMember> vanished(const std::string& store,
-                                                    const std::string& cluster) const;
+    std::vector<patroni::RosterEntry> vanished(const std::string& store,
+                                               const std::string& cluster) const;
 
     /// How long the last `max` switchovers have interrupted writes, the newest first.
     std::vector<double> switchover_seconds(const std::string& store, const std::string& cluster,

@@ -53,12 +53,12 @@ milliseconds poll_interval(const WatchedCluster& cluster, bool is_running, Store
                   : interval;
 }
 
-milliseconds response_timeout(const WatchedCluster& cluster,
-                              const patroni::DiscoveredMember& member, patroni::WallTime now) {
+milliseconds response_timeout(const WatchedCluster& cluster, const patroni::RosterEntry& member,
+                              patroni::WallTime now) {
     const Leadership& leadership = cluster.leadership();
     const bool is_urgent = leadership.next_leader_change(cluster.published(), now) == now;
     const bool may_be_slow =
-        member.silent_since || (member.name && member.name == leadership.replaced_leader());
+        member.memory.silent_since || (member.name && member.name == leadership.replaced_leader());
     return is_urgent && may_be_slow ? k_silent_timeout : k_response_timeout;
 }
 

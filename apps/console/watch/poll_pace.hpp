@@ -1,6 +1,7 @@
 // How often the console polls the members of a cluster, and how long it waits for them.
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "console/watch/watched_cluster.hpp"
 
 #include <chrono>
@@ -21,7 +22,7 @@ struct StoreCondition {
 std::chrono::milliseconds poll_interval(const WatchedCluster& cluster, bool is_running,
                                         StoreCondition store, patroni::WallTime now);
 std::chrono::milliseconds response_timeout(const WatchedCluster& cluster,
-                                           const patroni::DiscoveredMember& member,
+                                           const patroni::RosterEntry& member,
                                            patroni::WallTime now);
 
 }  // namespace console

@@ -127,9 +127,9 @@ void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<Wal
     }
 }
 
-void WatchedCluster::restore_vanished(const std::vector<patroni::DiscoveredMember>& members) {
-    patroni::Discovery stored = roster_->known();
-    for (const patroni::DiscoveredMember& member : members) {
+void WatchedCluster::restore_vanished(const std::vector<patroni::RosterEntry>& members) {
+    patroni::RosterState stored = roster_->known();
+    for (const patroni::RosterEntry& member : members) {
         if (!member.name || !member.seen_at) {
             continue;
         }
@@ -241,7 +241,7 @@ void WatchedCluster::on_keys_lost(WallTime at, bool is_store_reset) {
     }
 }
 
-bool WatchedCluster::is_running(const patroni::Discovery& polled,
+bool WatchedCluster::is_running(const patroni::Census& polled,
                                 const std::vector<patroni::topology::Observation>& responses,
                                 WallTime now) {
     const auto own = patroni::topology::assign_responses(polled, responses);
@@ -261,37 +261,37 @@ bool WatchedCluster::is_removed(WallTime now) const {
            (now - running_until_ >= k_stopped_after || now - *keys_lost_at_ >= k_expected);
 }
 
-patroni::DiscoveredMember WatchedCluster::discovered(const PublishedMember& published) const {
-    patroni::DiscoveredMember member;
+patroni::RosterEntry WatchedCluster::discovered(const PublishedMember& published) const {
+    patroni::RosterEntry member;
     member.name = published.name;
     member.scope = name();
     member.api = published.api;
     member.postgres = published.postgres;
-    member.silent_since = lost_since(published.name);
+    member.memory.silent_since = lost_since(published.name);
     return member;
 }
 
-std::vector<patroni::DiscoveredMember> WatchedCluster::members() const {
-    std::vector<patroni::DiscoveredMember> members;
+std::vector<patroni::RosterEntry> WatchedCluster::members() const {
+    std::vector<patroni::RosterEntry> members;
     for (const PublishedMember& published : published_->members) {
         members.push_back(discovered(published));
     }
-    for (patroni::DiscoveredMember& member : vanished()) {
-        if (!member.is_forgotten) {
-            member.silent_since = lost_since(*member.name);
+    for (patroni::RosterEntry& member : vanished()) {
+        if (!member.memory.is_forgotten) {
+            member.memory.silent_since = lost_since(*member.name);
             members.push_back(std::move(member));
         }
     }
     return members;
 }
 
-void WatchedCluster::update_status(patroni::Discovery polled,
+void WatchedCluster::update_status(patroni::Census polled,
                                    const std::vector<patroni::topology::Observation>& responses,
                                    bool has_keys) {
     polled.is_remembered = !has_keys;
     if (has_keys) {
         Cluster cluster = *published_;
-        for (const patroni::DiscoveredMember& member : vanished()) {
+        for (const patroni::RosterEntry& member : vanished()) {
             patroni::codec::add_vanished(cluster.gone, member, cluster.leader);
         }
         polled.clusters.emplace(name(), std::move(cluster));
@@ -310,7 +310,7 @@ void WatchedCluster::update_status(patroni::Discovery polled,
     }
 }
 
-void WatchedCluster::on_poll(patroni::Discovery polled,
+void WatchedCluster::on_poll(patroni::Census polled,
                              const std::vector<patroni::topology::Observation>& responses,
                              WallTime now, bool is_store_down, const Compare& compare) {
     is_store_down = is_store_down || is_remembered_;

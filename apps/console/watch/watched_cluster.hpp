@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "console/text/kinds.hpp"
 #include "console/watch/lag_history.hpp"
 #include "console/watch/leadership.hpp"
@@ -11,7 +12,6 @@
 #include "topology/problem_ages.hpp"
 
 #include <patroni/cluster.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/status.hpp>
 #include <patroni/timestamp.hpp>
 
@@ -90,7 +90,7 @@ public:
 
     /// From before a restart of this program.
     void restore(std::vector<TimedProblem> problems, std::vector<patroni::WallTime> failures);
-    void restore_vanished(const std::vector<patroni::DiscoveredMember>& members);
+    void restore_vanished(const std::vector<patroni::RosterEntry>& members);
     /// The cluster is treated as one of a DCS that is down, until `on_published`.
     void restore(ClusterMemory memory);
     ClusterMemory memory(patroni::WallTime now) const;
@@ -114,17 +114,17 @@ public:
     void on_keys_lost(patroni::WallTime at, bool is_store_reset = false);
     bool has_lost_keys() const noexcept { return keys_lost_at_.has_value(); }
     /// For a cluster without keys.
-    bool is_running(const patroni::Discovery& polled,
+    bool is_running(const patroni::Census& polled,
                     const std::vector<patroni::topology::Observation>& responses,
                     patroni::WallTime now);
     /// True without keys and running members, or after a day without keys.
     bool is_removed(patroni::WallTime now) const;
     /// Also those whose keys have expired within a day.
-    std::vector<patroni::DiscoveredMember> members() const;
+    std::vector<patroni::RosterEntry> members() const;
     /// Adds what only other clusters can show to a new status.
     using Compare = std::function<void(patroni::ClusterStatus&)>;
     /// While the DCS is down, only the responses count.
-    void on_poll(patroni::Discovery polled,
+    void on_poll(patroni::Census polled,
                  const std::vector<patroni::topology::Observation>& responses,
                  patroni::WallTime now, bool is_store_down = false,
                  const Compare& compare = nullptr);
@@ -152,14 +152,14 @@ public:
     const LagHistory* lag_history(const std::string& member) const;
     std::optional<patroni::WallTime> lost_since(const std::string& member) const;
     /// The members whose keys have expired within a day, and the forgotten ones.
-    std::vector<patroni::DiscoveredMember> vanished() const { return roster_->missing(name()); }
+    std::vector<patroni::RosterEntry> vanished() const { return roster_->missing(name()); }
     const RoleHistory& roles() const noexcept { return roles_; }
     const Leadership& leadership() const noexcept { return leadership_; }
     Leadership& leadership() noexcept { return leadership_; }
 
 private:
-    patroni::DiscoveredMember discovered(const patroni::PublishedMember& published) const;
-    void update_status(patroni::Discovery polled,
+    patroni::RosterEntry discovered(const patroni::PublishedMember& published) const;
+    void update_status(patroni::Census polled,
                        const std::vector<patroni::topology::Observation>& responses, bool has_keys);
     void add_write_sample(patroni::WallTime now);
     void add_lasting_problems(patroni::WallTime now);

@@ -56,7 +56,7 @@ constexpr auto is_polled = [](const auto& entry) { return entry.second->checked_
 
 struct WatchedStore::Poll {
     Name name;
-    patroni::Discovery targets;
+    patroni::Census targets;
     std::vector<Observation> responses;
     patroni::SamplesByAddress replicas;
     std::size_t waiting = 0;

@@ -7,6 +7,7 @@
 #include "client_config/known_members.hpp"
 #include "client_config/kubernetes_login.hpp"
 #include "client_config/load.hpp"
+#include "codec/public_members.hpp"
 #include "codec/seeds_url.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
@@ -418,8 +419,8 @@ Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal
         select_by_pod(*source);
     }
     source->client.known = load_known_members(source->seeds, terminal.environment);
-    if (std::ranges::all_of(source->client.known.members,
-                            &patroni::DiscoveredMember::is_forgotten)) {
+    const auto is_forgotten = [](const auto& member) { return memory_of(member).is_forgotten; };
+    if (std::ranges::all_of(source->client.known.members, is_forgotten)) {
         add_own_member(*source);
     }
     if (options.verbosity > 1) {

@@ -5,6 +5,7 @@
 #include "client_config/cache_files.hpp"
 #include "codec/fields.hpp"
 #include "codec/known_document.hpp"
+#include "codec/public_members.hpp"
 #include "codec/source_name.hpp"
 #include "roster/listing.hpp"
 
@@ -60,7 +61,7 @@ Seeds source_of_file(Seeds source) {
     return source;
 }
 
-std::optional<Discovery> read_known(const std::filesystem::path& directory, const Seeds& source) {
+std::optional<RosterState> read_known(const std::filesystem::path& directory, const Seeds& source) {
     const std::string name = codec::source_name(source);
     auto document = read(directory / file_name_of(name), name);
     if (!document) {
@@ -69,19 +70,20 @@ std::optional<Discovery> read_known(const std::filesystem::path& directory, cons
     if (!document) {
         return std::nullopt;
     }
-    return roster::with_keys(codec::known_of(*document), source.kind);
+    RosterState known = codec::known_of(*document);
+    roster::add_keys(known.members, source.kind);
+    return known;
 }
 
-bool has_forgotten(const Discovery& known, const DiscoveredMember& member) {
-    return std::ranges::any_of(known.members, [&](const DiscoveredMember& one) {
-        return one.is_forgotten && one.api && one.api == member.api && one.name == member.name &&
-               one.scope == member.scope && one.notes.forgotten_at >= member.notes.responded_at;
+bool has_forgotten(const RosterState& known, const RosterEntry& member) {
+    return std::ranges::any_of(known.members, [&](const RosterEntry& one) {
+        return one.memory.is_forgotten && one.api && one.api == member.api &&
+               one.name == member.name && one.scope == member.scope &&
+               one.memory.forgotten_at >= member.memory.responded_at;
     });
 }
 
-}  // namespace
-
-Discovery load_known_members(const Seeds& source, const Environment& environment) {
+RosterState load(const Seeds& source, const Environment& environment) {
     const auto where = cache_directory(environment);
     if (!where || !is_kept(source)) {
         return {};
@@ -93,16 +95,22 @@ Discovery load_known_members(const Seeds& source, const Environment& environment
         return {};
     }
     if (source.kind == Seeds::Kind::registrator) {  // Earlier releases had a file for each scope.
-        return read_known(*where, source).value_or(Discovery());
+        return read_known(*where, source).value_or(RosterState());
     }
     // The members may be known from a run for all clusters of the source.
     Seeds all = source;
     all.scope.clear();
-    Discovery known = load_known_members(all, environment);
-    std::erase_if(known.members, [&](const DiscoveredMember& member) {
+    RosterState known = load(all, environment);
+    std::erase_if(known.members, [&](const RosterEntry& member) {
         return member.scope && !selects_cluster(source.scope, *member.scope);
     });
     return known;
+}
+
+}  // namespace
+
+Discovery load_known_members(const Seeds& source, const Environment& environment) {
+    return to_public(load(source, environment));
 }
 
 void save_known_members(const Seeds& source, Discovery known, const Environment& environment) {
@@ -112,7 +120,7 @@ void save_known_members(const Seeds& source, Discovery known, const Environment&
         return;
     }
     Value document = codec::known_document(
-        roster::merge(std::move(known), load_known_members(source, environment)));
+        roster::merge(to_roster_state(std::move(known)), load(source, environment)));
     if (read_first_release(*where, source)) {
         std::error_code failed;
         std::filesystem::remove(*where / file_name_of(codec::short_source_name(source)), failed);
@@ -125,6 +133,7 @@ void save_known_members(const Seeds& source, Discovery known, const Environment&
 void save_forgotten_members(const Seeds& source, const Discovery& known,
                             const Environment& environment) {
     save_known_members(source, known, environment);
+    const RosterState state = to_roster_state(known);
     std::error_code failed;
     const auto where = cache_directory(environment).value_or(std::filesystem::path());
     for (const auto& file : std::filesystem::directory_iterator(where, failed)) {
@@ -135,8 +144,8 @@ void save_forgotten_members(const Seeds& source, const Discovery& known,
         }
         bool is_changed = false;
         for (Value& row : *members->if_array()) {
-            DiscoveredMember member = codec::known_member(row);
-            if (!member.is_forgotten && has_forgotten(known, member)) {
+            RosterEntry member = codec::known_member(row);
+            if (!member.memory.is_forgotten && has_forgotten(state, member)) {
                 roster::mark_forgotten(member, wall_now());
                 row = codec::known_row(member);
                 is_changed = true;

@@ -64,17 +64,19 @@ bool names_previous_leader(const std::vector<HistoryEntry>& history) {
 }
 
 void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntry>& history,
-                        WallTime now, const std::vector<DiscoveredMember>& known) {
+                        WallTime now, const std::vector<RosterEntry>& known) {
     overview.promoted_at = history.empty() ? std::nullopt : time_of(history.back());
     const PublishedMember* leader = overview.leader();
     if (leader == nullptr) {
         return;
     }
     for (const std::string& name : recent_leaders(history, leader->name, now)) {
-        if (std::ranges::any_of(known, [&](const DiscoveredMember& before) {
-                const bool has_name = before.notes.key.empty() ? before.name == name
-                                                               : before.notes.patroni_name == name;
-                return has_name && (before.is_forgotten || before.led_by == leader->name) &&
+        if (std::ranges::any_of(known, [&](const RosterEntry& before) {
+                const bool has_name = before.memory.key.empty()
+                                          ? before.name == name
+                                          : before.memory.patroni_name == name;
+                return has_name &&
+                       (before.memory.is_forgotten || before.memory.led_by == leader->name) &&
                        (!overview.scope || !before.scope || overview.scope == before.scope);
             })) {
             continue;
@@ -101,14 +103,14 @@ std::string leader_of(const Cluster& cluster, std::string_view member) {
                : cluster.leader.value_or("");
 }
 
-void add_vanished(std::vector<GoneMember>& gone, const DiscoveredMember& before,
+void add_vanished(std::vector<GoneMember>& gone, const RosterEntry& before,
                   const std::optional<std::string>& leader) {
     const std::string slot = slot_name_from_member_name(*before.name);
     auto member = std::ranges::find_if(gone, [&](const GoneMember& one) {
         return equals_ignoring_case(one.name, *before.name) ||
                (one.named_in == NamedIn::status_key && one.name == slot);
     });
-    if (before.is_forgotten) {
+    if (before.memory.is_forgotten) {
         // Commits or a failover can be waiting for the member that these keys name.
         if (member != gone.end() && member->named_in != NamedIn::leader_key &&
             member->named_in != NamedIn::sync_key) {
@@ -121,10 +123,10 @@ void add_vanished(std::vector<GoneMember>& gone, const DiscoveredMember& before,
                         .named_by = k_named_by_memory,
                         .api = {},
                         .postgres = {},
-                        .may_have_led = before.led_by == before.name,
+                        .may_have_led = before.memory.led_by == before.name,
                         .named_in = NamedIn::memory});
         member = std::prev(gone.end());
-    } else if (leader && before.led_by == *leader && before.name != leader) {
+    } else if (leader && before.memory.led_by == *leader && before.name != leader) {
         member->may_have_led = false;
     }
     member->name = *before.name;  // It can have the name of its slot.

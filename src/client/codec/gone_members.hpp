@@ -2,8 +2,9 @@
 // the member.
 #pragma once
 
+#include "codec/roster_types.hpp"
+
 #include <patroni/cluster.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/history.hpp>
 
 #include <map>
@@ -52,14 +53,14 @@ bool names_previous_leader(const std::vector<HistoryEntry>& history);
 /// Adds the recent leaders that `GET /cluster` no longer lists, except for `known` members that
 /// followed the present leader or were forgotten.
 void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntry>& history,
-                        WallTime now, const std::vector<DiscoveredMember>& known = {});
+                        WallTime now, const std::vector<RosterEntry>& known = {});
 
 /// The published leader of a member, which is itself if it reports to be primary. Empty if unknown.
 std::string leader_of(const Cluster& cluster, std::string_view member);
 
 /// Adds a member that an earlier run has seen, or completes its entry in `gone`. If it followed the
 /// present leader, it has not been primary since. Removes a forgotten member.
-void add_vanished(std::vector<GoneMember>& gone, const DiscoveredMember& before,
+void add_vanished(std::vector<GoneMember>& gone, const RosterEntry& before,
                   const std::optional<std::string>& leader);
 
 /// True if another DCS responds at the same address, such as through a tunnel. Only etcd reports an

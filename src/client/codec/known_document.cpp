@@ -4,6 +4,7 @@
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "codec/public_members.hpp"
 #include "codec/registrator_id.hpp"
 
 #include <algorithm>
@@ -39,39 +40,49 @@ FactSource source_field(const Value& row, std::string_view key) {
     return FactSource::none;
 }
 
-DiscoveredMember::Notes notes_of(const Value& row) {
+MemberMemory memory_in(const Value& row) {
     return {.key = text_field(row, "key"),
             .patroni_name = text_field(row, "patroni_name"),
+            .system_identifier = text_field(row, "system_identifier"),
+            .led_by = text_field(row, "led_by"),
             .was_primary = flag_field(row, "was_primary"),
             .cluster_source = source_field(row, "cluster_source"),
             .name_source = source_field(row, "name_source"),
             .postgres_source = source_field(row, "postgres_source"),
             .responded_at = past_time_field(row, "responded_at"),
+            .silent_since = past_time_field(row, "silent_since"),
+            .is_forgotten = flag_field(row, "forgotten"),
             .forgotten_at = past_time_field(row, "forgotten_at")};
 }
 
-void add_notes(Value& row, const DiscoveredMember::Notes& notes) {
+void add_memory(Value& row, const MemberMemory& memory) {
+    row.set("led_by", memory.led_by);
+    row.set("silent_since", or_null(memory.silent_since));
+    row.set("system_identifier", memory.system_identifier);
+    if (memory.is_forgotten) {
+        row.set("forgotten", true);
+    }
     // With microseconds, because a member can be forgotten right after a response.
-    if (notes.responded_at) {
-        row.set("responded_at", Timestamp{.text = {}, .time = notes.responded_at}.iso());
+    if (memory.responded_at) {
+        row.set("responded_at", Timestamp{.text = {}, .time = memory.responded_at}.iso());
     }
-    if (notes.forgotten_at) {
-        row.set("forgotten_at", Timestamp{.text = {}, .time = notes.forgotten_at}.iso());
+    if (memory.forgotten_at) {
+        row.set("forgotten_at", Timestamp{.text = {}, .time = memory.forgotten_at}.iso());
     }
-    if (notes.key.empty()) {
+    if (memory.key.empty()) {
         return;
     }
-    row.set("key", notes.key);
-    row.set("patroni_name", notes.patroni_name);
-    row.set("was_primary", notes.was_primary);
-    row.set("cluster_source", to_string(notes.cluster_source));
-    row.set("name_source", to_string(notes.name_source));
-    row.set("postgres_source", to_string(notes.postgres_source));
+    row.set("key", memory.key);
+    row.set("patroni_name", memory.patroni_name);
+    row.set("was_primary", memory.was_primary);
+    row.set("cluster_source", to_string(memory.cluster_source));
+    row.set("name_source", to_string(memory.name_source));
+    row.set("postgres_source", to_string(memory.postgres_source));
 }
 
 }  // namespace
 
-DiscoveredMember known_member(const Value& row) {
+RosterEntry known_member(const Value& row) {
     DiscoveredMember member;
     member.name = if_any(text_field(row, "name"));
     member.scope = if_any(text_field(row, "scope"));
@@ -82,48 +93,39 @@ DiscoveredMember known_member(const Value& row) {
         member.postgres = *std::move(postgres);
     }
     member.seen_at = past_time_field(row, "seen_at");
-    member.led_by = text_field(row, "led_by");
-    member.silent_since = past_time_field(row, "silent_since");
-    member.system_identifier = text_field(row, "system_identifier");
-    member.is_forgotten = flag_field(row, "forgotten");
     if (const std::string id = text_field(row, "registrator_id"); !id.empty()) {
         set_registrator_id(member, id);
     }
-    member.notes = notes_of(row);
-    return member;
+    RosterEntry entry = to_entry(std::move(member));
+    entry.memory = memory_in(row);
+    return entry;
 }
 
-Value known_row(const DiscoveredMember& member) {
+Value known_row(const RosterEntry& member) {
     Value row =
         Value::object({{"name", member.name.value_or("")},
                        {"scope", member.scope.value_or("")},
                        {"api_url", or_null(member.api)},
                        {"postgres", member.postgres ? Value(member.postgres->text()) : Value()},
-                       {"seen_at", or_null(member.seen_at)},
-                       {"led_by", member.led_by},
-                       {"silent_since", or_null(member.silent_since)},
-                       {"system_identifier", member.system_identifier}});
-    if (member.is_forgotten) {
-        row.set("forgotten", true);
-    }
+                       {"seen_at", or_null(member.seen_at)}});
     if (!member.registrator_id.empty()) {
         row.set("registrator_id", member.registrator_id);
     }
-    add_notes(row, member.notes);
+    add_memory(row, member.memory);
     return row;
 }
 
-Discovery known_of(const Value& document) {
-    Discovery known;
+RosterState known_of(const Value& document) {
+    RosterState known;
     const auto found_at = past_time_field(document, "found_at");
     if (!found_at) {
         return known;
     }
     known.found_at = *found_at;
     for (const Value& row : list_field(document, "members")) {
-        DiscoveredMember member = known_member(row);
-        const bool is_ended_container = member.seen_at && !member.notes.key.empty();
-        if (member.api || member.is_forgotten || is_ended_container) {
+        RosterEntry member = known_member(row);
+        const bool is_ended_container = member.seen_at && member.is_found_by_address();
+        if (member.api || member.memory.is_forgotten || is_ended_container) {
             known.members.push_back(std::move(member));
         }
     }
@@ -145,10 +147,10 @@ Discovery known_of(const Value& document) {
     return known;
 }
 
-Value known_document(const Discovery& known) {
+Value known_document(const RosterState& known) {
     Value rows = Value::array();
     std::set<std::string> scopes;
-    for (const DiscoveredMember& member : known.members) {
+    for (const RosterEntry& member : known.members) {
         rows.push_back(known_row(member));
         scopes.insert(member.scope.value_or(""));
     }
@@ -182,14 +184,14 @@ Value known_document(const Discovery& known) {
 namespace patroni {
 
 std::string known_to_json(const Discovery& known) {
-    return codec::to_json(codec::known_document(known));
+    return codec::to_json(codec::known_document(to_roster_state(known)));
 }
 
 Result<Discovery> known_from_json(std::string_view text) {
     const auto document = codec::parse_json(text);
     if (document && codec::past_time_field(*document, "found_at") &&
         document->find("members") != nullptr) {
-        return codec::known_of(*document);
+        return to_public(codec::known_of(*document));
     }
     const std::string cause =
         document ? "it has no list of members with a time" : document.error().message;

@@ -2,16 +2,17 @@
 // `known_to_json`. Fields can be added, but never changed.
 #pragma once
 
-#include <patroni/discovery.hpp>
+#include "codec/roster_types.hpp"
+
 #include <patroni/value.hpp>
 
 namespace patroni::codec {
 
-Value known_row(const DiscoveredMember& member);
-DiscoveredMember known_member(const Value& row);
+Value known_row(const RosterEntry& member);
+RosterEntry known_member(const Value& row);
 
-Value known_document(const Discovery& known);
+Value known_document(const RosterState& known);
 /// Returns no members if the document is of another kind.
-Discovery known_of(const Value& document);
+RosterState known_of(const Value& document);
 
 }  // namespace patroni::codec

@@ -49,8 +49,8 @@ bool MemberNames::has(std::string_view name) const noexcept {
            (api != nullptr && is_text_of(*api, name));
 }
 
-MemberNames all_names(const DiscoveredMember& member) noexcept {
-    return {member.name ? *member.name : std::string_view(), member.notes.patroni_name,
+MemberNames all_names(const RosterEntry& member) noexcept {
+    return {member.name ? *member.name : std::string_view(), member.memory.patroni_name,
             member.alias, api_address(member.api)};
 }
 

@@ -2,8 +2,9 @@
 // members can have one in common.
 #pragma once
 
+#include "codec/roster_types.hpp"
+
 #include <patroni/cluster.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/result.hpp>
 #include <patroni/status.hpp>
 #include <patroni/topology.hpp>
@@ -27,7 +28,7 @@ struct MemberNames {
     bool has(std::string_view name) const noexcept;
 };
 
-MemberNames all_names(const DiscoveredMember& member) noexcept;
+MemberNames all_names(const RosterEntry& member) noexcept;
 MemberNames all_names(const MemberHealth& member) noexcept;
 MemberNames all_names(const PublishedMember& member) noexcept;
 MemberNames all_names(const TopologyMember& member) noexcept;

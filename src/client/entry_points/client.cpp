@@ -3,6 +3,7 @@
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "base/wall_now.hpp"
+#include "codec/public_members.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/discover.hpp"
 #include "entry_points/call_loop.hpp"
@@ -40,7 +41,7 @@ public:
           accepts_published_(options.accepts_published),
           known_store_(options.known.store),
           roster_(std::make_shared<roster::Roster>(
-              roster::with_keys(std::move(options.known), seeds_.kind))),
+              roster::adopt(std::move(options.known), seeds_.kind))),
           partners_(loop_.http(), std::move(options.partners)),
           sql_(loop_, std::move(options.sql), is_store(seeds_.kind) ? "" : seeds_.scope) {
         if (seeds_.endpoints.empty() && !dcs::must_find_endpoints(seeds_)) {
@@ -303,11 +304,11 @@ std::chrono::milliseconds Client::status_delay() const {
 }
 
 Discovery Client::known() const {
-    return impl_->roster().known();
+    return to_public(impl_->roster().known());
 }
 
 void Client::remember(Discovery known) {
-    impl_->roster().remember(roster::with_keys(std::move(known), impl_->source()));
+    impl_->roster().remember(roster::adopt(std::move(known), impl_->source()));
 }
 
 bool Client::forget(std::string_view member, std::string_view scope) {

@@ -35,7 +35,7 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
     : http_(http),
       seeds_(std::move(seeds)),
       store_(store),
-      roster_(roster::with_keys(std::move(known), seeds_.kind)),
+      roster_(roster::adopt(std::move(known), seeds_.kind)),
       options_(options),
       source_(store_ ? Source::store : Source::members),
       store_timer_(http.context()),
@@ -47,8 +47,8 @@ void ClusterWatcher::start() {
     if (!store_) {
         return members_->start();
     }
-    const Discovery known = roster_.known();
-    for (const DiscoveredMember& member : known.members) {
+    const RosterState known = roster_.known();
+    for (const RosterEntry& member : known.members) {
         if (member.name && member.postgres) {
             known_addresses_[member.scope.value_or(seeds_.scope)][*member.name] = *member.postgres;
         }

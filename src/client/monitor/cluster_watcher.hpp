@@ -90,7 +90,7 @@ public:
         return clusters_.write_permission(scope, group);
     }
     /// Thread-safe.
-    Discovery known() const { return roster_.known(); }
+    RosterState known() const { return roster_.known(); }
 
     monitoring::Dispatcher& dispatcher() const noexcept { return *dispatcher_; }
     /// The Dispatcher calls it for the requests of a cluster.

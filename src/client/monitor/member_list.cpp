@@ -58,16 +58,16 @@ void add_answer(const Findings& found, const OverviewNeeds& overview,
 
 roster::Observations observations_of(roster::Members& members, const topology::Contacts& contacts) {
     roster::Observations observations;
-    for (DiscoveredMember& member : members) {
+    for (RosterEntry& member : members) {
         const Contact& contact = contacts.at(member.api);
         topology::Observation& seen = observations.emplace_back(contact.seen);
         if (!contact.has_result()) {
             seen = {error_of(contact), wall_now()};
         }
         if (seen.answer) {
-            member.silent_since.reset();
+            member.memory.silent_since.reset();
         } else if (contact.has_result() || contact.open_since || !member.api) {
-            member.silent_since = member.silent_since.value_or(seen.at);
+            member.memory.silent_since = member.memory.silent_since.value_or(seen.at);
         }
     }
     return observations;
@@ -123,7 +123,7 @@ void MemberList::forget_replaced_containers(const Discovery& listed) {
 void MemberList::recheck_skipped(Time now) {
     listed_at_ = now;
     skips_other_clusters_ = false;
-    for (const DiscoveredMember& member : std::exchange(skipped_, {})) {
+    for (const RosterEntry& member : std::exchange(skipped_, {})) {
         if (member.api && !members_.contains(*member.api)) {
             contacts_.forget(*member.api);
             members_.emplace(*member.api, member.postgres);
@@ -160,7 +160,7 @@ void MemberList::list_again(Time now) {
     }
 }
 
-Result<Discovery> MemberList::list_members() {
+Result<Census> MemberList::list_members() {
     if (overview_of_seeds_) {
         SeedList list =
             list_by_seeds(seeds_->endpoints, *overview_of_seeds_, roster_.known(), contacts_);
@@ -175,10 +175,10 @@ Result<Discovery> MemberList::list_members() {
     return listed;
 }
 
-Result<Discovery> MemberList::list_addresses() const {
-    Discovery known = roster_.known();
+Result<Census> MemberList::list_addresses() const {
+    RosterState known = roster_.known();
     Result<Discovery> listed = *listing_;
-    if (!listed && !std::ranges::all_of(known.members, &DiscoveredMember::is_forgotten)) {
+    if (!listed && known.expects_members()) {
         const ErrorKind kind = listed.error().kind;
         if (seeds_->kind == Seeds::Kind::registrator && kind == ErrorKind::not_found) {
             // In Consul, a directory ends with its last key.
@@ -187,35 +187,35 @@ Result<Discovery> MemberList::list_addresses() const {
             return roster::recall(std::move(known));
         }
     }
-    if (listed) {
-        roster::add_known(*listed, std::move(known), seeds_->kind, wall_now());
+    if (!listed) {
+        return std::move(listed).error();
     }
-    return listed;
+    return roster::take_census(*std::move(listed), std::move(known), seeds_->kind, wall_now());
 }
 
 /// Only its own response proves that a container is in another cluster.
-void MemberList::skip_other_clusters(Discovery& listed) {
+void MemberList::skip_other_clusters(Census& listed) {
     skipped_.clear();
     if (seeds_->kind != Seeds::Kind::registrator || !skips_other_clusters_) {
         return;
     }
-    for (DiscoveredMember& member : std::exchange(listed.members, {})) {
-        const bool is_other = member.scope && member.notes.cluster_source == FactSource::live &&
-                              !is_wanted_(*member.scope, member.system_identifier);
+    for (RosterEntry& member : std::exchange(listed.members, {})) {
+        const bool is_other = member.scope && member.memory.cluster_source == FactSource::live &&
+                              !is_wanted_(*member.scope, member.memory.system_identifier);
         (is_other ? skipped_ : listed.members).push_back(std::move(member));
     }
 }
 
-void MemberList::note_addresses(const Discovery& listed) {
+void MemberList::note_addresses(const Census& listed) {
     members_.clear();
     unplaced_.clear();
-    for (const DiscoveredMember& member : listed.members) {
+    for (const RosterEntry& member : listed.members) {
         if (!member.api) {
             continue;
         }
         members_.emplace(*member.api, member.postgres);
         if (roster::lists_addresses(seeds_->kind) && !member.seen_at &&
-            member.notes.cluster_source != FactSource::live) {
+            member.memory.cluster_source != FactSource::live) {
             unplaced_.insert(*member.api);
         }
     }
@@ -343,7 +343,7 @@ Result<StatusReport> MemberList::report(Time now) {
     if (overview_of_seeds_) {
         overview_of_seeds_->on_contacts(contacts_, now);
     }
-    Result<Discovery> listed = list_members();
+    Result<Census> listed = list_members();
     if (!listed) {
         return std::move(listed).error();
     }
@@ -403,7 +403,7 @@ void MemberList::add_overviews(const Findings& found, Time now) {
         }
         Addresses members;
         for (const std::size_t index : group.members) {
-            const DiscoveredMember& member = found.discovery.members[index];
+            const RosterEntry& member = found.discovery.members[index];
             const auto& response = found.observations[index].answer;
             if (!member.api || (!response && response.error().kind == ErrorKind::conflict)) {
                 continue;

@@ -72,10 +72,10 @@ private:
     using ClusterKey = std::pair<std::string, std::string>;  ///< Scope and system identifier.
 
     void forget_replaced_containers(const Discovery& listed);
-    Result<Discovery> list_members();
-    Result<Discovery> list_addresses() const;
-    void skip_other_clusters(Discovery& listed);
-    void note_addresses(const Discovery& listed);
+    Result<Census> list_members();
+    Result<Census> list_addresses() const;
+    void skip_other_clusters(Census& listed);
+    void note_addresses(const Census& listed);
     std::optional<Error> why_not_listed() const;
     bool needs_response(const Origin& api) const;
     std::optional<Error> error_of_seeds() const;

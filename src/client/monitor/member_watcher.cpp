@@ -434,7 +434,7 @@ void MemberWatcher::on_store_lost(WatchedCluster& cluster) {
 
 /// Members that had already left the DCS do not come back.
 void MemberWatcher::report_without_list(const Name& name, WatchedCluster& cluster) {
-    Discovery known;
+    Census known;
     known.source = to_string(seeds_.kind);
     known.is_remembered = true;
     for (const TopologyMember& member : cluster.live.topology()->members) {

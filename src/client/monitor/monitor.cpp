@@ -1,6 +1,7 @@
 #include "base/logging.hpp"
 #include "base/start_thread.hpp"
 #include "base/text.hpp"
+#include "codec/public_members.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "entry_points/shared_store.hpp"
 #include "monitor/blocked_call.hpp"
@@ -261,7 +262,7 @@ std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
 
 Discovery Monitor::known() const {
     refuse_if_inherited(impl_->owner());
-    return impl_->watcher().known();
+    return to_public(impl_->watcher().known());
 }
 
 void Monitor::forget(std::string_view scope) {

@@ -17,9 +17,9 @@ using topology::Contacts;
 enum class SeedUse { none, spare, member };
 
 /// Its gone members stay. Otherwise they would leave and join with each leader change.
-void drop_overview(Discovery& listed) {
+void drop_overview(Census& listed) {
     for (const GoneMember& gone : listed.seed_overview->gone) {
-        if (std::ranges::count(listed.members, gone.name, &DiscoveredMember::name) == 0) {
+        if (std::ranges::count(listed.members, gone.name, &RosterEntry::name) == 0) {
             listed.members.push_back(
                 roster::as_missing(gone, listed.seed_overview->scope, wall_now()));
         }
@@ -27,20 +27,21 @@ void drop_overview(Discovery& listed) {
     listed.seed_overview.reset();
 }
 
-Discovery published_members(const OverviewNeeds& overview, Discovery known) {
+Census published_members(const OverviewNeeds& overview, RosterState known) {
     if (!overview.last()) {
         return roster::recall(std::move(known));
     }
-    Discovery listed =
+    Discovery found =
         discovery::members_of_overview(overview.last()->member, overview.last()->overview);
-    roster::add_known(listed, std::move(known), Seeds::Kind::api, wall_now());
+    Census listed =
+        roster::take_census(std::move(found), std::move(known), Seeds::Kind::api, wall_now());
     if (!overview.is_current()) {
         drop_overview(listed);
     }
     return listed;
 }
 
-bool has_other_member(const DiscoveredMember& member, const Contact& contact) {
+bool has_other_member(const RosterEntry& member, const Contact& contact) {
     return contact.response() != nullptr &&
            !codec::identity_mismatch(*contact.response(), member.scope.value_or(""),
                                      member.name.value_or(""), "")
@@ -58,8 +59,7 @@ SeedUse use_of(const Contact& seed, const roster::Members& published, const Cont
         });
         return reaches_member ? SeedUse::none : SeedUse::spare;
     }
-    const auto same =
-        std::ranges::find(published, seed.last_response->name, &DiscoveredMember::name);
+    const auto same = std::ranges::find(published, seed.last_response->name, &RosterEntry::name);
     if (same == published.end()) {
         return seed.response() != nullptr ? SeedUse::member : SeedUse::spare;
     }
@@ -80,7 +80,7 @@ SeedUse use_of(const Contact& seed, const roster::Members& published, const Cont
 std::optional<HostPort> postgres_behind(const Origin& seed, const Contact& contact,
                                         const roster::Members& known) {
     const auto name = contact.last_response ? contact.last_response->name : std::nullopt;
-    for (const DiscoveredMember& member : known) {
+    for (const RosterEntry& member : known) {
         if (member.name && member.postgres && (name ? member.name == name : member.api == seed)) {
             return member.postgres;
         }
@@ -91,18 +91,18 @@ std::optional<HostPort> postgres_behind(const Origin& seed, const Contact& conta
 }  // namespace
 
 SeedList list_by_seeds(const std::vector<Origin>& seeds, const OverviewNeeds& overview,
-                       const Discovery& known, const Contacts& contacts) {
+                       const RosterState& known, const Contacts& contacts) {
     SeedList list{published_members(overview, known), {}};
     list.discovery.source = to_string(Seeds::Kind::api);
     const roster::Members published = list.discovery.members;
     for (const Origin& seed : seeds) {
-        if (std::ranges::count(list.discovery.members, seed, &DiscoveredMember::api) > 0) {
+        if (std::ranges::count(list.discovery.members, seed, &RosterEntry::api) > 0) {
             continue;
         }
         const SeedUse use = use_of(contacts.at(seed), published, contacts);
         const auto postgres = postgres_behind(seed, contacts.at(seed), known.members);
         if (use == SeedUse::member) {
-            DiscoveredMember& member = list.discovery.members.emplace_back();
+            RosterEntry& member = list.discovery.members.emplace_back();
             member.api = seed;
             member.postgres = postgres;
         } else if (use == SeedUse::spare) {

@@ -1,9 +1,8 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "monitor/overview_needs.hpp"
 #include "topology/contacts.hpp"
-
-#include <patroni/discovery.hpp>
 
 #include <vector>
 
@@ -11,7 +10,7 @@ namespace patroni::monitoring {
 
 /// The members of a source of member URLs (`Seeds::api`).
 struct SeedList {
-    Discovery discovery;
+    Census discovery;
     /// Seeds that are no members of `discovery`, but can lead to one that this host does not reach.
     Addresses spare;
 };
@@ -21,6 +20,6 @@ struct SeedList {
 /// A seed that no member publishes is usually a host name or a load balancer. It counts as a member
 /// only if it is the only way to that member: a tunnel, or a primary without a member key.
 SeedList list_by_seeds(const std::vector<Origin>& seeds, const OverviewNeeds& overview,
-                       const Discovery& known, const topology::Contacts& contacts);
+                       const RosterState& known, const topology::Contacts& contacts);
 
 }  // namespace patroni::monitoring

@@ -12,7 +12,7 @@
 namespace patroni::roster {
 
 /// Sets each `name` to that of the container. Equal names get their host: "patroni@host1".
-void name_containers(Members& members);
+void name_containers(std::vector<DiscoveredMember>& members);
 
 /// Does the same within each cluster.
 class ContainerNames {
@@ -32,7 +32,7 @@ private:
         std::optional<Origin> api;
     };
 
-    static bool is_name_of(const DiscoveredMember& member, const Given& given);
+    static bool is_name_of(const RosterEntry& member, const Given& given);
 
     Lifetime lifetime_;
     std::map<std::string, Given> given_;  ///< By key.

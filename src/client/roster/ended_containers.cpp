@@ -1,5 +1,4 @@
 #include "roster/placement.hpp"
-#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <map>
@@ -16,8 +15,8 @@ public:
         : members_(members), observations_(observations), now_(now) {}
 
     void release_postgres_ports(const Members& skipped) {
-        std::multimap<HostPort, const DiscoveredMember*> users;
-        const auto add_ports = [&](const DiscoveredMember& member) {
+        std::multimap<HostPort, const RosterEntry*> users;
+        const auto add_ports = [&](const RosterEntry& member) {
             if (member.api) {
                 users.emplace(member.api->address, &member);
             }
@@ -28,8 +27,8 @@ public:
         std::ranges::for_each(members_, add_ports);
         std::ranges::for_each(skipped, add_ports);
         for (std::size_t index = 0; index < members_.size(); ++index) {
-            DiscoveredMember& member = members_[index];
-            if (!member.silent_since || !member.postgres) {
+            RosterEntry& member = members_[index];
+            if (!member.memory.silent_since || !member.postgres) {
                 continue;
             }
             const auto [begin, end] = users.equal_range(*member.postgres);
@@ -44,10 +43,9 @@ public:
     /// The strongest evidence comes first, because a container replaces only one.
     void find_replacements() {
         replace_where_equal(name_in_cluster, has_moved);
-        replace_where_equal([](const DiscoveredMember& member) { return member.registrator_id; },
+        replace_where_equal([](const RosterEntry& member) { return member.registrator_id; },
                             was_restarted);
-        replace_where_equal([](const DiscoveredMember& member) { return member.api; },
-                            was_listed_again);
+        replace_where_equal([](const RosterEntry& member) { return member.api; }, was_listed_again);
     }
 
     void release_api_ports() {
@@ -61,57 +59,59 @@ public:
     }
 
 private:
-    static bool is_later(const DiscoveredMember& other, const DiscoveredMember& silent) {
-        if (other.notes.responded_at) {
-            const bool is_new = !silent.notes.responded_at && (other.seen_at || other.silent_since);
-            return !is_new && other.notes.responded_at > silent.notes.responded_at;
+    static bool is_later(const RosterEntry& other, const RosterEntry& silent) {
+        if (other.memory.responded_at) {
+            const bool is_new =
+                !silent.memory.responded_at && (other.seen_at || other.memory.silent_since);
+            return !is_new && other.memory.responded_at > silent.memory.responded_at;
         }
         return silent.seen_at && !other.seen_at;
     }
 
     static std::tuple<std::optional<std::string>, std::string> name_in_cluster(
-        const DiscoveredMember& member) {
-        return {member.scope, member.notes.patroni_name};
+        const RosterEntry& member) {
+        return {member.scope, member.memory.patroni_name};
     }
 
-    static bool has_moved(const DiscoveredMember& old, const DiscoveredMember& next) {
-        const bool is_newer = !next.silent_since || (old.seen_at && !next.seen_at);
-        return is_newer && !old.notes.patroni_name.empty() &&
-               old.system_identifier == next.system_identifier;
+    static bool has_moved(const RosterEntry& old, const RosterEntry& next) {
+        const bool is_newer = !next.memory.silent_since || (old.seen_at && !next.seen_at);
+        return is_newer && !old.memory.patroni_name.empty() &&
+               old.memory.system_identifier == next.memory.system_identifier;
     }
 
-    static bool was_restarted(const DiscoveredMember& old, const DiscoveredMember& next) {
+    static bool was_restarted(const RosterEntry& old, const RosterEntry& next) {
         // In Consul's catalog, an ID is unique only on its host.
         const bool is_on_other_host = old.api && old.api->address.host != next.api->address.host;
         if (!old.seen_at || next.seen_at || is_on_other_host) {
             return false;
         }
-        const bool is_other = differ(old.system_identifier, next.system_identifier) &&
-                              differ(old.notes.patroni_name, next.notes.patroni_name);
+        const bool is_other = differ(old.memory.system_identifier, next.memory.system_identifier) &&
+                              differ(old.memory.patroni_name, next.memory.patroni_name);
         return !next.scope || (next.scope == old.scope && !is_other);
     }
 
     /// The container was renamed, or registrator has a new host name.
-    static bool was_listed_again(const DiscoveredMember& old, const DiscoveredMember& next) {
+    static bool was_listed_again(const RosterEntry& old, const RosterEntry& next) {
         if (!old.seen_at || next.seen_at) {
             return false;
         }
-        return next.scope == old.scope && old.system_identifier == next.system_identifier &&
-               !differ(old.notes.patroni_name, next.notes.patroni_name);
+        return next.scope == old.scope &&
+               old.memory.system_identifier == next.memory.system_identifier &&
+               !differ(old.memory.patroni_name, next.memory.patroni_name);
     }
 
     template <class ValueOf, class IsReplacement>
     void replace_where_equal(ValueOf value_of, IsReplacement is_replacement) {
-        std::multimap<decltype(value_of(members_.front())), DiscoveredMember*> ended;
+        std::multimap<decltype(value_of(members_.front())), RosterEntry*> ended;
         for (std::size_t index = 0; index < members_.size(); ++index) {
             // A PostgreSQL without its Patroni can be a second primary, so it must stay in sight.
-            if (members_[index].silent_since && members_[index].scope &&
+            if (members_[index].memory.silent_since && members_[index].scope &&
                 observations_[index].postgres_listens != true) {
                 ended.emplace(value_of(members_[index]), &members_[index]);
             }
         }
-        for (DiscoveredMember& next : members_) {
-            if (!next.api || next.is_forgotten || successors_.contains(&next)) {
+        for (RosterEntry& next : members_) {
+            if (!next.api || next.memory.is_forgotten || successors_.contains(&next)) {
                 continue;
             }
             const auto [begin, end] = ended.equal_range(value_of(next));
@@ -125,21 +125,20 @@ private:
     }
 
     /// The old entry stays without a cluster, as long as registrator has its stale key.
-    void replace(DiscoveredMember& old, DiscoveredMember& next) {
-        std::string unused_key = std::exchange(next.notes.key, old.notes.key);
+    void replace(RosterEntry& old, RosterEntry& next) {
+        std::string unused_key = std::exchange(next.memory.key, old.memory.key);
         if (!next.scope) {
             next.scope = old.scope;
-            next.system_identifier = old.system_identifier;
-            next.notes.patroni_name = old.notes.patroni_name;
-            next.notes.name_source = old.notes.name_source;
+            next.memory.system_identifier = old.memory.system_identifier;
+            next.memory.patroni_name = old.memory.patroni_name;
+            next.memory.name_source = old.memory.name_source;
         }
-        if (next.silent_since) {
-            next.notes.was_primary |= old.notes.was_primary;
-            next.notes.responded_at = std::max(next.notes.responded_at, old.notes.responded_at);
+        if (next.memory.silent_since) {
+            next.memory.was_primary |= old.memory.was_primary;
+            next.memory.responded_at = std::max(next.memory.responded_at, old.memory.responded_at);
         }
         old.scope.reset();
-        old.system_identifier.clear();
-        old.notes = {.key = std::move(unused_key)};
+        old.memory = {.key = std::move(unused_key), .silent_since = old.memory.silent_since};
         mark_forgotten(old, now_);
         successors_.insert(&next);
     }
@@ -147,17 +146,16 @@ private:
     Members& members_;
     Observations& observations_;
     WallTime now_;
-    std::set<const DiscoveredMember*> successors_;
+    std::set<const RosterEntry*> successors_;
 };
 
 }  // namespace
 
 void settle_ended_containers(Members& members, Observations& observations, const Members& skipped,
                              WallTime now) {
-    const bool has_silent_container =
-        std::ranges::any_of(members, [](const DiscoveredMember& member) {
-            return member.silent_since && topology::is_container(member);
-        });
+    const bool has_silent_container = std::ranges::any_of(members, [](const RosterEntry& member) {
+        return member.memory.silent_since && member.is_container();
+    });
     if (!has_silent_container) {
         return;
     }

@@ -1,7 +1,7 @@
 #include "roster/listing.hpp"
 
 #include "codec/gone_members.hpp"
-#include "topology/member_identity.hpp"
+#include "codec/public_members.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -17,36 +17,38 @@ namespace {
 constexpr std::chrono::minutes k_max_gap{1};
 
 /// The source says only where the member is. An address that it no longer has stays.
-void continue_entry(DiscoveredMember& member, DiscoveredMember&& known) {
+void continue_entry(RosterEntry& member, RosterEntry&& known) {
     member.scope = std::move(known.scope);
-    member.system_identifier = std::move(known.system_identifier);
-    member.led_by = std::move(known.led_by);
-    member.notes = std::move(known.notes);
-    member.is_forgotten = known.is_forgotten && !known.seen_at;
+    const bool may_be_new_container = known.seen_at && known.memory.silent_since;
+    member.memory = std::move(known.memory);
+    if (known.seen_at) {
+        member.memory.is_forgotten = false;
+    }
     if (member.postgres) {
-        member.notes.postgres_source = FactSource::none;
+        member.memory.postgres_source = FactSource::none;
     } else {
         member.postgres = std::move(known.postgres);
     }
-    if (known.seen_at && known.silent_since) {  // It can be a new container of another cluster.
-        member.notes.cluster_source = FactSource::none;
+    if (may_be_new_container) {
+        member.memory.cluster_source = FactSource::none;
     }
 }
 
 /// A tunnel can lead to another cluster than before, even to one of the same name.
 bool is_of_known_cluster(const ClusterOverview& overview, const Members& known) {
     return std::ranges::any_of(overview.members, [&](const PublishedMember& member) {
-        return member.api && std::ranges::count(known, member.api, &DiscoveredMember::api) > 0;
+        return member.api && std::ranges::count(known, member.api, &RosterEntry::api) > 0;
     });
 }
 
-void add_gone(Cluster& cluster, const DiscoveredMember& member) {
-    if (member.system_identifier.empty() || cluster.initialize == member.system_identifier) {
+void add_gone(Cluster& cluster, const RosterEntry& member) {
+    if (member.memory.system_identifier.empty() ||
+        cluster.initialize == member.memory.system_identifier) {
         codec::add_vanished(cluster.gone, member, cluster.leader);
     }
 }
 
-void add_gone(ClusterOverview& overview, const DiscoveredMember& member) {
+void add_gone(ClusterOverview& overview, const RosterEntry& member) {
     if (!overview.scope || !member.scope || overview.scope == member.scope) {
         const PublishedMember* leader = overview.leader();
         codec::add_vanished(overview.gone, member,
@@ -55,7 +57,7 @@ void add_gone(ClusterOverview& overview, const DiscoveredMember& member) {
 }
 
 /// A former leader without a member key may still run as a second primary.
-void query_former_leaders(Discovery& listed, WallTime now) {
+void query_former_leaders(Census& listed, WallTime now) {
     const auto add = [&](const std::optional<std::string>& scope,
                          const std::vector<GoneMember>& all) {
         for (const GoneMember& gone : all) {
@@ -73,17 +75,17 @@ void query_former_leaders(Discovery& listed, WallTime now) {
 }
 
 /// `GET /cluster` reports every member without the lock as a replica, so only a response counts.
-void set_cluster_and_leader(DiscoveredMember& member, const Discovery& polled,
+void set_cluster_and_leader(RosterEntry& member, const Census& polled,
                             const Result<MemberStatus>& response) {
     const auto cluster = polled.clusters.find(member.scope.value_or(""));
     if (cluster != polled.clusters.end()) {
-        member.led_by = codec::leader_of(cluster->second, member.name.value_or(""));
-        member.system_identifier = cluster->second.initialize.value_or("");
+        member.memory.led_by = codec::leader_of(cluster->second, member.name.value_or(""));
+        member.memory.system_identifier = cluster->second.initialize.value_or("");
     } else if (response && polled.seed_overview && polled.seed_overview->leader() != nullptr) {
-        member.led_by = polled.seed_overview->leader()->name;
+        member.memory.led_by = polled.seed_overview->leader()->name;
     }
     if (response && response->role == Role::primary) {
-        member.led_by = member.name.value_or("");
+        member.memory.led_by = member.name.value_or("");
     }
 }
 
@@ -113,51 +115,57 @@ std::string make_key() {
     return std::to_string(++last);
 }
 
-Discovery with_keys(Discovery known, Seeds::Kind source) {
+RosterState adopt(Discovery known, Seeds::Kind source) {
+    RosterState state = to_roster_state(std::move(known));
+    add_keys(state.members, source);
+    return state;
+}
+
+void add_keys(Members& members, Seeds::Kind source) {
     if (!lists_addresses(source)) {
-        std::erase_if(known.members, topology::is_found_by_address);  // They are of another source.
-        return known;
+        std::erase_if(members, &RosterEntry::is_found_by_address);  // They are of another source.
+        return;
     }
-    std::map<std::optional<std::string>, std::vector<DiscoveredMember*>> primaries;
-    for (DiscoveredMember& member : known.members) {
-        if (topology::is_found_by_address(member) || !member.api) {
+    std::map<std::optional<std::string>, std::vector<RosterEntry*>> primaries;
+    for (RosterEntry& member : members) {
+        if (member.is_found_by_address() || !member.api) {
             continue;
         }
-        if (topology::was_primary(member)) {
+        if (member.was_primary()) {
             primaries[member.scope].push_back(&member);
         }
-        member.notes.key = make_key();
-        member.led_by.clear();  // It is the name of a container.
+        member.memory.key = make_key();
+        member.memory.led_by.clear();  // It is the name of a container.
         if (source == Seeds::Kind::registrator && member.registrator_id.empty()) {
             member.registrator_id = member.alias = member.display_name();
         }
     }
-    for (const auto& [scope, members] : primaries) {
-        members.front()->notes.was_primary = members.size() == 1;  // Or they have the same name.
+    for (const auto& [scope, of_scope] : primaries) {
+        of_scope.front()->memory.was_primary = of_scope.size() == 1;  // Or they have the same name.
     }
-    return known;
 }
 
-void add_known(Discovery& listed, Discovery known, Seeds::Kind source, WallTime now) {
-    listed = with_keys(std::move(listed), source);
+Census take_census(Discovery found, RosterState known, Seeds::Kind source, WallTime now) {
+    Census listed = to_census(std::move(found));
+    add_keys(listed.members, source);
     listed.found_at = now;
     listed.promotions_due = std::move(known.promotions_due);
     const bool is_in_overview =
         listed.seed_overview && is_of_known_cluster(*listed.seed_overview, known.members);
     const bool is_recent = now - known.found_at < k_max_gap;
-    const auto on_match = [&](DiscoveredMember& member, DiscoveredMember&& before) {
-        if (is_recent && member.api == before.api) {
-            member.silent_since = before.silent_since;
-        }
+    const auto on_match = [&](RosterEntry& member, RosterEntry&& before) {
+        const bool is_continued = is_recent && member.api == before.api;
+        const auto silent_since = is_continued ? before.memory.silent_since : std::nullopt;
         if (lists_addresses(source)) {
             continue_entry(member, std::move(before));
         }
+        member.memory.silent_since = silent_since;
     };
-    for (DiscoveredMember& missing :
+    for (RosterEntry& missing :
          match_members(listed.members, std::move(known.members), known.found_at, now, on_match)) {
         const auto cluster = listed.clusters.find(missing.scope.value_or(""));
-        if (source == Seeds::Kind::registrator && topology::is_container(missing)) {
-            if (missing.is_forgotten) {  // A dead host would delay each round.
+        if (source == Seeds::Kind::registrator && missing.is_container()) {
+            if (missing.memory.is_forgotten) {  // A dead host would delay each round.
                 missing.api.reset();
                 missing.postgres.reset();
             }
@@ -169,41 +177,43 @@ void add_known(Discovery& listed, Discovery known, Seeds::Kind source, WallTime 
         }
     }
     query_former_leaders(listed, now);
+    return listed;
 }
 
-DiscoveredMember as_missing(const GoneMember& gone, const std::optional<std::string>& scope,
-                            WallTime now) {
+RosterEntry as_missing(const GoneMember& gone, const std::optional<std::string>& scope,
+                       WallTime now) {
     return {.name = gone.name,
             .scope = scope,
             .api = gone.api,
             .postgres = gone.postgres,
-            .registrator = {},
+
             .seen_at = now};
 }
 
-Discovery recall(Discovery known) {
-    std::erase_if(known.members, [](const DiscoveredMember& member) {
-        return member.is_forgotten && member.seen_at && !topology::is_container(member);
+Census recall(RosterState known) {
+    std::erase_if(known.members, [](const RosterEntry& member) {
+        return member.memory.is_forgotten && member.seen_at && !member.is_container();
     });
-    for (DiscoveredMember& member : known.members) {
-        if (!topology::is_container(member)) {
+    for (RosterEntry& member : known.members) {
+        if (!member.is_container()) {
             member.seen_at.reset();  // It may have a member key again.
         }
     }
-    known.is_remembered = true;
-    return known;
+    Census recalled{std::move(known)};
+    recalled.is_remembered = true;
+    return recalled;
 }
 
-Discovery learned_from(const Discovery& polled,
-                       const std::vector<topology::Observation>& observations) {
-    Discovery learned;
+RosterState learned_from(const Census& polled,
+                         const std::vector<topology::Observation>& observations) {
+    RosterState learned;
     learned.found_at = polled.found_at;
     learned.store = polled.store;
     learned.members.reserve(polled.members.size());
     const auto scope_of_all = reported_scope(observations);
     for (std::size_t index = 0; index < polled.members.size(); ++index) {
-        DiscoveredMember member = polled.members[index];
-        if (topology::is_found_by_address(member)) {
+        RosterEntry member = polled.members[index];
+        if (member.is_found_by_address()) {
             learned.members.push_back(std::move(member));
             continue;
         }
@@ -212,7 +222,7 @@ Discovery learned_from(const Discovery& polled,
         }
         const topology::Observation& seen = observations[index];
         if (seen.answer) {
-            member.notes.responded_at = seen.at;
+            member.memory.responded_at = seen.at;
         }
         if (!member.scope && member.name) {
             member.scope = scope_of_all;
@@ -225,7 +235,7 @@ Discovery learned_from(const Discovery& polled,
         for (const GoneMember& gone : cluster.gone) {
             if (gone.api && codec::is_key(gone.named_in)) {
                 learned.members.push_back(as_missing(gone, scope, polled.found_at));
-                learned.members.back().system_identifier = cluster.initialize.value_or("");
+                learned.members.back().memory.system_identifier = cluster.initialize.value_or("");
             }
         }
     }

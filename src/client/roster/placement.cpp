@@ -2,7 +2,6 @@
 
 #include "codec/member_decoder.hpp"
 #include "roster/listing.hpp"
-#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <map>
@@ -26,16 +25,16 @@ Observation other_responds(WallTime at) {
 }
 
 /// A new system identifier alone is no other member, because `pg_upgrade` makes one.
-bool is_other_member(const DiscoveredMember& member, const MemberStatus& response) {
+bool is_other_member(const RosterEntry& member, const MemberStatus& response) {
     return differ(member.scope.value_or(""), response.scope) ||
-           (differ(member.system_identifier, response.system_identifier.value_or("")) &&
-            differ(member.notes.patroni_name, response.name.value_or("")));
+           (differ(member.memory.system_identifier, response.system_identifier.value_or("")) &&
+            differ(member.memory.patroni_name, response.name.value_or("")));
 }
 
 /// Recognizes a running container at two addresses of its host, as after a change of `-ip`.
 using Instance = std::tuple<std::string, std::uint16_t, std::optional<std::string>, std::string>;
 
-std::optional<Instance> instance_of(const DiscoveredMember& member, const Observation& seen) {
+std::optional<Instance> instance_of(const RosterEntry& member, const Observation& seen) {
     if (!seen.answer || !seen.answer->postmaster_start_time) {
         return std::nullopt;
     }
@@ -45,9 +44,7 @@ std::optional<Instance> instance_of(const DiscoveredMember& member, const Observ
 
 /// A container that is no longer listed counts only if its response is its own.
 void reject_other_responses(Members& members, Observations& observations) {
-    const auto is_unlisted = [](const DiscoveredMember& member) {
-        return member.seen_at.has_value();
-    };
+    const auto is_unlisted = [](const RosterEntry& member) { return member.seen_at.has_value(); };
     if (std::ranges::none_of(members, is_unlisted)) {
         return;
     }
@@ -61,7 +58,7 @@ void reject_other_responses(Members& members, Observations& observations) {
     }
     running.erase(std::nullopt);
     for (std::size_t index = 0; index < members.size(); ++index) {
-        DiscoveredMember& member = members[index];
+        RosterEntry& member = members[index];
         Observation& seen = observations[index];
         if (!is_unlisted(member)) {
             continue;
@@ -69,43 +66,41 @@ void reject_other_responses(Members& members, Observations& observations) {
         const bool is_stranger =
             seen.answer &&
             !codec::identity_mismatch(*seen.answer, member.scope.value_or(""),
-                                      member.notes.patroni_name, member.system_identifier)
+                                      member.memory.patroni_name, member.memory.system_identifier)
                  .empty();
         if (!member.api || listed.contains(*member.api) || is_stranger ||
             running.contains(instance_of(member, seen))) {
             seen = other_responds(seen.at);
-            member.silent_since = member.silent_since.value_or(seen.at);
+            member.memory.silent_since = member.memory.silent_since.value_or(seen.at);
         }
     }
 }
 
-void start_as_new_member(DiscoveredMember& member) {
-    if (member.notes.postgres_source != FactSource::none) {
+void start_as_new_member(RosterEntry& member) {
+    if (member.memory.postgres_source != FactSource::none) {
         member.postgres.reset();
     }
-    member.notes = {.key = make_key()};
-    member.system_identifier.clear();
-    member.led_by.clear();
+    member.memory = {.key = make_key()};
 }
 
-void note_response(DiscoveredMember& member, const MemberStatus& response, WallTime at) {
+void note_response(RosterEntry& member, const MemberStatus& response, WallTime at) {
     if (!response.scope.empty()) {
         member.scope = response.scope;
-        member.notes.cluster_source = FactSource::live;
+        member.memory.cluster_source = FactSource::live;
     }
     if (response.system_identifier) {
-        member.system_identifier = *response.system_identifier;
+        member.memory.system_identifier = *response.system_identifier;
     }
     if (response.name) {
-        member.notes.patroni_name = *response.name;
-        member.notes.name_source = FactSource::live;
+        member.memory.patroni_name = *response.name;
+        member.memory.name_source = FactSource::live;
     }
-    member.notes.was_primary = response.role == Role::primary;
-    if (member.notes.was_primary) {
-        member.led_by.clear();
+    member.memory.was_primary = response.role == Role::primary;
+    if (member.memory.was_primary) {
+        member.memory.led_by.clear();
     }
-    member.notes.responded_at = at;
-    member.is_forgotten = false;
+    member.memory.responded_at = at;
+    member.memory.is_forgotten = false;
 }
 
 // Records
@@ -133,12 +128,14 @@ public:
     }
 
     /// Returns nullptr unless exactly one record fits.
-    const Record* find(const DiscoveredMember& member) const {
-        const std::string& name = member.notes.patroni_name;
+    const Record* find(const RosterEntry& member) const {
+        const std::string& name = member.memory.patroni_name;
         // The address of a silent member may be that of a sibling by now.
-        const bool keeps_name = member.notes.name_source == FactSource::live || member.silent_since;
+        const bool keeps_name =
+            member.memory.name_source == FactSource::live || member.memory.silent_since;
         // Without data, it can be the first member of another cluster with the same names.
-        if (member.scope && !member.system_identifier.empty() && !name.empty() && keeps_name) {
+        if (member.scope && !member.memory.system_identifier.empty() && !name.empty() &&
+            keeps_name) {
             return find_in(by_name_, ScopeAndName(*member.scope, name), member);
         }
         const Record* found = find_in(by_api_, key_of(member.api->address), member);
@@ -156,13 +153,13 @@ private:
 
     template <class Key>
     static const Record* find_in(const std::multimap<Key, Record>& records, const Key& key,
-                                 const DiscoveredMember& member) {
+                                 const RosterEntry& member) {
         const Record* found = nullptr;
         const auto [begin, end] = records.equal_range(key);
         for (auto entry = begin; entry != end; ++entry) {
             const ClusterRecords& cluster = *entry->second.cluster;
             if ((member.scope && member.scope != cluster.scope) ||
-                differ(member.system_identifier, cluster.system_identifier)) {
+                differ(member.memory.system_identifier, cluster.system_identifier)) {
                 continue;
             }
             if (found != nullptr) {
@@ -178,23 +175,23 @@ private:
     std::multimap<Address, Record> by_postgres_;
 };
 
-void note_record(DiscoveredMember& member, const Record& record, FactSource source) {
+void note_record(RosterEntry& member, const Record& record, FactSource source) {
     if (!member.scope && !record.cluster->scope.empty()) {
         member.scope = record.cluster->scope;
-        member.notes.cluster_source = source;
+        member.memory.cluster_source = source;
     }
-    if (member.system_identifier.empty()) {
-        member.system_identifier = record.cluster->system_identifier;
+    if (member.memory.system_identifier.empty()) {
+        member.memory.system_identifier = record.cluster->system_identifier;
     }
-    if (member.notes.name_source != FactSource::live) {
-        member.notes.patroni_name = record.member->name;
-        member.notes.name_source = source;
+    if (member.memory.name_source != FactSource::live) {
+        member.memory.patroni_name = record.member->name;
+        member.memory.name_source = source;
     }
-    if (member.silent_since && record.cluster->leader == record.member->name) {
-        member.notes.was_primary = true;
-        member.led_by.clear();
-    } else if (!member.silent_since && !member.notes.was_primary) {
-        member.led_by = record.cluster->leader;
+    if (member.memory.silent_since && record.cluster->leader == record.member->name) {
+        member.memory.was_primary = true;
+        member.memory.led_by.clear();
+    } else if (!member.memory.silent_since && !member.memory.was_primary) {
+        member.memory.led_by = record.cluster->leader;
     }
 }
 
@@ -204,24 +201,24 @@ void place_by_responses(Members& members, Observations& observations) {
     reject_other_responses(members, observations);
     Members ended;
     for (std::size_t index = 0; index < members.size(); ++index) {
-        DiscoveredMember& member = members[index];
+        RosterEntry& member = members[index];
         const Observation& seen = observations[index];
         if (!seen.answer) {
             continue;
         }
         if (is_other_member(member, *seen.answer)) {
-            if (topology::is_container(member) && member.notes.responded_at) {
+            if (member.is_container() && member.memory.responded_at) {
                 ended.push_back(member);
-                ended.back().seen_at = member.notes.responded_at;
-                ended.back().silent_since = seen.at;
+                ended.back().seen_at = member.memory.responded_at;
+                ended.back().memory.silent_since = seen.at;
                 ended.back().api.reset();
             }
             start_as_new_member(member);
         }
         note_response(member, *seen.answer, seen.at);
     }
-    for (DiscoveredMember& member : ended) {
-        observations.push_back(other_responds(*member.silent_since));
+    for (RosterEntry& member : ended) {
+        observations.push_back(other_responds(*member.memory.silent_since));
         members.push_back(std::move(member));
     }
 }
@@ -229,16 +226,17 @@ void place_by_responses(Members& members, Observations& observations) {
 void place_by_records(Members& members, const std::vector<ClusterRecords>& clusters,
                       FactSource source, PublishedAddress postgres) {
     const RecordIndex index(clusters);
-    for (DiscoveredMember& member : members) {
-        const Record* record = member.api && !member.is_forgotten ? index.find(member) : nullptr;
+    for (RosterEntry& member : members) {
+        const Record* record =
+            member.api && !member.memory.is_forgotten ? index.find(member) : nullptr;
         if (record == nullptr) {
             continue;
         }
         note_record(member, *record, source);
-        const bool is_listed = member.postgres && member.notes.postgres_source == FactSource::none;
+        const bool is_listed = member.postgres && member.memory.postgres_source == FactSource::none;
         if (postgres == PublishedAddress::used && !is_listed && record->member->postgres) {
             member.postgres = record->member->postgres;
-            member.notes.postgres_source = source;
+            member.memory.postgres_source = source;
         }
     }
 }

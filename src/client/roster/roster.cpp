@@ -3,6 +3,7 @@
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
 #include "codec/member_names.hpp"
+#include "codec/public_members.hpp"
 #include "topology/member_identity.hpp"
 
 #include <algorithm>
@@ -13,12 +14,12 @@
 namespace patroni::roster {
 namespace {
 
-bool can_be_forgotten(const DiscoveredMember& member) {
+bool can_be_forgotten(const RosterEntry& member) {
     // A container that is not listed can still respond.
-    return member.silent_since || (member.seen_at && !topology::is_found_by_address(member));
+    return member.memory.silent_since || (member.seen_at && !member.is_found_by_address());
 }
 
-bool is_meant(const DiscoveredMember& member, std::string_view name, std::string_view scope) {
+bool is_meant(const RosterEntry& member, std::string_view name, std::string_view scope) {
     if (!scope.empty() && member.scope && !codec::matches_scope(*member.scope, scope)) {
         return false;
     }
@@ -28,14 +29,14 @@ bool is_meant(const DiscoveredMember& member, std::string_view name, std::string
 /// `members` have one scope. Returns false if a container of each system identifier responds.
 bool forget_silent_clusters(Members& members, WallTime now) {
     std::set<std::string> running;
-    for (const DiscoveredMember& member : members) {
-        if (topology::is_container(member) && !member.silent_since) {
-            running.insert(member.system_identifier);
+    for (const RosterEntry& member : members) {
+        if (member.is_container() && !member.memory.silent_since) {
+            running.insert(member.memory.system_identifier);
         }
     }
     bool has_forgotten = false;
-    for (DiscoveredMember& member : members) {
-        if (topology::is_container(member) && !running.contains(member.system_identifier)) {
+    for (RosterEntry& member : members) {
+        if (member.is_container() && !running.contains(member.memory.system_identifier)) {
             mark_forgotten(member, now);
             has_forgotten = true;
         }
@@ -43,10 +44,10 @@ bool forget_silent_clusters(Members& members, WallTime now) {
     return has_forgotten;
 }
 
-Error several_are_meant(std::string_view name, const std::vector<DiscoveredMember*>& members) {
+Error several_are_meant(std::string_view name, const std::vector<RosterEntry*>& members) {
     std::vector<codec::MemberNames> choices;
     choices.reserve(members.size());
-    for (const DiscoveredMember* member : members) {
+    for (const RosterEntry* member : members) {
         choices.push_back(codec::all_names(*member));
     }
     Error error = codec::ambiguous_name(name, choices);
@@ -58,23 +59,19 @@ Error several_are_meant(std::string_view name, const std::vector<DiscoveredMembe
 
 }  // namespace
 
-Roster::Roster(Discovery known) {
+Roster::Roster(RosterState known) {
     set(std::move(known));
 }
 
-void Roster::set(Discovery known) {
+void Roster::set(RosterState known) {
     by_scope_.clear();
-    for (DiscoveredMember& member : std::exchange(known.members, {})) {
+    for (RosterEntry& member : std::exchange(known.members, {})) {
         Members& siblings = by_scope_[member.scope.value_or("")];
         siblings.push_back(std::move(member));
     }
     std::erase_if(known.configs,
                   [this](const auto& config) { return !by_scope_.contains(config.first); });
-    // Published values would look new later.
-    facts_.found_at = known.found_at;
-    facts_.configs = std::move(known.configs);
-    facts_.store = std::move(known.store);
-    facts_.promotions_due = std::move(known.promotions_due);
+    facts_ = std::move(known);
 }
 
 std::size_t Roster::size() const {
@@ -85,9 +82,9 @@ std::size_t Roster::size() const {
     return count;
 }
 
-Discovery Roster::known() const {
+RosterState Roster::known() const {
     const std::lock_guard lock(mutex_);
-    Discovery known = facts_;
+    RosterState known = facts_;
     known.members.reserve(size());
     for (const auto& [scope, members] : by_scope_) {
         known.members.insert(known.members.end(), members.begin(), members.end());
@@ -103,7 +100,7 @@ Members Roster::members_of(const std::string& scope) const {
 
 Members Roster::missing(const std::string& scope) const {
     Members members = members_of(scope);
-    std::erase_if(members, [](const DiscoveredMember& member) { return !member.seen_at; });
+    std::erase_if(members, [](const RosterEntry& member) { return !member.seen_at; });
     return members;
 }
 
@@ -124,9 +121,9 @@ Value Roster::config_of(const std::string& scope) const {
     return found != facts_.configs.end() ? found->second : Value();
 }
 
-void Roster::remember(Discovery found) {
+void Roster::remember(RosterState found) {
     const std::lock_guard lock(mutex_);
-    Discovery before = std::exchange(facts_, {});
+    RosterState before = std::exchange(facts_, {});
     before.members.reserve(size());
     for (auto& [scope, members] : std::exchange(by_scope_, {})) {
         std::ranges::move(members, std::back_inserter(before.members));
@@ -145,8 +142,8 @@ void Roster::on_report(const StatusReport& report) {
         for (const MemberHealth& row : cluster.members) {
             if (!row.observed_at && row.discovered.name &&
                 !topology::is_found_by_address(row.discovered)) {
-                DiscoveredMember& absent = absent_.emplace_back(row.discovered);
-                absent.notes.patroni_name = *std::exchange(absent.name, row.name);
+                RosterEntry& absent = absent_.emplace_back(to_entry(row.discovered));
+                absent.memory.patroni_name = *std::exchange(absent.name, row.name);
                 absent.scope = cluster.scope;
             }
         }
@@ -161,9 +158,8 @@ void Roster::on_cluster(const Cluster& cluster, WallTime now) {
                           .scope = cluster.scope,
                           .api = member.api,
                           .postgres = member.postgres,
-                          .registrator = {},
-                          .led_by = codec::leader_of(cluster, member.name),
-                          .system_identifier = cluster.initialize.value_or("")});
+                          .memory = {.system_identifier = cluster.initialize.value_or(""),
+                                     .led_by = codec::leader_of(cluster, member.name)}});
     }
     const std::lock_guard lock(mutex_);
     Members& members = by_scope_[cluster.scope];
@@ -182,23 +178,23 @@ void Roster::on_cluster_removed(const std::string& scope) {
 
 Result<bool> Roster::forget(std::string_view name, std::string_view scope, WallTime now) {
     const std::lock_guard lock(mutex_);
-    std::vector<DiscoveredMember*> meant;
+    std::vector<RosterEntry*> meant;
     std::set<std::pair<std::string, std::string>> reported;
-    for (DiscoveredMember& absent : absent_) {
+    for (RosterEntry& absent : absent_) {
         if (is_meant(absent, name, scope)) {
             meant.push_back(&absent);
-            reported.emplace(*absent.scope, absent.notes.patroni_name);
+            reported.emplace(*absent.scope, absent.memory.patroni_name);
         }
     }
     bool is_already_forgotten = false;
     for (auto& [own_scope, members] : by_scope_) {
-        for (DiscoveredMember& member : members) {
-            const bool is_reported = !topology::is_found_by_address(member) &&
+        for (RosterEntry& member : members) {
+            const bool is_reported = !member.is_found_by_address() &&
                                      reported.contains({own_scope, member.name.value_or("")});
             if (is_reported || !is_meant(member, name, scope)) {
                 continue;
             }
-            if (member.is_forgotten) {
+            if (member.memory.is_forgotten) {
                 is_already_forgotten = true;
             } else if (can_be_forgotten(member)) {
                 meant.push_back(&member);
@@ -214,9 +210,9 @@ Result<bool> Roster::forget(std::string_view name, std::string_view scope, WallT
     if (meant.size() > 1) {
         return several_are_meant(name, meant);
     }
-    DiscoveredMember& member = *meant.front();
+    RosterEntry& member = *meant.front();
     mark_forgotten(
-        reported.empty() ? member : entry_of(member.notes.patroni_name, *member.scope, now), now);
+        reported.empty() ? member : entry_of(member.memory.patroni_name, *member.scope, now), now);
     return true;
 }
 
@@ -226,19 +222,14 @@ void Roster::forget_in_dcs(const std::string& name, const std::string& scope, Wa
 }
 
 /// A slot or the history can name a member that was never listed.
-DiscoveredMember& Roster::entry_of(const std::string& name, const std::string& scope,
-                                   WallTime now) {
+RosterEntry& Roster::entry_of(const std::string& name, const std::string& scope, WallTime now) {
     Members& members = by_scope_[scope];
-    for (DiscoveredMember& member : members) {
-        if (member.name == name && !topology::is_found_by_address(member)) {
+    for (RosterEntry& member : members) {
+        if (member.name == name && !member.is_found_by_address()) {
             return member;
         }
     }
-    DiscoveredMember& added = members.emplace_back();
-    added.name = name;
-    added.scope = scope;
-    added.seen_at = now;
-    return added;
+    return members.emplace_back(RosterEntry{.name = name, .scope = scope, .seen_at = now});
 }
 
 }  // namespace patroni::roster

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "roster/merge.hpp"
 
-#include <patroni/discovery.hpp>
 #include <patroni/result.hpp>
 #include <patroni/status.hpp>
 
@@ -23,9 +23,9 @@ namespace patroni::roster {
 /// No I/O and no clock. Thread-safe.
 class Roster {
 public:
-    explicit Roster(Discovery known = {});
+    explicit Roster(RosterState known = {});
 
-    Discovery known() const;
+    RosterState known() const;
     Members members_of(const std::string& scope) const;
     /// Those of a cluster that the source no longer lists, including the forgotten ones.
     Members missing(const std::string& scope) const;
@@ -34,7 +34,7 @@ public:
     Value config_of(const std::string& scope) const;
 
     /// Adds the result of a round, or of another roster.
-    void remember(Discovery found);
+    void remember(RosterState found);
     /// Notes which members can be forgotten, and which promotions are due.
     void on_report(const StatusReport& report);
     void on_cluster(const Cluster& cluster, WallTime now);
@@ -46,12 +46,12 @@ public:
     void forget_in_dcs(const std::string& name, const std::string& scope, WallTime now);
 
 private:
-    void set(Discovery known);
+    void set(RosterState known);
     std::size_t size() const;
-    DiscoveredMember& entry_of(const std::string& name, const std::string& scope, WallTime now);
+    RosterEntry& entry_of(const std::string& name, const std::string& scope, WallTime now);
 
     mutable std::mutex mutex_;
-    Discovery facts_;  ///< All but the members.
+    RosterState facts_;  ///< All but the members.
     std::map<std::string, Members> by_scope_;
     /// Members without a response in the last report, which have their name from Patroni.
     Members absent_;

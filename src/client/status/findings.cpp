@@ -22,10 +22,10 @@ void place_members(const Findings& found) {
         if (!answer.overview) {
             continue;
         }
-        const DiscoveredMember& sender = found.discovery.members[answer.member];
+        const RosterEntry& sender = found.discovery.members[answer.member];
         const PublishedMember* leader = answer.overview->leader();
         records.push_back({.scope = sender.scope.value_or(""),
-                           .system_identifier = sender.system_identifier,
+                           .system_identifier = sender.memory.system_identifier,
                            .leader = leader != nullptr ? leader->name : "",
                            .members = &answer.overview->members});
     }
@@ -40,19 +40,20 @@ void place_members(const Findings& found) {
 /// matters until then.
 void drop_forgotten_records(const Findings& found) {
     std::set<std::tuple<std::optional<std::string>, std::string, std::string>> forgotten;
-    for (const DiscoveredMember& member : found.discovery.members) {
-        if (member.is_forgotten) {
-            forgotten.emplace(member.scope, member.system_identifier, member.notes.patroni_name);
+    for (const RosterEntry& member : found.discovery.members) {
+        if (member.memory.is_forgotten) {
+            forgotten.emplace(member.scope, member.memory.system_identifier,
+                              member.memory.patroni_name);
         }
     }
     for (topology::OverviewAnswer& answer : found.overviews) {
         if (forgotten.empty() || !answer.overview) {
             continue;
         }
-        const DiscoveredMember& sender = found.discovery.members[answer.member];
+        const RosterEntry& sender = found.discovery.members[answer.member];
         std::erase_if(answer.overview->members, [&](const PublishedMember& record) {
             return record.role == Role::replica &&
-                   forgotten.contains({sender.scope, sender.system_identifier, record.name});
+                   forgotten.contains({sender.scope, sender.memory.system_identifier, record.name});
         });
     }
 }
@@ -61,7 +62,7 @@ void remember_members(const Findings& found, roster::Roster& roster) {
     if (found.discovery.is_remembered && !roster::lists_addresses(found.source)) {
         return;
     }
-    Discovery learned = roster::learned_from(found.discovery, found.observations);
+    RosterState learned = roster::learned_from(found.discovery, found.observations);
     learned.members.insert(learned.members.end(), found.skipped.begin(), found.skipped.end());
     roster.remember(std::move(learned));
 }

@@ -1,12 +1,12 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "roster/container_names.hpp"
 #include "roster/placement.hpp"
 #include "roster/roster.hpp"
 #include "status/key_search.hpp"
 #include "topology/status_report.hpp"
 
-#include <patroni/discovery.hpp>
 #include <patroni/seeds.hpp>
 
 #include <vector>
@@ -16,7 +16,7 @@ namespace patroni {
 /// What the source and the members have returned to a status or a Monitor.
 struct Findings {
     Seeds::Kind source;
-    Discovery& discovery;
+    Census& discovery;
     roster::Observations& observations;  ///< One for each member.
     std::vector<topology::OverviewAnswer>& overviews;
     const std::vector<Discovery>& stored;  ///< Patroni's keys beside those of registrator.

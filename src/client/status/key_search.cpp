@@ -8,20 +8,20 @@
 
 namespace patroni {
 
-std::vector<Seeds> KeySearch::sources(const Seeds& registrator, const Discovery& polled,
+std::vector<Seeds> KeySearch::sources(const Seeds& registrator, const Census& polled,
                                       const roster::Observations& observations,
                                       const std::vector<std::size_t>& members, bool needs_names) {
     const auto earlier = std::exchange(sought_, {});
     std::set<std::string> scopes;  // An empty one: any.
     for (const std::size_t index : members) {
-        const DiscoveredMember& member = polled.members[index];
+        const RosterEntry& member = polled.members[index];
         const auto& response = observations[index].answer;
         const bool lacks_name = response && !topology::has_cluster_route(*response) &&
-                                member.notes.patroni_name.empty();
+                                member.memory.patroni_name.empty();
         if (!lacks_name && member.scope) {
             continue;
         }
-        const std::pair question(member.notes.key, response.has_value());
+        const std::pair question(member.memory.key, response.has_value());
         sought_.insert(question);
         if (!earlier.contains(question) || (lacks_name && needs_names)) {
             scopes.insert(member.scope.value_or(""));
@@ -58,10 +58,10 @@ void KeySearch::on_read(const Result<Discovery>& stored) {
     }
 }
 
-bool KeySearch::has_stopped_cluster_beside(const std::vector<DiscoveredMember>& members) const {
+bool KeySearch::has_stopped_cluster_beside(const std::vector<RosterEntry>& members) const {
     std::set<std::string> others = stopped_;
     bool has_placed_member = false;
-    for (const DiscoveredMember& member : members) {
+    for (const RosterEntry& member : members) {
         if (member.scope) {
             has_placed_member = true;
             others.erase(*member.scope);

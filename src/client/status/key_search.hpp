@@ -1,8 +1,8 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "roster/placement.hpp"
 
-#include <patroni/discovery.hpp>
 #include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
 
@@ -20,13 +20,13 @@ class KeySearch {
 public:
     /// Returns the sources to read now. `members` are the indices of those that matter. A change
     /// `needs_names` enough to look in every round.
-    std::vector<Seeds> sources(const Seeds& registrator, const Discovery& polled,
+    std::vector<Seeds> sources(const Seeds& registrator, const Census& polled,
                                const roster::Observations& observations,
                                const std::vector<std::size_t>& members, bool needs_names);
     void on_read(const Result<Discovery>& stored);
 
     /// True if a cluster without member keys is none of these. Any silent container can be its own.
-    bool has_stopped_cluster_beside(const std::vector<DiscoveredMember>& members) const;
+    bool has_stopped_cluster_beside(const std::vector<RosterEntry>& members) const;
 
 private:
     std::set<std::pair<std::string, bool>> sought_;  ///< Keys, and whether the member responded.

@@ -42,7 +42,7 @@ bool may_report_itself(const Seeds& seeds, const Error& error) {
 /// Returns the members without a member key that a primary still lists as synchronous standbys, and
 /// whose port was not checked. The pointers are into `discovery`.
 std::vector<GoneMember*> awaited_gone_members(
-    Discovery& discovery, const std::vector<topology::Observation>& observations) {
+    Census& discovery, const std::vector<topology::Observation>& observations) {
     std::vector<GoneMember*> awaited;
     const auto add_from = [&](std::vector<GoneMember>& all, std::string_view scope) {
         for (GoneMember& gone : all) {
@@ -145,20 +145,20 @@ void MemberPoll::on_discovery(Result<Discovery> result) {
 }
 
 void MemberPoll::poll(Result<Discovery> listed) {
-    Discovery known = known_members();
-    if (!listed) {
-        source_error_ = listed.error();
-        listed = fall_back_to(known, std::move(listed).error());
-    }
-    if (!listed) {
-        return end(std::move(listed).error());
-    }
-    discovery_ = std::move(*listed);
-    if (!discovery_.is_remembered) {
+    RosterState known = known_members();
+    if (listed) {
         if (request_.store != nullptr) {
             request_.store->find_nodes();
         }
-        roster::add_known(discovery_, std::move(known), request_.seeds.kind, wall_now());
+        discovery_ = roster::take_census(*std::move(listed), std::move(known), request_.seeds.kind,
+                                         wall_now());
+    } else {
+        source_error_ = listed.error();
+        auto recalled = fall_back_to(known, std::move(listed).error());
+        if (!recalled) {
+            return end(std::move(recalled).error());
+        }
+        discovery_ = *std::move(recalled);
     }
     if (discovery_.seed) {
         add_unlisted_seeds();
@@ -166,16 +166,16 @@ void MemberPoll::poll(Result<Discovery> listed) {
     query_members();
 }
 
-Discovery MemberPoll::known_members() {
-    Discovery known = request_.roster->known();
+RosterState MemberPoll::known_members() {
+    RosterState known = request_.roster->known();
     if (request_.store != nullptr && codec::is_other_store(known.store, request_.store->known())) {
         return {};
     }
     if (wall_now() - known.found_at > k_max_leaderless_gap) {
         known.promotions_due.clear();
     }
-    for (const DiscoveredMember& member : known.members) {
-        if (member.silent_since && member.api) {
+    for (const RosterEntry& member : known.members) {
+        if (member.memory.silent_since && member.api) {
             were_silent_.insert(*member.api);
         }
     }
@@ -193,19 +193,19 @@ Error MemberPoll::source_too_slow(steady_clock::duration elapsed) const {
 
 /// Returns the members that the source listed last. If none are known, the seeds themselves are
 /// queried; otherwise returns `error`.
-Result<Discovery> MemberPoll::fall_back_to(const Discovery& known, Error error) {
-    const bool is_known = !std::ranges::all_of(known.members, &DiscoveredMember::is_forgotten);
+Result<Census> MemberPoll::fall_back_to(const RosterState& known, Error error) {
+    const bool is_known = known.expects_members();
     const bool knows_containers = is_known && request_.seeds.kind == Seeds::Kind::registrator;
     if (knows_containers && error.kind == ErrorKind::not_found) {
         // In Consul, a directory ends with its last key.
         Discovery empty = discovery::members_of_registrator(request_.seeds.directory, {}, {});
         empty.source = to_string(request_.seeds.kind);
-        return empty;
+        return roster::take_census(std::move(empty), known, request_.seeds.kind, wall_now());
     }
     if (!is_temporary(error.kind) || (!is_known && !may_report_itself(request_.seeds, error))) {
         return error;
     }
-    Discovery discovery = roster::recall(is_known ? known : Discovery());
+    Census discovery = roster::recall(is_known ? known : RosterState());
     discovery.source = to_string(request_.seeds.kind);
     const auto age =
         std::chrono::duration_cast<std::chrono::seconds>(wall_now() - discovery.found_at);
@@ -262,7 +262,7 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
     }
     const std::size_t next = std::min(count, first + std::max(k_min_batch, first / 8));
     for (std::size_t index = first; index < next; ++index) {
-        const DiscoveredMember& member = discovery_.members[index];
+        const RosterEntry& member = discovery_.members[index];
         if (const auto seen = member.api ? earlier_.find(*member.api) : earlier_.end();
             seen != earlier_.end()) {
             operations_.push_back(http_.wait(
@@ -298,7 +298,7 @@ rest::MemberAccess MemberPoll::access(std::size_t index, transport::SteadyTime d
             .is_polling = true};
 }
 
-std::optional<HostPort> MemberPoll::postgres_of(const DiscoveredMember& member) const {
+std::optional<HostPort> MemberPoll::postgres_of(const RosterEntry& member) const {
     if (member.postgres || !member.api) {
         return member.postgres;
     }
@@ -307,7 +307,7 @@ std::optional<HostPort> MemberPoll::postgres_of(const DiscoveredMember& member) 
 
 /// A single request to a member without a known problem needs no check. A program that is run again
 /// and again then blocks one thread at most, because `known` has the members that did not respond.
-bool MemberPoll::needs_hang_check(const DiscoveredMember& member) const {
+bool MemberPoll::needs_hang_check(const RosterEntry& member) const {
     const bool may_be_hung = (member.api && were_silent_.contains(*member.api)) || member.seen_at ||
                              discovery_.is_remembered;
     return (request_.is_repeated || may_be_hung) && !memory_.unchecked.contains(member.api);
@@ -315,7 +315,7 @@ bool MemberPoll::needs_hang_check(const DiscoveredMember& member) const {
 
 void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen) {
     memory_.unchecked.note(discovery_.members[index].api, seen.answer);
-    auto& silent_since = discovery_.members[index].silent_since;
+    auto& silent_since = discovery_.members[index].memory.silent_since;
     silent_since = seen.answer ? std::nullopt : std::optional(silent_since.value_or(seen.at));
     observations_[index] = std::move(seen);
     has_ended_[index] = true;

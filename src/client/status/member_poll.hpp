@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "discovery/discover.hpp"
 #include "rest/member_access.hpp"
 #include "status/observe_member.hpp"
@@ -9,7 +10,6 @@
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
-#include <patroni/discovery.hpp>
 
 #include <cstddef>
 #include <map>
@@ -52,8 +52,8 @@ public:
     /// `done` is still called.
     void cancel();
 
-    const Discovery& discovery() const noexcept { return discovery_; }
-    Discovery& discovery() noexcept { return discovery_; }
+    const Census& discovery() const noexcept { return discovery_; }
+    Census& discovery() noexcept { return discovery_; }
     /// Why the source did not list the members.
     const std::optional<Error>& source_error() const noexcept { return source_error_; }
     /// One for each member of the discovery: an error until the member responds.
@@ -72,15 +72,15 @@ private:
     void on_discovery(Result<Discovery> result);
     void poll(Result<Discovery> listed);
     Error source_too_slow(std::chrono::steady_clock::duration elapsed) const;
-    Result<Discovery> fall_back_to(const Discovery& known, Error error);
+    Result<Census> fall_back_to(const RosterState& known, Error error);
 
-    Discovery known_members();
+    RosterState known_members();
     void add_unlisted_seeds();
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);
-    std::optional<HostPort> postgres_of(const DiscoveredMember& member) const;
-    bool needs_hang_check(const DiscoveredMember& member) const;
+    std::optional<HostPort> postgres_of(const RosterEntry& member) const;
+    bool needs_hang_check(const RosterEntry& member) const;
     void on_observation(std::size_t index, topology::Observation&& seen);
     void check_gone_standbys();
     void check_replicas();
@@ -97,7 +97,7 @@ private:
     /// report its own state either.
     std::optional<Error> seed_error_;
     std::optional<Error> source_error_;
-    Discovery discovery_;
+    Census discovery_;
     std::vector<topology::Observation> observations_;
     std::vector<bool> has_ended_;
     std::size_t pending_ = 0;

@@ -144,8 +144,8 @@ milliseconds port_timeout_until(transport::SteadyTime deadline) {
     return std::clamp(left / 2, milliseconds(1), k_port_timeout);
 }
 
-PortDepth port_depth_for(const DiscoveredMember& member) {
-    const bool may_have_led = member.led_by.empty() || topology::was_primary(member);
+PortDepth port_depth_for(const RosterEntry& member) {
+    const bool may_have_led = member.memory.led_by.empty() || member.was_primary();
     return member.seen_at && may_have_led ? PortDepth::login : PortDepth::listener;
 }
 

@@ -1,10 +1,10 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "status/port_response.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/operation.hpp>
 #include <patroni/result.hpp>
 #include <patroni/url.hpp>
@@ -45,7 +45,7 @@ enum class PortDepth {
 std::chrono::milliseconds port_timeout_until(transport::SteadyTime deadline);
 
 /// A listening port is not a writable server. That matters for a former leader.
-PortDepth port_depth_for(const DiscoveredMember& member);
+PortDepth port_depth_for(const RosterEntry& member);
 
 /// Checks whether a PostgreSQL server listens at the address: it responds to a TLS request before
 /// the client logs in. No connection stays open, because its timeout is too short for a hang.

@@ -20,9 +20,8 @@ using topology::Observation;
 class ProgressCheck : public std::enable_shared_from_this<ProgressCheck> {
 public:
     ProgressCheck(transport::HttpClient& http, rest::MemberAccess access,
-                  const std::vector<DiscoveredMember>& members,
-                  std::vector<Observation>& observations, SamplesByAddress& samples,
-                  Callback<void()> done)
+                  const std::vector<RosterEntry>& members, std::vector<Observation>& observations,
+                  SamplesByAddress& samples, Callback<void()> done)
         : http_(http),
           access_(std::move(access)),
           members_(members),
@@ -100,7 +99,7 @@ private:
 
     transport::HttpClient& http_;
     rest::MemberAccess access_;
-    const std::vector<DiscoveredMember>& members_;
+    const std::vector<RosterEntry>& members_;
     std::vector<Observation>& observations_;
     SamplesByAddress& samples_;
     Callback<void()> done_;
@@ -114,7 +113,7 @@ private:
 }  // namespace
 
 Operation check_progress(transport::HttpClient& http, rest::MemberAccess access,
-                         const std::vector<DiscoveredMember>& members,
+                         const std::vector<RosterEntry>& members,
                          std::vector<Observation>& observations, SamplesByAddress& samples,
                          std::vector<ProgressQuestion> questions, Callback<void()> done) {
     const auto check = std::make_shared<ProgressCheck>(http, std::move(access), members,

@@ -1,12 +1,12 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "rest/member_access.hpp"
 #include "status/replica_samples.hpp"
 #include "topology/grouping.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/operation.hpp>
 
 #include <vector>
@@ -18,7 +18,7 @@ namespace patroni {
 /// `done`. The deadline of `access` can leave a result unknown. The references must live until
 /// then.
 Operation check_progress(transport::HttpClient& http, rest::MemberAccess access,
-                         const std::vector<DiscoveredMember>& members,
+                         const std::vector<RosterEntry>& members,
                          std::vector<topology::Observation>& observations,
                          SamplesByAddress& samples, std::vector<ProgressQuestion> questions,
                          Callback<void()> done);

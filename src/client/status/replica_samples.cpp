@@ -48,7 +48,7 @@ std::map<ScopeAndIdentifier, std::size_t> find_leaders(
 
 /// Patroni before 3.2 does not report its name, and only a DCS as the source supplies it.
 bool may_wait_for(const MemberStatus& primary, const MemberStatus& standby,
-                  const DiscoveredMember& member) {
+                  const RosterEntry& member) {
     if (std::ranges::none_of(primary.replication, topology::is_synchronous)) {
         return false;
     }
@@ -159,7 +159,7 @@ void ReplicaSamples::write_to(topology::MemberNotes& notes) const {
     }
 }
 
-std::vector<ProgressQuestion> sample_replicas(const std::vector<DiscoveredMember>& members,
+std::vector<ProgressQuestion> sample_replicas(const std::vector<RosterEntry>& members,
                                               std::vector<Observation>& observations,
                                               SamplesByAddress& samples, topology::SampleTime now) {
     const auto leaders = find_leaders(observations);

@@ -1,9 +1,8 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "topology/grouping.hpp"
 #include "topology/wal_movement.hpp"
-
-#include <patroni/discovery.hpp>
 
 #include <cstddef>
 #include <map>
@@ -54,7 +53,7 @@ struct ProgressQuestion {
 
 /// Adds the responses of a round to `samples`, and notes in `observations` what they show. That has
 /// one element for each member. Returns the remaining doubts.
-std::vector<ProgressQuestion> sample_replicas(const std::vector<DiscoveredMember>& members,
+std::vector<ProgressQuestion> sample_replicas(const std::vector<RosterEntry>& members,
                                               std::vector<topology::Observation>& observations,
                                               SamplesByAddress& samples, topology::SampleTime now);
 

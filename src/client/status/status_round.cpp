@@ -113,7 +113,7 @@ OverviewSchedule& StatusRound::schedule(const std::string& key) {
 OverviewSchedule::Responses StatusRound::responses_of(const Indices& members) const {
     OverviewSchedule::Responses responses;
     for (const std::size_t index : members) {
-        const DiscoveredMember& member = members_.discovery().members[index];
+        const RosterEntry& member = members_.discovery().members[index];
         const auto& answer = members_.observations()[index].answer;
         const bool is_usable =
             answer && codec::identity_mismatch(*answer, member.scope.value_or(""), "", "").empty();
@@ -140,7 +140,7 @@ std::size_t StatusRound::index_of(const std::string& api, const Indices& members
 }
 
 void StatusRound::read_clusters() {
-    const Discovery& discovery = members_.discovery();
+    const Census& discovery = members_.discovery();
     // Patroni has probably lost its DCS too if this client has.
     const bool has_lost_dcs = discovery.is_remembered && seeds_.kind != Seeds::Kind::api;
     if (is_cancelled_ || is_store(seeds_.kind) || has_lost_dcs || discovery.members.empty()) {
@@ -206,16 +206,16 @@ roster::Members StatusRound::known_siblings(const Indices& members) const {
     if (placed == members.end()) {
         return {};
     }
-    const DiscoveredMember& member = members_.discovery().members[*placed];
+    const RosterEntry& member = members_.discovery().members[*placed];
     roster::Members known = members_.roster().members_of(member.scope.value_or(""));
-    std::erase_if(known, [&](const DiscoveredMember& other) {
-        return roster::differ(other.system_identifier, member.system_identifier);
+    std::erase_if(known, [&](const RosterEntry& other) {
+        return roster::differ(other.memory.system_identifier, member.memory.system_identifier);
     });
     return known;
 }
 
 void StatusRound::read_seed_details() {
-    const Discovery& discovery = members_.discovery();
+    const Census& discovery = members_.discovery();
     ClusterOverview overview = *discovery.seed_overview;
     overview.gone.clear();  // Each round finds them again.
     const Indices seed{index_of(discovery.seed->text(), all_members())};
@@ -312,7 +312,7 @@ void StatusRound::list_again(Result<OverviewRead> read) {
 /// request has no check for a hang, so it is not made while a member's PostgreSQL is hung.
 void StatusRound::remember_list() {
     memory_->listed.reset();
-    const Discovery& discovery = members_.discovery();
+    const Census& discovery = members_.discovery();
     auto responses = responses_of(all_members());
     std::erase_if(responses, [](const auto& one) { return one.status == nullptr; });
     const auto& read = schedule("").last();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "status/findings.hpp"
 #include "status/key_search.hpp"
 #include "status/member_poll.hpp"

@@ -6,10 +6,9 @@
 
 namespace patroni {
 
-void UnlistedSeeds::note(const std::vector<Origin>& seeds,
-                         const std::vector<DiscoveredMember>& members,
+void UnlistedSeeds::note(const std::vector<Origin>& seeds, const std::vector<RosterEntry>& members,
                          const std::vector<topology::Observation>& observations) {
-    std::map<topology::Server, const DiscoveredMember*> listed;
+    std::map<topology::Server, const RosterEntry*> listed;
     std::set<std::optional<Origin>> failed;  // The seed may be the only way to such a member.
     for (std::size_t index = 0; index < members.size(); ++index) {
         const topology::Observation& seen = observations[index];
@@ -25,7 +24,7 @@ void UnlistedSeeds::note(const std::vector<Origin>& seeds,
         if (failed.contains(known.published)) {
             known.published.reset();
         }
-        const auto member = std::ranges::find(members, seed, &DiscoveredMember::api);
+        const auto member = std::ranges::find(members, seed, &RosterEntry::api);
         if (member == members.end()) {
             continue;
         }

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "topology/grouping.hpp"
 
-#include <patroni/discovery.hpp>
 #include <patroni/url.hpp>
 
 #include <cstddef>
@@ -19,7 +19,7 @@ namespace patroni {
 class UnlistedSeeds {
 public:
     /// `observations` has one element for each member.
-    void note(const std::vector<Origin>& seeds, const std::vector<DiscoveredMember>& members,
+    void note(const std::vector<Origin>& seeds, const std::vector<RosterEntry>& members,
               const std::vector<topology::Observation>& observations);
 
     /// True if the seed's server has last responded at one of these addresses too.

@@ -15,12 +15,12 @@ namespace {
 /// A scope, and a member name or system identifier in it.
 using InScope = std::pair<std::string, std::string>;
 
-InScope in_scope_of(const DiscoveredMember& member, const std::optional<std::string>& value) {
+InScope in_scope_of(const RosterEntry& member, const std::optional<std::string>& value) {
     return {member.scope.value_or(""), value.value_or("")};
 }
 
 /// Returns an error if another member responded.
-std::optional<Error> mismatch_of(const DiscoveredMember& member, const Observation& observation) {
+std::optional<Error> mismatch_of(const RosterEntry& member, const Observation& observation) {
     const auto belongs_to = [](const std::string& other, const std::string& scope) {
         return Error{.kind = ErrorKind::conflict,
                      .message = "its address belongs to " + other,
@@ -44,7 +44,7 @@ std::optional<Error> mismatch_of(const DiscoveredMember& member, const Observati
 
 class Assignment {
 public:
-    Assignment(const Discovery& discovery, const std::vector<Observation>& observations)
+    Assignment(const Census& discovery, const std::vector<Observation>& observations)
         : discovery_(discovery), observations_(observations) {}
 
     std::optional<std::vector<Observation>> run() {
@@ -78,7 +78,7 @@ private:
             identifiers_.emplace(scope, cluster.initialize.value_or(""));
         }
         for (std::size_t index = 0; index < assigned_.size(); ++index) {
-            const DiscoveredMember& member = discovery_.members[index];
+            const RosterEntry& member = discovery_.members[index];
             by_name_.emplace(in_scope_of(member, member.name), index);
             if (assigned_[index].answer) {
                 identifiers_.insert(
@@ -91,7 +91,7 @@ private:
     }
 
     void assign(std::size_t index) {
-        const DiscoveredMember& member = discovery_.members[index];
+        const RosterEntry& member = discovery_.members[index];
         const MemberStatus& status = *observations_[index].answer;
         const bool has_same_scope = assigned_[index].mismatch->server_text.empty();
         const auto owner =
@@ -111,7 +111,7 @@ private:
         }
     }
 
-    const Discovery& discovery_;
+    const Census& discovery_;
     const std::vector<Observation>& observations_;
     std::vector<Observation> assigned_;
     std::vector<std::size_t> mismatches_;
@@ -131,13 +131,13 @@ std::optional<Server> server_of(const Observation& observation) {
 }
 
 std::optional<std::vector<Observation>> assign_responses(
-    const Discovery& discovery, const std::vector<Observation>& observations) {
+    const Census& discovery, const std::vector<Observation>& observations) {
     return Assignment(discovery, observations).run();
 }
 
-std::optional<Discovery> set_names_by_address(const Discovery& discovery,
-                                              const std::vector<Observation>& observations,
-                                              const std::map<Origin, std::string>& names) {
+std::optional<Census> set_names_by_address(const Census& discovery,
+                                           const std::vector<Observation>& observations,
+                                           const std::map<Origin, std::string>& names) {
     if (names.empty()) {
         return std::nullopt;
     }
@@ -147,9 +147,9 @@ std::optional<Discovery> set_names_by_address(const Discovery& discovery,
             start_times[server->first].insert(server->second);
         }
     }
-    std::optional<Discovery> named;
+    std::optional<Census> named;
     for (std::size_t index = 0; index < observations.size(); ++index) {
-        const DiscoveredMember& member = discovery.members[index];
+        const RosterEntry& member = discovery.members[index];
         const auto server = member.name ? std::nullopt : server_of(observations[index]);
         const auto name = member.api ? names.find(*member.api) : names.end();
         if (server && start_times[server->first].size() > 1 && name != names.end()) {

@@ -1,8 +1,7 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "topology/grouping.hpp"
-
-#include <patroni/discovery.hpp>
 
 #include <map>
 #include <optional>
@@ -23,12 +22,12 @@ std::optional<Server> server_of(const Observation& observation);
 /// mistake. A second primary with the same data stays where it responded, whatever its name is.
 /// Returns nullopt if nothing changes.
 std::optional<std::vector<Observation>> assign_responses(
-    const Discovery& discovery, const std::vector<Observation>& observations);
+    const Census& discovery, const std::vector<Observation>& observations);
 
 /// If several servers report the same name, sets the names of members without one from `GET
 /// /cluster`, by address. Returns nullopt if nothing changes.
-std::optional<Discovery> set_names_by_address(const Discovery& discovery,
-                                              const std::vector<Observation>& observations,
-                                              const std::map<Origin, std::string>& names);
+std::optional<Census> set_names_by_address(const Census& discovery,
+                                           const std::vector<Observation>& observations,
+                                           const std::map<Origin, std::string>& names);
 
 }  // namespace patroni::topology

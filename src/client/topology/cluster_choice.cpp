@@ -15,7 +15,7 @@ namespace {
 /// Two clusters of one scope usually have the same names for their members, too.
 std::string member_key(const MemberHealth& member) {
     if (is_found_by_address(member.discovered)) {
-        return member.discovered.notes.key;
+        return key_of(member.discovered);
     }
     return member.name + " " + member.discovered.api.value_or(Origin()).text();
 }
@@ -235,7 +235,7 @@ void ClusterChoice::note_members(const ClusterStatus& chosen, const Namesakes& c
         for (const MemberHealth& member : cluster->members) {
             // An address without an identifier is in the cluster only by a guess.
             const bool is_placed = !is_found_by_address(member.discovered) ||
-                                   !member.discovered.system_identifier.empty();
+                                   !memory_of(member.discovered).system_identifier.empty();
             if (is_own(member) || (cluster == &chosen && chosen.system_identifier && is_placed)) {
                 members.insert(member_key(member));
             }

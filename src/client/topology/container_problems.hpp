@@ -10,9 +10,9 @@
 namespace patroni::topology {
 
 /// True for containers without a response that can belong to several clusters.
-bool is_unplaced(const Group& group, const Discovery& discovery,
+bool is_unplaced(const Group& group, const Census& discovery,
                  const std::vector<Observation>& observations);
-void add_unplaced(const DiscoveredMember& container, const Observation& observation,
+void add_unplaced(const RosterEntry& container, const Observation& observation,
                   std::vector<Problem>& problems);
 
 /// Adds one problem for all containers that respond although they are no longer listed.

@@ -14,7 +14,7 @@ struct Identity {
     std::optional<std::string> system_identifier;
 };
 
-Identity identity_of(const DiscoveredMember& member, const Observation& observation) {
+Identity identity_of(const RosterEntry& member, const Observation& observation) {
     Identity identity;
     if (observation.answer) {
         identity.scope = observation.answer->scope;
@@ -23,14 +23,14 @@ Identity identity_of(const DiscoveredMember& member, const Observation& observat
     if (member.scope) {
         identity.scope = *member.scope;
     }
-    if (is_found_by_address(member) && !member.system_identifier.empty()) {
-        identity.system_identifier = member.system_identifier;
+    if (member.is_found_by_address() && !member.memory.system_identifier.empty()) {
+        identity.system_identifier = member.memory.system_identifier;
     }
     return identity;
 }
 
 /// The key `initialize` is empty while the first member runs initdb.
-std::optional<std::string> initialized_as(const Discovery& discovery, const std::string& scope) {
+std::optional<std::string> initialized_as(const Census& discovery, const std::string& scope) {
     const auto found = discovery.clusters.find(scope);
     if (found == discovery.clusters.end() || !found->second.initialize ||
         found->second.initialize->empty()) {
@@ -43,7 +43,7 @@ using Indices = std::vector<std::size_t>;
 
 /// True if all members that report an identifier report the same one, and either the lock holder is
 /// among them or no member is without one. Then that identifier is right, not the one in the DCS.
-bool is_key_wrong(const Discovery& discovery, const std::string& scope,
+bool is_key_wrong(const Census& discovery, const std::string& scope,
                   const std::map<std::string, Indices>& by_identifier, bool is_complete) {
     if (by_identifier.size() != 1) {
         return false;
@@ -57,15 +57,15 @@ bool is_key_wrong(const Discovery& discovery, const std::string& scope,
 
 /// True for a container with the member name of one of the others. It may be creating a second
 /// cluster of this scope.
-bool has_namesake(const Discovery& discovery, std::size_t index, const Indices& others) {
-    const std::string& name = discovery.members[index].notes.patroni_name;
-    return is_container(discovery.members[index]) && !name.empty() &&
+bool has_namesake(const Census& discovery, std::size_t index, const Indices& others) {
+    const std::string& name = discovery.members[index].memory.patroni_name;
+    return discovery.members[index].is_container() && !name.empty() &&
            std::ranges::any_of(others, [&](std::size_t other) {
-               return discovery.members[other].notes.patroni_name == name;
+               return discovery.members[other].memory.patroni_name == name;
            });
 }
 
-void group_scope(const Discovery& discovery, const std::string& scope, const Indices& indices,
+void group_scope(const Census& discovery, const std::string& scope, const Indices& indices,
                  const std::vector<Identity>& identities, std::vector<Group>& groups) {
     std::map<std::string, Indices> by_identifier;
     Indices unidentified;
@@ -86,8 +86,8 @@ void group_scope(const Discovery& discovery, const std::string& scope, const Ind
         }
     }
     const auto is_missing = [&](std::size_t index) {
-        const DiscoveredMember& member = discovery.members[index];
-        return is_container(member) && member.seen_at && member.silent_since;
+        const RosterEntry& member = discovery.members[index];
+        return member.is_container() && member.seen_at && member.memory.silent_since;
     };
     const auto existing = std::ranges::count_if(by_identifier, [&](const auto& cluster) {
         return cluster.second.empty() || !std::ranges::all_of(cluster.second, is_missing);
@@ -124,7 +124,7 @@ void group_without_scope(std::vector<Group>& groups, Indices members, bool has_o
 
 }  // namespace
 
-std::vector<Group> group_members(const Discovery& discovery,
+std::vector<Group> group_members(const Census& discovery,
                                  const std::vector<Observation>& observations,
                                  bool has_other_clusters) {
     std::vector<Identity> identities;
@@ -135,7 +135,7 @@ std::vector<Group> group_members(const Discovery& discovery,
     }
     for (std::size_t index = 0; index < discovery.members.size(); ++index) {
         identities.push_back(identity_of(discovery.members[index], observations[index]));
-        if (discovery.members[index].is_forgotten && !observations[index].answer) {
+        if (discovery.members[index].memory.is_forgotten && !observations[index].answer) {
             continue;
         }
         const auto& scope = identities.back().scope;

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "topology/member_notes.hpp"
 
-#include <patroni/discovery.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/result.hpp>
 #include <patroni/timestamp.hpp>
@@ -32,7 +32,7 @@ struct Observation {
 struct Group {
     std::string scope;  ///< Empty: unknown.
     std::optional<std::string> system_identifier;
-    std::vector<std::size_t> members;  ///< Indices into Discovery::members.
+    std::vector<std::size_t> members;  ///< Indices into Census::members.
     bool contested = false;            ///< Another cluster has the same scope.
     /// The members have no identifier, and there are several clusters of this scope.
     bool ambiguous = false;
@@ -44,7 +44,7 @@ struct Group {
 /// A member without an identifier joins the only cluster of its scope; a member without a scope
 /// joins the only cluster, unless the source `has_other_clusters` than those of `discovery`.
 /// Forgotten members are left out.
-std::vector<Group> group_members(const Discovery& discovery,
+std::vector<Group> group_members(const Census& discovery,
                                  const std::vector<Observation>& observations,
                                  bool has_other_clusters = false);
 

@@ -11,7 +11,7 @@
 namespace patroni::topology {
 namespace {
 
-std::string choose_name(const DiscoveredMember& member, const Observation& observation,
+std::string choose_name(const RosterEntry& member, const Observation& observation,
                         const PublishedMember* published) {
     if (member.name) {
         return *member.name;
@@ -90,21 +90,21 @@ void set_published_values(MemberHealth& row, const PublishedMember& published, F
 
 }  // namespace
 
-MemberHealth describe_member(const DiscoveredMember& member, const Observation& observation,
+MemberHealth describe_member(const RosterEntry& member, const Observation& observation,
                              const PublishedView& published) {
     const PublishedMember* record = published.find(member, observation);
     MemberHealth row;
-    row.discovered = member;
+    row.discovered = to_public(member);
     row.name = choose_name(member, observation, record);
     row.postgres = member.postgres;
-    if (!row.postgres && record != nullptr && !is_container(member)) {  // See roster/placement.
+    if (!row.postgres && record != nullptr && !member.is_container()) {  // See roster/placement.
         row.postgres = record->postgres;
     }
     // A member without a record may be the lock holder under another name.
     if (published.lock_known() && (record != nullptr || !published.lock_holder())) {
         row.holds_lock = published.lock_holder() && record != nullptr &&
                          record->name == *published.lock_holder();
-    } else if (published.lock_known() && member.seen_at && !is_found_by_address(member)) {
+    } else if (published.lock_known() && member.seen_at && !member.is_found_by_address()) {
         row.holds_lock = member.name == published.lock_holder();  // Its member key has expired.
     }
     if (record != nullptr) {
@@ -123,9 +123,9 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
         row.error = observation.mismatch;
     } else {
         row.error = observation.answer.error();
-        if (member.silent_since) {
+        if (member.memory.silent_since) {
             notes.silent_for = std::chrono::duration_cast<std::chrono::seconds>(
-                observation.at - *member.silent_since);
+                observation.at - *member.memory.silent_since);
         }
         if (record != nullptr) {
             set_published_values(row, *record, published.source());

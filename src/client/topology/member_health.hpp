@@ -11,7 +11,7 @@ namespace patroni::topology {
 
 /// Returns the member's own response, completed by published values. `fill_lag` and `check_health`
 /// add what depends on other members.
-MemberHealth describe_member(const DiscoveredMember& member, const Observation& observation,
+MemberHealth describe_member(const RosterEntry& member, const Observation& observation,
                              const PublishedView& published);
 
 /// For a member without a member key that another key names.

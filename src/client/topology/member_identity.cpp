@@ -17,19 +17,15 @@ bool has_only_container_name(const MemberHealth& member) {
 
 }  // namespace
 
-std::optional<std::string> patroni_name(const DiscoveredMember& member) {
+std::optional<std::string> patroni_name(const RosterEntry& member) {
     const bool is_from_registrator = member.registrator || !member.registrator_id.empty();
     if (member.name && !is_from_registrator) {
         return member.name;
     }
-    if (member.notes.patroni_name.empty()) {
+    if (member.memory.patroni_name.empty()) {
         return std::nullopt;
     }
-    return member.notes.patroni_name;
-}
-
-bool was_primary(const DiscoveredMember& member) {
-    return is_found_by_address(member) ? member.notes.was_primary : member.led_by == member.name;
+    return member.memory.patroni_name;
 }
 
 bool has_only_missing_containers(const ClusterStatus& cluster) {

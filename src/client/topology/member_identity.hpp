@@ -1,6 +1,7 @@
 #pragma once
 
-#include <patroni/discovery.hpp>
+#include "codec/public_members.hpp"
+
 #include <patroni/status.hpp>
 
 #include <optional>
@@ -12,20 +13,16 @@ namespace patroni::topology {
 
 /// The name that Patroni uses for the member, if it is known. A list has no names, and registrator
 /// has those of containers. Only this name may be compared with a response.
-std::optional<std::string> patroni_name(const DiscoveredMember& member);
+std::optional<std::string> patroni_name(const RosterEntry& member);
 
-/// True if its source has only an address, so that the roster has learned its cluster and its name.
+/// As in RosterEntry, for the row of a status.
 inline bool is_found_by_address(const DiscoveredMember& member) {
-    return !member.notes.key.empty();
+    return !key_of(member).empty();
 }
 
-/// True for such a member from registrator.
 inline bool is_container(const DiscoveredMember& member) {
     return is_found_by_address(member) && !member.registrator_id.empty();
 }
-
-/// True if it ran as primary when it was last seen.
-bool was_primary(const DiscoveredMember& member);
 
 /// True if the source lists no member of the cluster, and none responds.
 bool has_only_missing_containers(const ClusterStatus& cluster);

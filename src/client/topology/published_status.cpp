@@ -99,7 +99,7 @@ void judge_cluster(const Cluster& stored, WallTime now, ClusterStatus& cluster) 
 
 }  // namespace
 
-void set_verdicts_from_pods(const Discovery& discovery, WallTime now, StatusReport& report) {
+void set_verdicts_from_pods(const Census& discovery, WallTime now, StatusReport& report) {
     std::string reason;
     for (ClusterStatus& cluster : report.clusters) {
         const auto stored = discovery.clusters.find(cluster.scope);

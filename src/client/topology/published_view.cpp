@@ -66,7 +66,7 @@ const PublishedMember* PublishedView::leader() const {
 
 /// Another member can respond at the address, so the name of the discovery comes first. One
 /// address can be written in several ways, so it comes last.
-const PublishedMember* PublishedView::find(const DiscoveredMember& member,
+const PublishedMember* PublishedView::find(const RosterEntry& member,
                                            const Observation& observation) const {
     if (const auto name = patroni_name(member)) {
         if (const auto* found = find_by_name(*name)) {

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "topology/grouping.hpp"
 
 #include <patroni/cluster.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/status.hpp>
 
 #include <map>
@@ -41,8 +41,7 @@ public:
 
     /// Finds a member by the name of the discovery, the name in its response, or the address of its
     /// REST API.
-    const PublishedMember* find(const DiscoveredMember& member,
-                                const Observation& observation) const;
+    const PublishedMember* find(const RosterEntry& member, const Observation& observation) const;
 
     /// The lock holder; nullptr: none.
     const PublishedMember* leader() const;

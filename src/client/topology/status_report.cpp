@@ -74,7 +74,7 @@ std::map<Origin, std::string> names_by_address(const std::vector<OverviewAnswer>
 
 /// Returns the cluster in the DCS; nullptr: none. Of two clusters with the same scope, the DCS has
 /// only the one with its system identifier.
-const Cluster* stored_cluster(const Group& group, const Discovery& discovery) {
+const Cluster* stored_cluster(const Group& group, const Census& discovery) {
     const auto found = discovery.clusters.find(group.scope);
     if (found == discovery.clusters.end()) {
         return nullptr;
@@ -118,7 +118,7 @@ bool may_be_streaming(const MemberHealth& unnamed, const ClusterStatus& cluster)
 
 class ClusterReport {
 public:
-    ClusterReport(const Group& group, const Discovery& discovery,
+    ClusterReport(const Group& group, const Census& discovery,
                   const std::vector<Observation>& observations, const Overviews& overviews)
         : group_(group), discovery_(discovery), observations_(observations) {
         if (const Cluster* cluster = stored_cluster(group, discovery)) {
@@ -180,7 +180,7 @@ private:
         for (const std::size_t index : group_.members) {
             const auto& member = discovery_.members[index];
             const auto& observation = observations_[index];
-            if (member.seen_at && !observation.answer && !is_container(member)) {
+            if (member.seen_at && !observation.answer && !member.is_container()) {
                 add_vanished(gone, member, observation);
                 continue;
             }
@@ -195,7 +195,7 @@ private:
             status_.members.push_back(describe_member(member, observation, view_));
             const PublishedMember* record = view_.find(member, observation);
             records_.try_emplace(status_.members.back().name, record);
-            if (record != nullptr || member.notes.patroni_name.empty()) {
+            if (record != nullptr || member.memory.patroni_name.empty()) {
                 listed_.insert(record);
             }
         }
@@ -221,7 +221,7 @@ private:
         return preferred;
     }
 
-    static void add_vanished(std::vector<GoneMember>& all, const DiscoveredMember& member,
+    static void add_vanished(std::vector<GoneMember>& all, const RosterEntry& member,
                              const Observation& observation) {
         auto gone = std::ranges::find(all, *member.name, &GoneMember::name);
         if (gone == all.end()) {
@@ -229,7 +229,7 @@ private:
                                      .named_by = codec::k_named_by_memory,
                                      .api = member.api,
                                      .postgres = member.postgres,
-                                     .may_have_led = member.led_by == *member.name,
+                                     .may_have_led = member.memory.led_by == *member.name,
                                      .named_in = NamedIn::memory});
         }
         gone->postgres_listens = observation.postgres_listens;
@@ -271,8 +271,8 @@ private:
             if (!member.error || member.role_source != FactSource::none) {
                 continue;
             }
-            member.may_have_led |= member.discovered.notes.was_primary;
-            if (!lists_all || member.discovered.led_by == view_.lock_holder()) {
+            member.may_have_led |= memory_of(member.discovered).was_primary;
+            if (!lists_all || memory_of(member.discovered).led_by == view_.lock_holder()) {
                 continue;
             }
             if (!member.patroni_name.empty()) {
@@ -422,7 +422,7 @@ private:
     }
 
     const Group& group_;
-    const Discovery& discovery_;
+    const Census& discovery_;
     const std::vector<Observation>& observations_;
     PublishedView view_;
     const OverviewAnswer* failed_overview_ = nullptr;
@@ -436,8 +436,7 @@ private:
 
 }  // namespace
 
-StatusReport assemble_report(const Discovery& discovery,
-                             const std::vector<Observation>& observations,
+StatusReport assemble_report(const Census& discovery, const std::vector<Observation>& observations,
                              const std::vector<OverviewAnswer>& overviews,
                              const ReportOptions& options) {
     StatusReport report;

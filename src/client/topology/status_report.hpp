@@ -1,8 +1,8 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "topology/grouping.hpp"
 
-#include <patroni/discovery.hpp>
 #include <patroni/status.hpp>
 
 #include <cstddef>
@@ -13,7 +13,7 @@
 namespace patroni::topology {
 
 struct OverviewAnswer {
-    std::size_t member = 0;  ///< Index into Discovery::members.
+    std::size_t member = 0;  ///< Index into Census::members.
     Result<ClusterOverview> overview;
     std::optional<Error> config_error = {};  ///< Of `GET /config`.
     bool has_unknown_recent_leader = false;  ///< By `GET /history`.
@@ -27,8 +27,7 @@ struct ReportOptions {
 
 /// Makes the report of `Client::status`, without I/O or a clock. `observations` has one element for
 /// each member of `discovery`.
-StatusReport assemble_report(const Discovery& discovery,
-                             const std::vector<Observation>& observations,
+StatusReport assemble_report(const Census& discovery, const std::vector<Observation>& observations,
                              const std::vector<OverviewAnswer>& overviews,
                              const ReportOptions& options = {});
 

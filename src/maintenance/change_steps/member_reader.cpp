@@ -38,7 +38,7 @@ public:
         discovery::Request request{seeds, access_.tls, access_.deadlines.total};
         request.uses_member_names = true;
         if (seeds.kind == Seeds::Kind::registrator) {
-            request.roster->remember(roster::with_keys(known, seeds.kind));
+            request.roster->remember(roster::adopt(known, seeds.kind));
         }
         const auto round =
             std::make_shared<StatusRound>(http_, std::move(request), memory_,

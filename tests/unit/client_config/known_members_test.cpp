@@ -1,6 +1,7 @@
 #include "client_config/known_members.hpp"
 
 #include "base/wall_now.hpp"
+#include "codec/public_members.hpp"
 #include "roster/roster.hpp"
 #include "support/test_with_folder.hpp"
 
@@ -41,10 +42,11 @@ protected:
         cluster.scope = "demo";
         MemberHealth& row = cluster.members.emplace_back();
         row.discovered.name = row.name = gone;
-        roster::Roster roster(patroni::config::load_known_members(source, around_));
+        roster::Roster roster(
+            to_roster_state(patroni::config::load_known_members(source, around_)));
         roster.on_report(report);
         const bool is_forgotten = roster.forget(name, "demo", wall_now()).value();
-        patroni::config::save_forgotten_members(source, roster.known(), around_);
+        patroni::config::save_forgotten_members(source, to_public(roster.known()), around_);
         return is_forgotten;
     }
 

@@ -1,5 +1,6 @@
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
+#include "codec/public_members.hpp"
 
 #include <gtest/gtest.h>
 
@@ -48,12 +49,12 @@ TEST(FormerLeaders, ListsLeadersOfTheLastHour) {
 TEST(FormerLeaders, OmitsFollowersOfThePresentLeader) {
     for (const auto* led_by : {"pg1", "pg3"}) {
         auto overview = led_by_pg3();
-        const std::vector<DiscoveredMember> known = {{.name = "pg1",
-                                                      .scope = "demo",
-                                                      .api = {},
-                                                      .postgres = {},
-                                                      .registrator = {},
-                                                      .led_by = led_by}};
+        const std::vector<RosterEntry> known = {{.name = "pg1",
+                                                 .scope = "demo",
+                                                 .api = {},
+                                                 .postgres = {},
+                                                 .registrator = {},
+                                                 .memory = {.led_by = led_by}}};
         add_former_leaders(overview, k_history, at("2026-12-20T10:01:00+00:00"), known);
         EXPECT_EQ(overview.gone.size(), led_by == known[0].name ? 1U : 0U);
     }
@@ -97,7 +98,7 @@ std::vector<std::string> names_of(const std::vector<GoneMember>& gone) {
     return names;
 }
 
-DiscoveredMember seen_as(const std::string& name) {
+RosterEntry seen_as(const std::string& name) {
     return {.name = name,
             .scope = "demo",
             .api = Origin{false, {"127.0.0.3", 8008}},
@@ -127,8 +128,8 @@ TEST(VanishedMembers, SlotBelongsToTheSameMember) {
 }
 
 TEST(VanishedMembers, OmitsForgottenMembers) {
-    DiscoveredMember before = seen_as("pg-3");
-    before.is_forgotten = true;
+    RosterEntry before = seen_as("pg-3");
+    before.memory.is_forgotten = true;
     for (const char* key : {"status", "history", "failsafe"}) {
         std::vector<GoneMember> gone = {
             named_by(key == std::string("status") ? "pg_3" : "pg-3", key)};
@@ -143,15 +144,15 @@ TEST(VanishedMembers, OmitsForgottenMembers) {
 TEST(VanishedMembers, SameAddressesAreARename) {
     Discovery known;
     const auto now = at("2026-12-20T10:00:00+00:00");
-    known.remember({seen_as("pg3")}, now);
-    known.remember({seen_as("db3")}, now);
+    known.remember({to_public(seen_as("pg3"))}, now);
+    known.remember({to_public(seen_as("db3"))}, now);
     ASSERT_EQ(known.members.size(), 2U);
     EXPECT_EQ(known.members[1].name, "pg3");
     EXPECT_TRUE(known.members[1].is_forgotten);
     const auto later = now + std::chrono::hours(24 * 30);
-    known.remember({seen_as("db3")}, later);
+    known.remember({to_public(seen_as("db3"))}, later);
     EXPECT_EQ(known.members.size(), 2U) << "its slot may be there for as long";
-    known.remember({seen_as("pg3")}, later);
+    known.remember({to_public(seen_as("pg3"))}, later);
     EXPECT_FALSE(known.members[0].is_forgotten) << "it is back";
 }
 

@@ -4,6 +4,7 @@
 #include "check_patroni/state_file.hpp"
 #include "client_config/known_members.hpp"
 #include "client_config/known_partners.hpp"
+#include "codec/public_members.hpp"
 #include "codec/source_name.hpp"
 #include "console/fleet/memory_codec.hpp"
 #include "console/history/event_history.hpp"
@@ -242,7 +243,7 @@ TEST_F(StoredBy44b8e4a5, HistoryKeepsTheLimitsOfAnOutage) {
 TEST_F(StoredBy44b8e4a5, HistoryKeepsAVanishedMember) {
     console::EventLog log;
     log.set_history(open_history());
-    const auto vanished = log.vanished("etcd3", "shop");
+    const auto vanished = to_public(log.vanished("etcd3", "shop"));
 
     ASSERT_THAT(lines_of(vanished), ElementsAre("shop shop1 http://127.0.0.1:8001 127.0.0.1:5401"));
     EXPECT_EQ(vanished.front().led_by, "shop1");

@@ -66,7 +66,7 @@ public:
                     patroni::codec::RawKeys::kept)),
                 now_);
         }
-        patroni::Discovery polled;
+        patroni::Census polled;
         polled.source = "etcd3";
         polled.members = cluster.members();
         std::vector<patroni::topology::Observation> responses;

@@ -368,7 +368,7 @@ TEST_F(ConsoleFleet, ForgetsARemovedMember) {
     EXPECT_THAT(post(site, forget, "anna", R"({"member":"a3"})"), HasSubstr("200 OK"));
     ASSERT_TRUE(run_until([&] { return status().find("a3") == nullptr; }));
     EXPECT_THAT(status().problems, testing::IsEmpty());
-    EXPECT_TRUE(fleet_.events().vanished("eu1", "one").at(0).is_forgotten);
+    EXPECT_TRUE(fleet_.events().vanished("eu1", "one").at(0).memory.is_forgotten);
     EXPECT_THAT(get(site, "/audit", "User: ben\r\n"), HasSubstr("forget the member a3"));
     sim_.start("a3");
     EXPECT_TRUE(run_until([&] { return status().find("a3") != nullptr; }));

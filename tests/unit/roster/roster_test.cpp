@@ -123,14 +123,14 @@ TEST_F(RememberedMembers, AreNotMistakenForANamesakeWithoutData) {
 
 TEST(ReusedPort, BelongsToTheContainerThatHasRespondedLast) {
     const WallTime now = wall_now();
-    DiscoveredMember primary;
-    primary.registrator_id = primary.notes.key = "primary";
+    RosterEntry primary;
+    primary.registrator_id = primary.memory.key = "primary";
     primary.postgres = HostPort{"127.0.0.1", 5432};
-    primary.notes.responded_at = now - 1min;
-    DiscoveredMember skipped = primary;
-    primary.silent_since = now;
+    primary.memory.responded_at = now - 1min;
+    RosterEntry skipped = primary;
+    primary.memory.silent_since = now;
     for (const WallTime responded_at : {now - 1h, now}) {
-        skipped.notes.responded_at = responded_at;
+        skipped.memory.responded_at = responded_at;
         roster::Members members{primary};
         roster::Observations observations{{.answer = Error{.kind = ErrorKind::connect_refused}}};
         roster::settle_ended_containers(members, observations, {skipped}, now);

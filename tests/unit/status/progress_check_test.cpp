@@ -80,7 +80,7 @@ TEST(StallCheck, SeesProgressWhileARestartIsPending) {
 
 TEST(StallCheck, LeavesTheHandshakeOfAStandbyAllOfItsTime) {
     const ScriptedServer busy([](const SeenRequest&) { return std::nullopt; });
-    std::vector<DiscoveredMember> members(1);
+    std::vector<RosterEntry> members(1);
     members[0].api = Origin{true, busy.address()};
     std::vector<topology::Observation> observations(1);
     boost::asio::io_context context;
@@ -151,7 +151,7 @@ protected:
     }
 
 private:
-    std::vector<DiscoveredMember> members_{2};
+    std::vector<RosterEntry> members_{2};
     std::vector<topology::Observation> observations_{{.answer = MemberStatus()},
                                                      {.answer = MemberStatus()}};
 };

@@ -19,8 +19,8 @@ MemberStatus started(MemberStatus status, const char* when, const std::string& n
     return status;
 }
 
-DiscoveredMember called(const std::string& name) {
-    DiscoveredMember member;
+RosterEntry called(const std::string& name) {
+    RosterEntry member;
     member.name = name;
     return member;
 }

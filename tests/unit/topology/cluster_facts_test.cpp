@@ -58,7 +58,7 @@ TEST(Initialize, KeyOfAnEarlierClusterBlocksAllMembers) {
 TEST(StatusReport, MemberWithoutAddressIsReported) {
     Picture picture;
     picture.answers("p", primary_at(5));
-    DiscoveredMember nowhere;
+    RosterEntry nowhere;
     nowhere.name = "n";
     Error error;
     error.kind = ErrorKind::config;
@@ -241,7 +241,7 @@ StatusReport mixed(const std::vector<int>& order) {
     creating.role = Role::uninitialized;
     Picture picture;
     for (const int which : order) {
-        DiscoveredMember member;
+        RosterEntry member;
         member.api = Origin{false, {"10.0.1." + std::to_string(which), 8008}};
         member.name = "m" + std::to_string(which);
         Error refused;

@@ -58,7 +58,7 @@ PublishedMember published(const std::string& name, Role role, std::optional<std:
     return member;
 }
 
-Picture& Picture::add(DiscoveredMember member, Result<MemberStatus> answer) {
+Picture& Picture::add(RosterEntry member, Result<MemberStatus> answer) {
     if (!member.api) {
         const auto number = std::to_string(discovery.members.size() + 1);
         member.api = Origin{false, {"10.0.0." + number, 8008}};
@@ -69,7 +69,7 @@ Picture& Picture::add(DiscoveredMember member, Result<MemberStatus> answer) {
 }
 
 Picture& Picture::answers(const std::string& name, MemberStatus status) {
-    DiscoveredMember member;
+    RosterEntry member;
     if (!name.empty()) {
         member.name = name;
         status.name = name;
@@ -78,7 +78,7 @@ Picture& Picture::answers(const std::string& name, MemberStatus status) {
 }
 
 Picture& Picture::silent(const std::string& name, ErrorKind kind) {
-    DiscoveredMember member;
+    RosterEntry member;
     if (!name.empty()) {
         member.name = name;
     }

@@ -31,7 +31,7 @@ public:
     /// `name` is that of the discovery and of the response; empty: neither has one.
     Picture& answers(const std::string& name, MemberStatus status);
     Picture& silent(const std::string& name, ErrorKind kind = ErrorKind::timeout);
-    Picture& add(DiscoveredMember member, Result<MemberStatus> answer);
+    Picture& add(RosterEntry member, Result<MemberStatus> answer);
     Picture& store(Cluster cluster);
     /// The response of the member at this index to `GET /cluster`.
     Picture& overview(std::size_t member, Result<ClusterOverview> answer);
@@ -40,7 +40,7 @@ public:
     /// The report's only cluster.
     ClusterStatus only() const;
 
-    Discovery discovery;
+    Census discovery;
     std::vector<topology::Observation> observations;
     std::vector<topology::OverviewAnswer> overviews;
 };

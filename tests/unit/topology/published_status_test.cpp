@@ -29,7 +29,7 @@ protected:
     }
 
     StatusReport report(int http_status = 403) const {
-        Discovery discovery;
+        Census discovery;
         discovery.source = "kubernetes";
         discovery.clusters.emplace("demo", stored);
         std::vector<topology::Observation> observations;

@@ -29,7 +29,7 @@ std::string text_of(const Value& value, std::string_view field) {
 }
 
 void add_member(Picture& picture, const Value& row) {
-    DiscoveredMember member;
+    RosterEntry member;
     member.name = text_of(row, "node");
     if (const auto address = text_of(row, "address"); !address.empty()) {
         member.api = Origin{false, parse_host_port(address).value()};

@@ -1,6 +1,7 @@
 // The first use case of the library: two containers in registrator's directory, with the responses
 // of Patroni 0.90.
 #include "codec/member_decoder.hpp"
+#include "codec/public_members.hpp"
 #include "dcs/etcd2/etcd2_dialogues.hpp"
 #include "discovery/registrator.hpp"
 #include "support/store_samples.hpp"
@@ -45,7 +46,7 @@ StatusReport story(const Result<MemberStatus>& of_21_7, const Result<MemberStatu
     EXPECT_EQ(discovery.members.size(), 2U);
     for (auto& member : discovery.members) {
         const bool first = member.api->address.host == "10.244.21.7";
-        picture.add(std::move(member), first ? of_21_7 : of_21_8);
+        picture.add(to_entry(std::move(member)), first ? of_21_7 : of_21_8);
     }
     return picture.report();
 }

@@ -118,7 +118,7 @@ TEST(Names, OrderOfPrecedence) {
         {nullptr, nullptr, nullptr, "10.9.9.9:8008"},
     };
     for (const auto& expected : rows) {
-        DiscoveredMember member;
+        RosterEntry member;
         member.api = Origin{false, {"10.9.9.9", 8008}};
         if (expected.discovered != nullptr) {
             member.name = expected.discovered;
@@ -139,7 +139,7 @@ TEST(Names, OrderOfPrecedence) {
 }
 
 TEST(Names, RegistratorNameIsTheContainer) {
-    DiscoveredMember member;
+    RosterEntry member;
     member.name = "cf-1";
     member.registrator = RegistratorIdentity{"host-1", "cf-1", 8008};
     auto status = primary_at(1000);

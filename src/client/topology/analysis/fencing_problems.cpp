@@ -51,8 +51,8 @@ bool may_have_led(const MemberHealth& member, const ClusterStatus& cluster) {
                                          member.role_source == FactSource::dcs &&
                                          parse_role(member.role_reported) == Role::primary;
     // Without the DCS, only the members that were remembered from it are known.
-    const bool is_remembered_as_leader =
-        member.error && cluster.lock_source == FactSource::none && was_primary(member.discovered);
+    const bool is_remembered_as_leader = member.error && cluster.lock_source == FactSource::none &&
+                                         to_entry(member.discovered).was_primary();
     return is_published_as_primary || is_remembered_as_leader;
 }
 

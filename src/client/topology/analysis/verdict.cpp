@@ -3,6 +3,7 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
+#include "codec/public_members.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
@@ -43,7 +44,7 @@ bool may_be_primary(const MemberHealth& member) {
     if (has_responded(member)) {
         return has_unknown_role(member);
     }
-    if (member.discovered.notes.was_primary && runs_without_patroni(member)) {
+    if (memory_of(member.discovered).was_primary && runs_without_patroni(member)) {
         return true;
     }
     return !has_left(member) && !has_no_patroni(member);

@@ -203,9 +203,9 @@ TEST(FencingProblems, RememberedLeaderMayAcceptWritesWhileTheDcsIsDown) {
     picture.answers("p", primary_at(5)).silent("old");
     picture.discovery.is_remembered = true;
     picture.observations[1].postgres_listens = true;
-    picture.discovery.members[1].led_by = "p";
+    picture.discovery.members[1].memory.led_by = "p";
     EXPECT_FALSE(picture.only().has_problem("unfenced_leader"));
-    picture.discovery.members[1].led_by = "old";
+    picture.discovery.members[1].memory.led_by = "old";
     EXPECT_TRUE(picture.only().has_problem("unfenced_leader"));
 }
 
@@ -228,7 +228,7 @@ TEST(FencingProblems, PausedPrimaryWithoutPatroniIsAWarning) {
                  .postgres = HostPort{"10.0.0.9", 5432},
                  .registrator = {},
                  .seen_at = WallTime(),
-                 .led_by = "old"},
+                 .memory = {.led_by = "old"}},
                 Error{.kind = ErrorKind::connect_refused});
     picture.observations[0].answer->replication_state.reset();
     picture.observations[0].answer->server_version.reset();  // Too old to report it.

@@ -259,7 +259,7 @@ TEST(Verdict, StandbyClusterHasALeader) {
 Picture listed_twice(const char* name, const char* first_start, const char* second_start) {
     Picture picture;
     for (const auto& [host, start] : {std::pair("db1", first_start), {"10.0.0.1", second_start}}) {
-        DiscoveredMember member;
+        RosterEntry member;
         member.api = Origin{false, {host, 8008}};
         auto status = primary_at(5);
         if (name != nullptr) {
