@@ -18,6 +18,7 @@ constexpr ValueKind k_seconds{"SECONDS", &timeout_problem};
 constexpr ValueKind k_time{"TIME", &time_problem};
 constexpr ValueKind k_any_time{"TIME", &any_time_problem};
 constexpr ValueKind k_group{"GROUP", &group_problem};
+constexpr ValueKind k_count{"N", &count_problem};
 constexpr ValueKind k_port{"PORT", &port_problem};
 constexpr ValueKind k_setting{"KEY=VALUE", &setting_problem};
 constexpr ValueKind k_awaited{"WHAT", &awaited_problem};
@@ -232,6 +233,9 @@ constexpr std::array k_rows = {
     Row{&put<&Options::awaited>,
         {"for", "--for", k_awaited, "primary (default), ok, config-applied, member=NAME:STATE", "",
          "", k_own, "wait"}},
+    Row{&put<&Options::min_members>,
+        {"min-members", "--min-members", k_count,
+         "also wait for N healthy members, including the leader", "", "", k_own, "wait"}},
     Row{&put<&Options::patience>,
         {"wait", "--wait", k_seconds, "wait this long for a matching member (default: do not wait)",
          "", "", k_own, "dsn"}},

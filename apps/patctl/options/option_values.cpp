@@ -84,6 +84,13 @@ std::string group_problem(const std::string& value) {
                : "expected the number of a Citus group, from 0; got \"" + value + "\"";
 }
 
+std::string count_problem(const std::string& value) {
+    if (patroni::parse_integer<std::size_t>(value)) {
+        return {};
+    }
+    return "expected a whole number; got \"" + value + "\"";
+}
+
 std::string port_problem(const std::string& value) {
     return patroni::parse_integer<std::uint16_t>(value).value_or(0) != 0
                ? std::string()

@@ -25,6 +25,7 @@ std::string timeout_problem(const std::string& value);
 /// The unit is required, because "10" rarely means seconds here.
 std::string silence_problem(const std::string& value);
 std::string empty_problem(const std::string& value);
+std::string count_problem(const std::string& value);
 std::string file_problem(const std::string& value);
 std::string setting_problem(const std::string& value);
 std::string awaited_problem(const std::string& value);

@@ -83,6 +83,7 @@ struct QueryOptions {
     std::optional<std::string> role;
     std::string awaited = "primary";                    ///< Of `wait`: also "member=pg2:streaming".
     std::optional<std::chrono::milliseconds> patience;  ///< Of `dsn --wait`.
+    std::optional<std::size_t> min_members;
     bool sql = false;
     bool test_write = false;
     bool uri = false;

@@ -148,12 +148,18 @@ Result<patroni::OperationPlan> ClusterAccess::read_config(const std::string& clu
     return std::move(report->plan);
 }
 
+void ClusterAccess::use_cache_of_status() {
+    if (source_.seeds.scope.empty()) {
+        cached_source_ = source_.seeds;
+    }
+}
+
 patroni::Maintenance ClusterAccess::maintenance() {
     const auto load_known = [this](const patroni::Seeds& seeds) {
-        return load_known_members(seeds, terminal_.environment);
+        return load_known_members(cached_source_.value_or(seeds), terminal_.environment);
     };
     const auto save_known = [this](const patroni::Seeds& seeds, const patroni::Discovery& known) {
-        save_known_members(seeds, known, terminal_.environment);
+        save_known_members(cached_source_.value_or(seeds), known, terminal_.environment);
     };
     const auto check_source = [this](const patroni::Seeds&, const patroni::StatusReport& report) {
         on_status(report);

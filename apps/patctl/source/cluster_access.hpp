@@ -46,6 +46,9 @@ public:
                                                    std::chrono::milliseconds limit);
     /// After this call, `status` names members from registrator as a change does.
     void use_member_names() { source_.client.uses_member_names = true; }
+    /// After this call, a task shares its known members with a `status` that has the same
+    /// arguments.
+    void use_cache_of_status();
     /// Returns the plan of an empty change, which has the dynamic configuration from any source.
     patroni::Result<patroni::OperationPlan> read_config(const std::string& cluster);
 
@@ -96,6 +99,7 @@ private:
     std::chrono::steady_clock::time_point begun_;
     std::stop_source stop_;
     ResolvedSource source_;
+    std::optional<patroni::Seeds> cached_source_;  ///< nullopt: each cluster has its own file.
     patroni::MemberOptions member_options_;
     /// Keeps the login to Kubernetes, which the whole process shares.
     std::optional<patroni::Store> login_;

@@ -21,7 +21,8 @@ Operation ClusterReader::status(const std::string& cluster, std::chrono::millise
         if (options_.save_known) {
             options_.save_known(seeds_of(cluster), client_of(cluster).known());
         }
-        done(topology::select_cluster(report->clusters, cluster));
+        last_report_ = *std::move(report);
+        done(topology::select_cluster(last_report_.clusters, cluster));
     };
     // The other groups of a Citus cluster would seem to have vanished.
     if (published != nullptr && is_store(seeds_.kind) && !published->group) {
@@ -37,6 +38,12 @@ std::chrono::milliseconds ClusterReader::delay(const std::string& cluster) {
 void ClusterReader::forget_overview() {
     if (!is_store(seeds_.kind)) {
         clients_.clear();
+    }
+}
+
+void ClusterReader::reload_known(const std::string& cluster) {
+    if (options_.load_known) {
+        client_of(cluster).remember(options_.load_known(seeds_of(cluster)));
     }
 }
 

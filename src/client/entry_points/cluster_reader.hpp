@@ -37,6 +37,10 @@ public:
     std::chrono::milliseconds delay(const std::string& cluster);
     /// Without a DCS, `status` reuses an earlier `GET /cluster`. No status may be pending.
     void forget_overview();
+    /// Adds what `load_known` returns by now, such as a member that the user has forgotten.
+    void reload_known(const std::string& cluster);
+    /// The whole report behind the last status, with the problems of the source.
+    const StatusReport& last_report() const noexcept { return last_report_; }
 
 private:
     Seeds seeds_of(const std::string& cluster) const;
@@ -46,6 +50,7 @@ private:
     Seeds seeds_;
     Options options_;
     std::map<std::string, Client> clients_;  ///< By scope.
+    StatusReport last_report_;
 };
 
 }  // namespace patroni

@@ -5,6 +5,7 @@
 #include "change_steps/rolling_restart.hpp"
 #include "change_steps/task_threads.hpp"
 #include "change_steps/wait.hpp"
+#include "change_steps/wait_memory.hpp"
 #include "entry_points/inherited.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "entry_points/user_callback.hpp"
@@ -118,20 +119,27 @@ Seeds choose_scope(Seeds seeds, Drain& /*task*/) {
     return seeds;
 }
 
-/// A change needs the members' own reports.
+/// A change needs the members' own reports, and reads a partner only for its checks.
 template <class Task>
-bool accepts_published(const Task& /*task*/) {
-    return false;
+Session::Options session_options(const Task& /*task*/, const MaintenanceOptions& options,
+                                 WaitMemory& /*memory*/) {
+    return {.maintenance = options};
 }
 
-bool accepts_published(const WaitFor& task) {
-    return task.accepts_published;
+Session::Options session_options(const WaitFor& task, const MaintenanceOptions& options,
+                                 WaitMemory& memory) {
+    Session::Options session{.maintenance = memory.attach(options, task.cluster),
+                             .accepts_published = task.accepts_published};
+    if (task.state == WaitFor::State::healthy) {
+        session.partners = {.are_read = true, .known = options.known_partners};
+    }
+    return session;
 }
 
 /// Throws Failure.
 template <class Task>
-typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& options, Task task,
-                               RunOptions run_options) {
+typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& options,
+                               WaitMemory& memory, Task task, RunOptions run_options) {
     if (run_options.announce && !run_options.waits) {
         refuse_task("an announced change must be awaited: set RunOptions::waits");
     }
@@ -139,9 +147,9 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
         throw Failure(cancelled_early());
     }
     const Seeds read_seeds = choose_scope(seeds, task);
-    Session session(read_seeds, {.maintenance = options,
-                                 .run = std::move(run_options),
-                                 .accepts_published = accepts_published(task)});
+    Session::Options of_session = session_options(task, options, memory);
+    of_session.run = std::move(run_options);
+    Session session(read_seeds, std::move(of_session));
     Changer changer(session);
     return carry_out(changer, task, seeds);
 }
@@ -184,9 +192,10 @@ public:
     const OwningProcess& owner() const noexcept { return owner_; }
 
     template <class Task>
-    typename Task::Report run(Task task, RunOptions options) const {
+    typename Task::Report run(Task task, RunOptions options) {
         refuse_if_inherited(owner_);
-        return maintenance::run_task(seeds_, options_, std::move(task), std::move(options));
+        return maintenance::run_task(seeds_, options_, memory_, std::move(task),
+                                     std::move(options));
     }
 
     template <class Task, class Report = typename Task::Report>
@@ -205,7 +214,7 @@ public:
             thread,
             [this, connection = std::move(connection), task = std::move(task),
              options = std::move(options)] {
-                return maintenance::run_task(seeds_, connection, task, options);
+                return maintenance::run_task(seeds_, connection, memory_, task, options);
             },
             user_callback(*runtime_, std::move(done)));
     }
@@ -215,6 +224,7 @@ private:
     Runtime* runtime_;
     Seeds seeds_;
     MaintenanceOptions options_;
+    maintenance::WaitMemory memory_{seeds_.kind};
     /// The last member, so that the threads end before what they use.
     maintenance::TaskThreads threads_;
 };

@@ -51,11 +51,13 @@ ServerLogin login_of(const MaintenanceOptions& options) {
     return login;
 }
 
-ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accepts_published) {
+ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accepts_published,
+                                  PartnerOptions partners) {
     return {.client = {.member_tls = options.member.tls,
                        .known = options.known,
                        .log = log_of(options.member),
-                       .accepts_published = accepts_published},
+                       .accepts_published = accepts_published,
+                       .partners = std::move(partners)},
             .load_known = options.load_known,
             .on_report = options.on_status,
             .save_known = options.save_known};
@@ -90,7 +92,7 @@ Session::Session(const Seeds& seeds, Options options)
       seeds_(seeds),
       options_(std::move(options.maintenance)),
       limits_(std::move(options.limits)),
-      reading_(reading_of(options_, options.accepts_published)),
+      reading_(reading_of(options_, options.accepts_published, std::move(options.partners))),
       login_(login_of(options_)) {
     if (const auto timeout = loop_.options().timeout) {
         limits_.store_timeout = std::min(*timeout, limits_.store_timeout);
@@ -217,6 +219,9 @@ Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& 
         const bool is_first_error = !now && !read_error;
         if (now) {
             last = to_line(*now) + (what->empty() ? "" : "; " + *what);
+        } else if (!last.empty() && now.error().kind == ErrorKind::not_found) {
+            read_error = now.error();
+            last = to_line(*read_error);  // The cluster was deleted in the meantime.
         } else if (!read_error || now.error().kind != ErrorKind::cancelled) {
             read_error = now.error();
         }
@@ -234,6 +239,7 @@ Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& 
             loop_.report_state("waiting: " + (now ? state : to_line(now.error())), begun);
         }
         loop_.sleep(std::min(left, reader_->delay(cluster)));
+        reader_->reload_known(cluster);
         now = status(cluster, limit);
     }
 }

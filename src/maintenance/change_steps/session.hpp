@@ -30,6 +30,7 @@ public:
         RunOptions run = {};
         RequestLimits limits = {};
         bool accepts_published = false;              ///< See `ClientOptions::accepts_published`.
+        PartnerOptions partners = {};                ///< For each status.
         std::shared_ptr<Runtime> runtime = nullptr;  ///< See `StepLoop`.
     };
 

@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
+#include "change_rules/awaited_health.hpp"
 #include "codec/member_names.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_notes.hpp"
@@ -150,22 +151,25 @@ std::optional<std::string> missing_state(const ClusterStatus& cluster, const std
                 : "");
 }
 
-std::optional<std::string> unless(bool holds) {
-    return holds ? std::nullopt : std::optional<std::string>("");
-}
-
-std::optional<std::string> missing_health(const ClusterStatus& cluster) {
-    const auto member = std::ranges::find_if(cluster.members, advice::is_only_remembered);
-    if (member == cluster.members.end()) {
-        return unless(cluster.verdict == Verdict::ok);
+std::optional<std::string> missing_health(const ClusterStatus& cluster, Session& session) {
+    const StatusReport& report = session.reader().last_report();
+    auto missing = change::missing_health(cluster, report);
+    // Such a program does not read the cache of patctl.
+    if (missing && !session.options().load_known &&
+        change::may_have_removed_member(cluster, report)) {
+        *missing +=
+            ". To forget it in C++, call Client::forget, and pass Client::known through "
+            "MaintenanceOptions::load_known";
     }
-    return escape_untrusted(member->name) + " is missing. " + advice::forget_advice(*member);
+    return missing;
 }
 
-Missing condition_of(const WaitFor& task, Changer& changer) {
+Missing condition_of_state(const WaitFor& task, Changer& changer) {
     switch (task.state) {
         case WaitFor::State::healthy:
-            return missing_health;
+            return [&changer](const ClusterStatus& now) {
+                return missing_health(now, changer.session());
+            };
         case WaitFor::State::config_applied:
             changer.session().use_member_names();
             return ConfigApplied(changer, task.cluster);
@@ -176,7 +180,16 @@ Missing condition_of(const WaitFor& task, Changer& changer) {
         case WaitFor::State::primary:
             break;
     }
-    return [](const ClusterStatus& now) { return unless(advice::has_writable_primary(now)); };
+    return change::missing_primary;
+}
+
+Missing condition_of(const WaitFor& task, Changer& changer) {
+    return [&task, of_state = condition_of_state(task, changer)](const ClusterStatus& now) {
+        if (auto missing = of_state(now)) {
+            return missing;
+        }
+        return change::missing_members(now, task.members);
+    };
 }
 
 /// Returns the groups of a Citus cluster, the coordinator last. For a member, only its own.

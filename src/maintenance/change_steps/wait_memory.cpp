@@ -1,0 +1,46 @@
+#include "change_steps/wait_memory.hpp"
+
+#include "base/cluster_name.hpp"
+#include "codec/public_members.hpp"
+#include "roster/merge.hpp"
+
+#include <chrono>
+#include <utility>
+
+namespace patroni::maintenance {
+namespace {
+
+/// A cluster that was not read for this long may have been deleted.
+constexpr std::chrono::hours k_max_memory_age{24};
+
+}  // namespace
+
+MaintenanceOptions WaitMemory::attach(MaintenanceOptions options, const std::string& cluster) {
+    if (options.load_known) {
+        return options;
+    }
+    const std::string scope = is_store(source_) ? ClusterName::parse(cluster).scope : "";
+    options.save_known = [this, scope, save = std::move(options.save_known)](
+                             const Seeds& seeds, const Discovery& known) {
+        remember(scope, to_roster_state(known));
+        if (save) {
+            save(seeds, known);
+        }
+    };
+    const std::lock_guard lock(mutex_);
+    if (const auto known = by_scope_.find(scope); known != by_scope_.end()) {
+        options.known = to_public(known->second);
+    }
+    return options;
+}
+
+void WaitMemory::remember(const std::string& scope, RosterState found) {
+    const std::lock_guard lock(mutex_);
+    std::erase_if(by_scope_, [&](const auto& entry) {
+        return found.found_at - entry.second.found_at > k_max_memory_age;
+    });
+    RosterState& known = by_scope_[scope];
+    known = roster::merge(std::move(found), std::move(known));
+}
+
+}  // namespace patroni::maintenance
