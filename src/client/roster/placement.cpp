@@ -175,6 +175,20 @@ private:
     std::multimap<Address, Record> by_postgres_;
 };
 
+/// A member key outlives its container, whose ports Docker can give to one of any cluster. So only
+/// a response proves that a container with another name has replaced a known one.
+bool is_of_other_container(const Record& record, const RosterEntry& member, const Members& all) {
+    if (!member.is_container() || member.scope || member.memory.responded_at) {
+        return false;
+    }
+    return std::ranges::any_of(all, [&](const RosterEntry& known) {
+        return known.scope == record.cluster->scope &&
+               known.memory.patroni_name == record.member->name &&
+               !differ(known.memory.system_identifier, record.cluster->system_identifier) &&
+               known.alias != member.alias;
+    });
+}
+
 void note_record(RosterEntry& member, const Record& record, FactSource source) {
     if (!member.scope && !record.cluster->scope.empty()) {
         member.scope = record.cluster->scope;
@@ -229,7 +243,7 @@ void place_by_records(Members& members, const std::vector<ClusterRecords>& clust
     for (RosterEntry& member : members) {
         const Record* record =
             member.api && !member.memory.is_forgotten ? index.find(member) : nullptr;
-        if (record == nullptr) {
+        if (record == nullptr || is_of_other_container(*record, member, members)) {
             continue;
         }
         note_record(member, *record, source);

@@ -121,6 +121,20 @@ TEST_F(RememberedMembers, AreNotMistakenForANamesakeWithoutData) {
     EXPECT_EQ(ended.api.value().address, sim_.api("a1"));
 }
 
+TEST_F(RememberedMembers, KeepTheirNameWhenAnotherContainerGetsTheirPort) {
+    Client client(seeds());
+    client.status(k_limit);
+    sim_.kill("a3");
+    unlist("a3");
+    list("a3", "billing");  // It is starting, and the member key of a3 still has this address.
+    for (int round = 0; round < 2; ++round) {
+        const StatusReport report = client.status(k_limit);
+        EXPECT_NE(report.clusters.at(0).find("patroni@a3"), nullptr);
+        EXPECT_EQ(report.clusters.at(0).find("billing"), nullptr);
+        EXPECT_THAT(report.problems, ElementsAre(Field(&Problem::kind, "unplaced_container")));
+    }
+}
+
 TEST(ReusedPort, BelongsToTheContainerThatHasRespondedLast) {
     const WallTime now = wall_now();
     RosterEntry primary;
