@@ -79,10 +79,10 @@ bool ClientSession::start_login() {
 }
 
 void ClientSession::restart_login() {
-    if (phase_ == Phase::waiting && has_slot_ && !server_) {
+    if (phase_ == Phase::waiting && has_slot_) {
         ++login_->attempts;
         login_->selection.cancel();
-        release_slot();
+        drop_server();
         enqueue_login();
     }
 }
@@ -104,8 +104,8 @@ void ClientSession::on_selection(Result<Selection> selected) {
         return enqueue_login();
     }
     server_ = port_.servers().server_for(*selected);
-    port_.servers().connect(*server_, [self = shared_from_this(),
-                                       attempt = login_->attempts](Result<Descriptor> result) {
+    port_.servers().open(*server_, [self = shared_from_this(),
+                                    attempt = login_->attempts](Result<Descriptor> result) {
         if (self->phase_ == Phase::waiting && self->login_->attempts == attempt) {
             self->on_connection(std::move(result));
         }
@@ -115,7 +115,6 @@ void ClientSession::on_selection(Result<Selection> selected) {
 void ClientSession::on_connection(Result<Descriptor> connected) {
     if (!connected) {
         ++port_.counters().connect_failures;
-        port_.servers().on_unreachable(*server_, connected.error());
         return retry(connected.error().message);
     }
     server_socket_ = *std::move(connected);

@@ -23,7 +23,7 @@ double seconds_since(steady_clock::time_point begin) {
 Port::Port(Relay& relay, std::shared_ptr<transport::Resolver> resolver, PortSetup setup, Log log)
     : relay_(relay),
       log_(std::move(log)),
-      servers_(relay.poller(), std::move(resolver), setup_, route_),
+      servers_(relay.poller(), std::move(resolver), setup_, route_, [this] { update(); }),
       sessions_(context(), setup_, route_, counters_, log_),
       health_timer_(context()) {
     change(std::move(setup));

@@ -10,7 +10,7 @@ namespace patroni::route {
 PortState PortRoute::update() {
     const PortSettings& settings = setup_.settings;
     const auto newest = is_released_ ? released_topology() : topology();
-    PortState next = newest ? port_state(*newest, settings) : PortState();
+    PortState next = without_failed_poolers(newest ? port_state(*newest, settings) : PortState());
     if (newest && !newest->scope.empty() && newest->scope != settings.scope &&
         !settings.scope.empty()) {
         next = {PortState::Kind::refuse,
@@ -24,6 +24,30 @@ PortState PortRoute::update() {
         next.is_planned = waits_for_announced_change(*newest);
     }
     return std::exchange(state_, std::move(next));
+}
+
+bool PortRoute::set_pooler_error(const HostPort& pooler, const std::string& error) {
+    if (error.empty()) {
+        return pooler_errors_.erase(pooler) > 0;
+    }
+    return pooler_errors_.insert_or_assign(pooler, error).second;
+}
+
+PortState PortRoute::without_failed_poolers(PortState state) {
+    std::erase_if(pooler_errors_, [&](const auto& entry) {
+        return std::ranges::count(state.servers, entry.first, &Server::address) == 0;
+    });
+    failed_poolers_.clear();
+    for (Server& server : std::exchange(state.servers, {})) {
+        (pooler_errors_.contains(server.address) ? failed_poolers_ : state.servers)
+            .push_back(std::move(server));
+    }
+    if (state.servers.empty() && !failed_poolers_.empty()) {
+        state.kind = PortState::Kind::hold;
+        state.why = "the pooler of " + names_of(failed_poolers_) +
+                    " accepts no connections: " + pooler_errors_.begin()->second;
+    }
+    return state;
 }
 
 bool PortRoute::waits_for_announced_change(const Topology& cluster) const {

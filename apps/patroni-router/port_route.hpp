@@ -6,8 +6,11 @@
 #include <patroni/monitor.hpp>
 #include <patroni/topology.hpp>
 
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace patroni::route {
 
@@ -28,8 +31,13 @@ public:
     PortState update();
     /// A second call with false also ends a hold for an announced change.
     void hold(bool on);
+    /// The monitor knows nothing of poolers. An empty `error`: it accepts connections. Returns true
+    /// if the state must be updated.
+    bool set_pooler_error(const HostPort& pooler, const std::string& error);
 
     const PortState& state() const noexcept { return state_; }
+    /// The servers that the state lacks only because of their poolers.
+    const std::vector<Server>& failed_poolers() const noexcept { return failed_poolers_; }
     bool is_held() const noexcept { return is_held_; }
     /// Returns nullptr if nothing is known yet.
     std::shared_ptr<const Topology> topology() const;
@@ -39,10 +47,13 @@ public:
 
 private:
     std::shared_ptr<const Topology> released_topology();
+    PortState without_failed_poolers(PortState state);
     bool waits_for_announced_change(const Topology& cluster) const;
 
     const PortSetup& setup_;
     PortState state_;
+    std::map<HostPort, std::string> pooler_errors_;
+    std::vector<Server> failed_poolers_;
     bool is_held_ = false;
     bool is_released_ = false;  ///< The present announcements are ignored.
 };

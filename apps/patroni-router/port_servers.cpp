@@ -1,6 +1,7 @@
 #include "patroni-router/port_servers.hpp"
 
 #include "daemon_support/listener.hpp"
+#include "monitor/monitor_impl.hpp"
 #include "patroni-router/greeting.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -13,6 +14,7 @@ namespace {
 
 constexpr std::chrono::seconds k_avoid_time{10};
 constexpr std::chrono::seconds k_cancel_limit{10};
+constexpr std::chrono::seconds k_failed_pooler_interval{1};
 /// A single mistyped password must not move the clients.
 constexpr int k_failed_logins_of_full_server = 3;
 
@@ -39,8 +41,14 @@ struct CancelRequest : std::enable_shared_from_this<CancelRequest> {
 }  // namespace
 
 PortServers::PortServers(Poller& poller, std::shared_ptr<transport::Resolver> resolver,
-                         const PortSetup& setup, const PortRoute& route)
-    : poller_(poller), resolver_(std::move(resolver)), setup_(setup), route_(route) {}
+                         const PortSetup& setup, PortRoute& route,
+                         std::function<void()> on_route_changed)
+    : poller_(poller),
+      resolver_(std::move(resolver)),
+      setup_(setup),
+      route_(route),
+      on_route_changed_(std::move(on_route_changed)),
+      pooler_timer_(poller.context()) {}
 
 void PortServers::on_setup_changed() {
     guard_.emplace(*setup_.monitor, setup_.settings.selector);
@@ -68,14 +76,52 @@ void PortServers::connect(const Server& server, Callback<void(Result<Descriptor>
     route::connect(poller_, resolver_, server.address, setup_.tcp, std::move(done));
 }
 
+void PortServers::open(const Server& server, Callback<void(Result<Descriptor>)> done) {
+    connect(server, [this, server, current = std::weak_ptr(is_current_),
+                     done = std::move(done)](Result<Descriptor> connection) mutable {
+        if (current.expired()) {
+            return;
+        }
+        if (!connection) {
+            on_unreachable(server, connection.error());
+            return done(std::move(connection));
+        }
+        set_pooler_error(server, "");
+        check_identity(server, *std::move(connection), std::move(done));
+    });
+}
+
+void PortServers::check_identity(const Server& server, Descriptor connection,
+                                 Callback<void(Result<Descriptor>)> done) const {
+    auto on_checked = [current = std::weak_ptr(is_current_), connection = std::move(connection),
+                       done = std::move(done)](Result<void> checked) mutable {
+        if (!current.expired()) {
+            done(checked ? Result<Descriptor>(std::move(connection)) : std::move(checked).error());
+        }
+    };
+    setup_.monitor->impl()->start_identity_check({setup_.settings.selector, server.published},
+                                                 std::move(on_checked));
+}
+
 void PortServers::check_health() {
     for (const Server& server : route_.state().servers) {
-        connect(server, [this, server, current = std::weak_ptr(is_current_)](
-                            const Result<Descriptor>& connection) {
-            if (!connection && !current.expired()) {
-                on_unreachable(server, connection.error());
-            }
-        });
+        open(server, [](const Result<Descriptor>&) {});
+    }
+}
+
+void PortServers::set_pooler_error(const Server& server, const std::string& error) {
+    if (server.is_pooler() && route_.set_pooler_error(server.address, error)) {
+        pooler_timer_.start(k_failed_pooler_interval, [this] { check_failed_poolers(); });
+        on_route_changed_();
+    }
+}
+
+void PortServers::check_failed_poolers() {
+    for (const Server& server : route_.failed_poolers()) {
+        open(server, [](const Result<Descriptor>&) {});
+    }
+    if (!route_.failed_poolers().empty()) {
+        pooler_timer_.start(k_failed_pooler_interval, [this] { check_failed_poolers(); });
     }
 }
 
@@ -94,6 +140,9 @@ void PortServers::cancel_query(const std::string& packet, const std::shared_ptr<
 }
 
 bool PortServers::is_avoided(const std::string& member) const {
+    if (std::ranges::count(route_.failed_poolers(), member, &Server::member) > 0) {
+        return true;
+    }
     const auto found = avoided_until_.find(member);
     return found != avoided_until_.end() && found->second > std::chrono::steady_clock::now();
 }
@@ -119,11 +168,13 @@ void PortServers::on_unreachable(const Server& server, const Error& why) {
     }
     const bool is_silent = why.kind == ErrorKind::timeout || why.kind == ErrorKind::unreachable;
     on_refused(server, is_silent ? "08001" : "");
+    set_pooler_error(server, why.message);
 }
 
 void PortServers::on_refused(const Server& server, std::string_view sqlstate) {
-    // The failure of a pooler is not one of PostgreSQL.
-    if (server.address == server.published) {
+    if (server.is_pooler()) {  // Its failure is not one of PostgreSQL.
+        setup_.monitor->impl()->report_dropped(setup_.settings.selector, server.published);
+    } else {
         guard_->report_error(server.published, 0, sqlstate);
     }
 }

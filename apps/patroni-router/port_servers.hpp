@@ -2,10 +2,12 @@
 
 #include "patroni-router/connect.hpp"
 #include "patroni-router/port_route.hpp"
+#include "transport/loop_timer.hpp"
 
 #include <patroni/pool_guard.hpp>
 
 #include <chrono>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -18,8 +20,9 @@ namespace patroni::route {
 /// Connects to the servers of a port, and reports their failures to the monitor.
 class PortServers {
 public:
+    /// `on_route_changed` is called when a pooler has failed or come back.
     PortServers(Poller& poller, std::shared_ptr<transport::Resolver> resolver,
-                const PortSetup& setup, const PortRoute& route);
+                const PortSetup& setup, PortRoute& route, std::function<void()> on_route_changed);
 
     /// The previous monitor must still exist.
     void on_setup_changed();
@@ -27,6 +30,9 @@ public:
     /// Returns another server if the selected one did not respond recently.
     std::shared_ptr<const Server> server_for(const Selection& selection);
     void connect(const Server& server, Callback<void(Result<Descriptor>)> done);
+    /// Like `connect`, for a session. It reports a failure, and fails too if another cluster has
+    /// the address. `done` may be dropped when the setup changes.
+    void open(const Server& server, Callback<void(Result<Descriptor>)> done);
     /// Finds unreachable servers, which a port without clients would not notice.
     void check_health();
     /// Sends a cancel request to every server with sessions, because only one knows the key. `done`
@@ -35,7 +41,6 @@ public:
 
     /// New clients avoid this server for a while. Returns false if there is no other one.
     bool on_no_response(const Server& server);
-    void on_unreachable(const Server& server, const Error& why);
     /// `sqlstate`: empty if there was no response.
     void on_refused(const Server& server, std::string_view sqlstate);
     void on_disconnected(const Server& server);
@@ -46,18 +51,25 @@ public:
     void on_encrypted_login_failed(const Server& server);
 
 private:
+    void check_identity(const Server& server, Descriptor connection,
+                        Callback<void(Result<Descriptor>)> done) const;
+    void on_unreachable(const Server& server, const Error& why);
+    void set_pooler_error(const Server& server, const std::string& error);
+    void check_failed_poolers();
     const Server* alternative_to(const std::string& member) const;
     bool is_avoided(const std::string& member) const;
 
     Poller& poller_;
     std::shared_ptr<transport::Resolver> resolver_;
     const PortSetup& setup_;
-    const PortRoute& route_;
+    PortRoute& route_;
+    std::function<void()> on_route_changed_;
+    transport::LoopTimer pooler_timer_;
     std::vector<std::weak_ptr<const Server>> in_use_;
     std::map<std::string, std::chrono::steady_clock::time_point> avoided_until_;  ///< By member.
     std::map<std::string, int> failed_logins_;  ///< In a row, by member.
     std::optional<PoolGuard> guard_;
-    std::shared_ptr<const bool> is_current_;  ///< Late results of health checks are ignored.
+    std::shared_ptr<const bool> is_current_;  ///< Late results of `open` are ignored.
 };
 
 }  // namespace patroni::route

@@ -16,6 +16,8 @@ struct Server {
     HostPort published;  ///< By the member.
     HostPort address;    ///< For the router.
 
+    bool is_pooler() const { return address != published; }
+
     friend bool operator==(const Server&, const Server&) = default;
 };
 

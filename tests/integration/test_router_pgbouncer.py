@@ -11,7 +11,7 @@ import signal
 import subprocess
 import time
 
-from lab import cluster, parts, processes, psql
+from lab import cluster, http_client, parts, processes, psql
 from lab.etcd import Etcd
 from lab.ports import free_port
 from lab.testcase import LabTestCase
@@ -365,3 +365,31 @@ class AnnouncedSwitchover(LabTestCase):
             router = processes.start([parts.built("patroni-router"), "-c", config], logs[0], environment)
             running.callback(processes.stop, router)
             yield logs
+
+
+class PoolerBehindTheRouter(LabTestCase):
+    def test_the_port_is_not_ready_while_the_pooler_is_down(self):
+        program = shutil.which("pgbouncer", path="/usr/sbin:/usr/bin")
+        if not program:
+            self.skipTest("pgbouncer is not installed: scripts/install-dependencies test")
+        etcd = self.started(Etcd(self.workspace))
+        server = self.started_cluster(cluster.modern_cluster(self.workspace, etcd, size=1)).primary().postgres_port
+        port, pooler, status = free_port(), free_port(), free_port()
+        users = self.workspace.write("users", '"app" ""\n')
+        ini = self.workspace.write("pgbouncer.ini", POOLER.format(port=server, replica_port=server, listen=pooler, users=users,
+                                                                  password="super-pass", more=""))
+        demo = {"etcd3": {"hosts": [etcd.address]}, "backend_port": pooler, "ports": {"primary": {"listen": f"127.0.0.1:{port}", "role": "primary"}}}
+        config = {"clusters": {"demo": demo}, "status_listen": f"127.0.0.1:{status}", "control": str(self.workspace.path / "control")}
+        log = self.workspace.path / "router.log"
+        self.addCleanup(processes.kill, processes.start([parts.built("patroni-router"), "-c", self.workspace.write("router.yml", json.dumps(config))], log))
+
+        def readiness():
+            return http_client.request("GET", f"http://127.0.0.1:{status}/ready/primary")[0]
+
+        wait_until("the router names the pooler", lambda: "clients wait: the pooler of node1" in log.read_text(), 60)
+        self.assertEqual(readiness(), 503)
+        running = processes.start([program, ini], self.workspace.path / "pgbouncer.log")
+        self.addCleanup(processes.kill, running)
+        wait_until("the port is ready", lambda: readiness() == 200, 60)
+        running.terminate()
+        wait_until("the port is not ready", lambda: readiness() == 503, 60)

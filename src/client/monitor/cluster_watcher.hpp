@@ -67,7 +67,7 @@ public:
     /// Errors of a program's own connections to PostgreSQL; see PoolGuard.
     void report_refused(const Selector& pool, const HostPort& postgres, ErrorKind kind);
     void report_lost_session(const Selector& pool, const HostPort& postgres);
-    /// The server has closed an idle connection. Only new connections depend on that.
+    /// For a failure that shows only that another server may have the address by now.
     void report_dropped(const Selector& pool, const HostPort& postgres);
     /// While a server is hung, a member that was reported as refusing stays unreachable.
     void report_hung(const Selector& pool, const HostPort& postgres, bool is_hung);

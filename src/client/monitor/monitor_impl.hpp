@@ -74,6 +74,10 @@ public:
     /// it and select again. `done` is called on the loop, unless the monitor ends. Thread-safe.
     void start_identity_check(monitoring::ConnectedServer server,
                               Callback<void(Result<void>)> done) const;
+    /// See `ClusterWatcher::report_dropped`. Thread-safe.
+    void report_dropped(const Selector& pool, const HostPort& postgres) const {
+        post([pool, postgres](ClusterWatcher& watcher) { watcher.report_dropped(pool, postgres); });
+    }
 
     /// Adds a listener or a selection, which the Operation removes. Thread-safe.
     template <class... Arguments>

@@ -229,9 +229,7 @@ PoolCloseReason PoolConnections::check(PoolEntry& entry) const {
     if (!entry.has_received()) {
         return nullptr;
     }
-    monitor_.post([pool = options_.selector, server = entry.endpoint](ClusterWatcher& watcher) {
-        watcher.report_dropped(pool, server);
-    });
+    monitor_.report_dropped(options_.selector, entry.endpoint);
     return &ClosedCounts::broken;
 }
 
