@@ -60,7 +60,7 @@ void ClusterWatcher::notify_forgotten(const std::shared_ptr<const Topology>& las
     empty.version = last->version + 1;
     empty.scope = last->scope;
     empty.group = last->group;
-    empty.why_not_writable = "the cluster was forgotten";
+    empty.why_not_writable = topology::k_forgotten_reason;
     notify_listeners({TopologyEvent::Kind::forgotten, last,
                       std::make_shared<const Topology>(std::move(empty)), "", ""});
 }

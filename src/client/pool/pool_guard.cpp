@@ -260,7 +260,7 @@ private:
             const std::lock_guard lock(mutex_);
             for (const auto& [endpoint, connections] : connections_) {
                 cleared.push_back(
-                    {endpoint, clear_all(endpoint), true, "the cluster was forgotten"});
+                    {endpoint, clear_all(endpoint), true, topology::k_forgotten_reason});
             }
             reads_ = {};
         }

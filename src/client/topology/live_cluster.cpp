@@ -142,6 +142,9 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
 void LiveCluster::on_forgotten(Time now) {
     rules_.on_cluster_replaced();
     on_cluster_changed(nullptr, now);
+    for (TopologyEvent& event : events_) {
+        event.why = k_forgotten_reason;
+    }
 }
 
 /// For a start while only the primary has lost the DCS. Its lock and member key have expired, but

@@ -22,6 +22,8 @@
 
 namespace patroni::topology {
 
+inline constexpr const char* k_forgotten_reason = "the cluster was forgotten";
+
 /// The current Topology of one cluster, with an event for each change. RouteRules decide which
 /// member is writable.
 ///
