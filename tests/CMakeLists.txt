@@ -77,6 +77,8 @@ add_test(NAME simulation_finds_lost_rows COMMAND simulation --scenario careless-
 set_tests_properties(simulation_finds_lost_rows PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 1")
 add_test(NAME simulation_finds_stale_reads COMMAND simulation --scenario careless-reader --clients 2)
 set_tests_properties(simulation_finds_stale_reads PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 6")
+add_test(NAME simulation_finds_wrong_servers COMMAND simulation --scenario careless-broker --seed 4)
+set_tests_properties(simulation_finds_wrong_servers PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 4: invariant 11" LABELS unit)
 set_tests_properties(simulation_repeats simulation_finds_lost_rows simulation_finds_stale_reads PROPERTIES LABELS unit)
 add_dependencies(test_unit simulation)
 
@@ -198,10 +200,12 @@ endforeach()
 # What the tests with real servers run.
 add_custom_target(test_programs)
 add_dependencies(test_programs patctl patroni-router console_day simulation simulated-etcd capability_table
-    member_tour monitor_tour pool_tour registrator_tour store_tour
+    broker_tour member_tour monitor_tour pool_tour registrator_tour store_tour
     08_always_write 09_pool 10_near_replica 11_maintenance 13_failover failover_writer)
 
-# The pool and its drivers, for tests/integration/test_pool.py.
-add_executable(pool_tour integration/pool_tour/main.cpp)
-target_link_libraries(pool_tour PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)
-set_target_properties(pool_tour PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)
+# The pool and its drivers, for tests/integration/test_broker.py and test_pool.py.
+foreach(tour IN ITEMS broker_tour pool_tour)
+    add_executable(${tour} integration/${tour}/main.cpp)
+    target_link_libraries(${tour} PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)
+    set_target_properties(${tour} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)
+endforeach()

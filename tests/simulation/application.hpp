@@ -29,6 +29,10 @@ public:
 
     void start(const Seeds& seeds) {
         MonitorOptions options;
+        options.log = {LogLevel::warning, [this](const LogEvent& event) {
+                           ++warnings_;
+                           note("WARNING " + event.message);
+                       }};
         if (trace_.out != nullptr) {
             options.trace = [this](std::string_view line) { note(std::string(line)); };
         }
@@ -49,6 +53,7 @@ public:
 
     Monitor& monitor() { return *monitor_; }
     int number() const { return process_.number; }
+    int warnings() const { return warnings_; }
     Duration now() const { return world_.now(); }
     /// Clients with different phases also notice a wait that is shorter than a second.
     Duration phase() const { return number() * 381ms % 1s; }
@@ -57,6 +62,7 @@ private:
     testing::VirtualWorld& world_;
     Timeline trace_;
     testing::VirtualClient& process_;
+    int warnings_ = 0;
     std::optional<Monitor> monitor_;
 };
 

@@ -1,5 +1,6 @@
 #include "simulation/play.hpp"
 
+#include "simulation/broker.hpp"
 #include "simulation/dice.hpp"
 #include "simulation/judge.hpp"
 #include "simulation/read_judge.hpp"
@@ -168,6 +169,9 @@ private:
 }  // namespace
 
 Verdict play(const Scenario& scenario, const Printing& printing) {
+    if (scenario.broker_steps > 0) {
+        return play_broker(scenario, printing);
+    }
     return Run(scenario, printing).play();
 }
 

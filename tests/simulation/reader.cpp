@@ -83,7 +83,7 @@ void Reader::play_round() {
 void Reader::read(Connection& connection, Round& round) {
     const MemberState& member = *servers_.cluster().find(connection.server.host);
     const bool has_session = member.running() && member.started_at == connection.server_started_at;
-    if (!guard_->is_current(connection.server, connection.generation) && !scenario_.ignores_cuts) {
+    if (!guard_->is_current(connection.server, connection.generation) && !scenario_.is_careless) {
         if (has_session) {
             ++round.closed[member.name];
         }

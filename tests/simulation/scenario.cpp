@@ -53,9 +53,13 @@ std::map<std::string, Scenario> named_scenarios() {
     add("start-in-outage", Source::api, 10, {stopped_dcs, all, 0s, 55s}).late_clients = 10;
     add("killed-patroni", Source::api, 500, {killed_patroni, primary, 0s, 40s}).start_spread = 40s;
     add("hung-dcs", Source::etcd, 500, {hung_dcs, all, 0s, 55s});
-    add("careless-client", Source::etcd, 1, {killed_patroni, primary, 0s, 55s}).ignores_cuts = true;
-    add_readers("careless-reader", Source::etcd, {blocked_replay, replica, 0s, 40s}).ignores_cuts =
+    add("careless-client", Source::etcd, 1, {killed_patroni, primary, 0s, 55s}).is_careless = true;
+    add_readers("careless-reader", Source::etcd, {blocked_replay, replica, 0s, 40s}).is_careless =
         true;
+    named["containers"].broker_steps = 12;
+    named["many-containers"].broker_steps = 400;
+    named["careless-broker"].broker_steps = 40;
+    named["careless-broker"].is_careless = true;
     for (const Source source : {Source::etcd, Source::api, Source::members, Source::registrator}) {
         const std::string name = k_source_names.at(static_cast<std::size_t>(source));
         add("switchover-" + name, source, 10, {switchover, replica, 0s, 5s});
@@ -68,6 +72,18 @@ std::map<std::string, Scenario> named_scenarios() {
         add_readers("read-failover-" + name, source, {dead_host, primary, 0s, 55s});
     }
     return named;
+}
+
+void choose_servers_of_broker(Scenario& scenario) {
+    Dice dice(scenario.seed);
+    SimulatedCluster& cluster = scenario.cluster;
+    cluster.members = {"pg1", "pg2"};
+    cluster.patroni_version = dice.pick({"0.90", "2.1", "3.3", "4.1", "4.1"});
+    const bool uses_v2 = cluster.patroni_version == "0.90" || dice.one_in(2);
+    cluster.store = uses_v2 ? SimulatedStore::etcd2 : SimulatedStore::etcd3;
+    scenario.source = dice.pick({Source::etcd, Source::registrator, Source::registrator});
+    scenario.clients = 1;
+    scenario.has_tls = scenario.has_failsafe_mode = false;
 }
 
 }  // namespace
@@ -91,6 +107,9 @@ Scenario named_scenario(const std::string& name, std::uint32_t seed, std::option
     scenario.seed = seed;
     scenario.calm = Dice(seed).between(10s, 20s);
     scenario.clients = clients.value_or(scenario.clients);
+    if (scenario.broker_steps > 0) {
+        choose_servers_of_broker(scenario);
+    }
     if (scenario.readers > 0) {
         scenario.readers = scenario.clients;
     }

@@ -80,14 +80,17 @@ struct Scenario {
     std::vector<std::optional<std::uint64_t>> max_lag_bytes = {std::nullopt};
     int late_clients = 0;  ///< The last ones start within a second after `late_start`.
     Duration start_spread = 0s;
-    Duration late_start = 0s;   ///< Counted like `Incident::start`.
-    bool ignores_cuts = false;  ///< A defect of the clients, to test the judge.
+    Duration late_start = 0s;  ///< Counted like `Incident::start`.
+    bool is_careless = false;  ///< A defect of the clients, to test the judge.
 
     /// The time without incidents after all early clients have found the primary.
     Duration calm = 10s;
     std::vector<Incident> incidents;
     /// The time that the run continues after the recovery.
     Duration aftermath = 0s;
+    /// If positive, a broker creates, changes or deletes a cluster this many times, instead of the
+    /// clients and incidents above.
+    int broker_steps = 0;
 
     bool has_default_timing() const;
 };

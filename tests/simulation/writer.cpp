@@ -83,7 +83,7 @@ void Writer::on_clear(const PoolClear& clear) {
     if (session == sessions_.end() || session->second > clear.generation) {
         return;
     }
-    if (clear.cut_in_use && !scenario_.ignores_cuts) {
+    if (clear.cut_in_use && !scenario_.is_careless) {
         application_.note("CUT on " + session->first);
         sessions_.erase(session);
     }

@@ -26,6 +26,10 @@ class Registration:
         etcd.v2_set(f"{prefix}/{SERVICE}-8008/{self.host}:{self.container}:8008", self.rest_address, ttl)
         etcd.v2_set(f"{prefix}/{SERVICE}-5432/{self.host}:{self.container}:5432", self.postgres_address, ttl)
 
+    def delete(self, etcd):
+        for port in (8008, 5432):
+            etcd.v2_delete(f"/{SERVICE}-{port}/{self.host}:{self.container}:{port}")
+
     def write_to_consul(self, consul, prefix):
         """Writes both forms: keys below `prefix`, and services of the agent."""
         for port, address in ((8008, self.rest_address), (5432, self.postgres_address)):
