@@ -55,29 +55,29 @@ MemberMemory memory_in(const Value& row) {
             .forgotten_at = past_time_field(row, "forgotten_at")};
 }
 
-void add_memory(Value& row, const MemberMemory& memory) {
-    row.set("led_by", memory.led_by);
-    row.set("silent_since", or_null(memory.silent_since));
-    row.set("system_identifier", memory.system_identifier);
+void add_memory(Value::Object& row, const MemberMemory& memory) {
+    row.emplace_back("led_by", memory.led_by);
+    row.emplace_back("silent_since", or_null(memory.silent_since));
+    row.emplace_back("system_identifier", memory.system_identifier);
     if (memory.is_forgotten) {
-        row.set("forgotten", true);
+        row.emplace_back("forgotten", true);
     }
     // With microseconds, because a member can be forgotten right after a response.
     if (memory.responded_at) {
-        row.set("responded_at", Timestamp{.text = {}, .time = memory.responded_at}.iso());
+        row.emplace_back("responded_at", Timestamp{.text = {}, .time = memory.responded_at}.iso());
     }
     if (memory.forgotten_at) {
-        row.set("forgotten_at", Timestamp{.text = {}, .time = memory.forgotten_at}.iso());
+        row.emplace_back("forgotten_at", Timestamp{.text = {}, .time = memory.forgotten_at}.iso());
     }
     if (memory.key.empty()) {
         return;
     }
-    row.set("key", memory.key);
-    row.set("patroni_name", memory.patroni_name);
-    row.set("was_primary", memory.was_primary);
-    row.set("cluster_source", to_string(memory.cluster_source));
-    row.set("name_source", to_string(memory.name_source));
-    row.set("postgres_source", to_string(memory.postgres_source));
+    row.emplace_back("key", memory.key);
+    row.emplace_back("patroni_name", memory.patroni_name);
+    row.emplace_back("was_primary", memory.was_primary);
+    row.emplace_back("cluster_source", to_string(memory.cluster_source));
+    row.emplace_back("name_source", to_string(memory.name_source));
+    row.emplace_back("postgres_source", to_string(memory.postgres_source));
 }
 
 }  // namespace
@@ -102,14 +102,16 @@ RosterEntry known_member(const Value& row) {
 }
 
 Value known_row(const RosterEntry& member) {
-    Value row =
-        Value::object({{"name", member.name.value_or("")},
-                       {"scope", member.scope.value_or("")},
-                       {"api_url", or_null(member.api)},
-                       {"postgres", member.postgres ? Value(member.postgres->text()) : Value()},
-                       {"seen_at", or_null(member.seen_at)}});
+    constexpr std::size_t k_max_fields = 18;
+    Value::Object row;
+    row.reserve(k_max_fields);
+    row.emplace_back("name", member.name.value_or(""));
+    row.emplace_back("scope", member.scope.value_or(""));
+    row.emplace_back("api_url", or_null(member.api));
+    row.emplace_back("postgres", member.postgres ? Value(member.postgres->text()) : Value());
+    row.emplace_back("seen_at", or_null(member.seen_at));
     if (!member.registrator_id.empty()) {
-        row.set("registrator_id", member.registrator_id);
+        row.emplace_back("registrator_id", member.registrator_id);
     }
     add_memory(row, member.memory);
     return row;
@@ -122,7 +124,9 @@ RosterState known_of(const Value& document) {
         return known;
     }
     known.found_at = *found_at;
-    for (const Value& row : list_field(document, "members")) {
+    const auto& rows = list_field(document, "members");
+    known.members.reserve(rows.size());
+    for (const Value& row : rows) {
         RosterEntry member = known_member(row);
         const bool is_ended_container = member.seen_at && member.is_found_by_address();
         if (member.api || member.memory.is_forgotten || is_ended_container) {
@@ -171,12 +175,13 @@ Value known_document(const RosterState& known) {
     for (const auto& [scope, since] : known.promotions_due) {
         due.push_back(Value::object({{"scope", scope}, {"since", to_iso(since)}}));
     }
-    return Value::object({{"found_at", to_iso(known.found_at)},
-                          {"members", std::move(rows)},
-                          {"clusters", std::move(clusters)},
-                          {"promotions_due", std::move(due)},
-                          {"store_id", known.store.id},
-                          {"store_nodes", std::move(nodes)}});
+    Value document = Value::object({{"found_at", to_iso(known.found_at)},
+                                    {"clusters", std::move(clusters)},
+                                    {"promotions_due", std::move(due)},
+                                    {"store_id", known.store.id},
+                                    {"store_nodes", std::move(nodes)}});
+    document.set("members", std::move(rows));  // The list above would copy them.
+    return document;
 }
 
 }  // namespace patroni::codec

@@ -29,7 +29,6 @@ MemberMemory memory_of(const DiscoveredMember& member) {
 }
 
 RosterEntry to_entry(DiscoveredMember member) {
-    MemberMemory memory = memory_of(member);
     return {.name = std::move(member.name),
             .scope = std::move(member.scope),
             .api = std::move(member.api),
@@ -38,7 +37,7 @@ RosterEntry to_entry(DiscoveredMember member) {
             .seen_at = member.seen_at,
             .alias = std::move(member.alias),
             .registrator_id = std::move(member.registrator_id),
-            .memory = std::move(memory)};
+            .memory = memory_of(member)};
 }
 
 std::vector<RosterEntry> to_entries(std::vector<DiscoveredMember> members) {

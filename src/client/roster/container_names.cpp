@@ -4,7 +4,9 @@
 #include "codec/public_members.hpp"
 
 #include <set>
+#include <string_view>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
 namespace patroni::roster {
@@ -48,6 +50,14 @@ void give_unique_names(std::vector<RosterEntry*> unnamed, const std::set<std::st
 }  // namespace
 
 void name_containers(std::vector<DiscoveredMember>& members) {
+    std::unordered_set<std::string_view> names;
+    for (DiscoveredMember& member : members) {
+        member.name = member.alias;
+        names.insert(member.alias);
+    }
+    if (names.size() == members.size()) {
+        return;
+    }
     Members entries = to_entries(members);
     std::vector<RosterEntry*> all;
     all.reserve(entries.size());

@@ -186,7 +186,6 @@ RosterEntry as_missing(const GoneMember& gone, const std::optional<std::string>&
             .scope = scope,
             .api = gone.api,
             .postgres = gone.postgres,
-
             .seen_at = now};
 }
 
@@ -212,11 +211,11 @@ RosterState learned_from(const Census& polled,
     learned.members.reserve(polled.members.size());
     const auto scope_of_all = reported_scope(observations);
     for (std::size_t index = 0; index < polled.members.size(); ++index) {
-        RosterEntry member = polled.members[index];
-        if (member.is_found_by_address()) {
-            learned.members.push_back(std::move(member));
+        if (polled.members[index].is_found_by_address()) {
+            learned.members.push_back(polled.members[index]);
             continue;
         }
+        RosterEntry member = polled.members[index];
         if (member.seen_at) {
             continue;  // The roster has the time of its last sighting.
         }

@@ -14,6 +14,8 @@
 namespace patroni::roster {
 namespace {
 
+constexpr std::size_t k_usual_cluster_size = 3;
+
 bool can_be_forgotten(const RosterEntry& member) {
     // A container that is not listed can still respond.
     return member.memory.silent_since || (member.seen_at && !member.is_found_by_address());
@@ -67,6 +69,7 @@ void Roster::set(RosterState known) {
     by_scope_.clear();
     for (RosterEntry& member : std::exchange(known.members, {})) {
         Members& siblings = by_scope_[member.scope.value_or("")];
+        siblings.reserve(k_usual_cluster_size);
         siblings.push_back(std::move(member));
     }
     std::erase_if(known.configs,
