@@ -1,6 +1,7 @@
 // The program patroni-router; see docs/operations/router.md.
 #include "base/build_version.hpp"
 #include "base/text.hpp"
+#include "codec/seeds_url.hpp"
 #include "daemon_support/process.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "patroni-router/control.hpp"
@@ -109,7 +110,7 @@ Result<Options> read_options(const std::vector<std::string>& words) {
 }
 
 Result<RouterSettings> settings_of(const std::string& source, const std::string& scope) {
-    if (source.find("://") == std::string::npos) {
+    if (!patroni::looks_like_source(source)) {
         const auto meant = patroni::closest_command(source);
         return misuse("\"" + source +
                       "\" is neither a command nor a SOURCE, which begins with etcd3://, "

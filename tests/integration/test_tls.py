@@ -1,6 +1,6 @@
 """Members with https: node1 has a server certificate, node2 also requires a client certificate (verify_client: required)."""
 
-from lab import cluster
+from lab import cluster, registrator
 from lab.certificates import Authority
 from lab.etcd import Etcd
 from lab.member import ModernMember
@@ -38,6 +38,13 @@ class Tls(LabTestCase):
                 self.assert_exit(result, 0)
                 self.assertEqual(self.kinds(result), {"node1": None, "node2": None})
                 self.assertEqual(result.cluster()["verdict"], "ok", f"\n{result}")
+
+    def test_registrator(self):
+        registrator.register(self.etcd, self.cluster.members)
+        source = [f"{self.etcd.url}/v2/keys/{registrator.SERVICE}-8008?members=https", "demo", *self.trust, *self.identity]
+        self.assert_exit(self.patctl("status", *source), 0)
+        self.assertIn(f"port={self.cluster.primary().postgres_port}", self.patctl("dsn", *source).out)
+        self.assert_exit(self.patctl("reload", *source, *self.login_of_members(), "--yes"), 0)
 
     def test_certificates_of_the_configuration(self):
         settings = (f"\nctl:\n  cacert: {self.authority.certificate}\n  certfile: {self.client[0]}\n  keyfile: {self.client[1]}\n")

@@ -3,6 +3,7 @@
 #include "base/closest.hpp"
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
+#include "codec/seeds_url.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/options/option_values.hpp"
 
@@ -114,11 +115,6 @@ Result<void> check_command(const Parsed& parsed, std::string_view command) {
     return {};
 }
 
-/// True for HOST:PORT. No cluster has such a name.
-bool is_address(const std::string& argument) {
-    return argument.find(':') != std::string::npos && patroni::parse_host_port(argument, 0);
-}
-
 /// Returns the keys of the arguments that are no URL and no setting. "member" can be repeated.
 std::vector<std::string_view> argument_keys(std::string_view command) {
     if (command == "drain") {
@@ -156,8 +152,9 @@ Result<void> assign_arguments(std::string_view command, Parsed& parsed) {
         if (command == "edit-config" && setting_problem(argument).empty() &&
             argument.find('=') < url) {
             parsed.add("set", argument);
-        } else if (url != std::string::npos || (next == 0 && !parsed.flag("url") &&
-                                                !parsed.flag("scope") && is_address(argument))) {
+        } else if (url != std::string::npos ||
+                   (next == 0 && !parsed.flag("url") && !parsed.flag("scope") &&
+                    patroni::looks_like_source(argument))) {
             if (parsed.flag("url")) {
                 return misuse("two sources are given as URLs; give one");
             }

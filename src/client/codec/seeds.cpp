@@ -1,4 +1,5 @@
 #include "base/text.hpp"
+#include "base/url_encoding.hpp"
 #include "codec/seeds_url.hpp"
 
 #include <patroni/seeds.hpp>
@@ -13,6 +14,10 @@ constexpr std::uint16_t k_etcd_port = 2379;
 constexpr std::uint16_t k_consul_port = 8500;
 constexpr std::uint16_t k_zookeeper_port = 2181;
 constexpr std::uint16_t k_patroni_port = 8008;
+
+constexpr std::string_view k_registrator_prefix = "registrator+";
+/// Where etcd's v2 API has its keys. A URL for curl has this path before the directory.
+constexpr std::string_view k_keys_path = "/v2/keys";
 
 Error config_error(std::string message) {
     return Error{.kind = ErrorKind::config, .message = std::move(message)};
@@ -153,7 +158,7 @@ Result<Seeds> parse_registry_hosts(std::string_view authority, const RegistrySch
     if (!seeds) {
         return seeds;
     }
-    set_tls(*seeds, scheme.tls);
+    set_tls(*seeds, scheme.tls || std::ranges::any_of(seeds->endpoints, &Origin::tls));
     if (has_user && !is_etcd) {
         return config_error("registrator: Consul has no users and passwords. Use an ACL token");
     }
@@ -166,18 +171,63 @@ Result<Seeds> parse_registry_hosts(std::string_view authority, const RegistrySch
     return seeds;
 }
 
-/// `query` is empty, or begins with the question mark.
-Result<std::string> parse_system_identifier(std::string_view query) {
-    constexpr std::string_view k_name = "?system_identifier=";
-    if (query.empty()) {
-        return std::string();
+/// Returns the path and the query. In a list of hosts, each can have its own scheme.
+std::string_view path_of(std::string_view url) {
+    auto slash = url.find('/');
+    while (slash != std::string_view::npos && slash > 0 && url.substr(slash - 1, 3) == "://") {
+        slash = url.find('/', slash + 2);
     }
-    if (!query.starts_with(k_name) || !parse_integer<std::uint64_t>(query.substr(k_name.size()))) {
+    return url.substr(std::min(slash, url.size()));
+}
+
+bool has_keys_path(std::string_view path) {
+    path = path.substr(0, path.find('?'));
+    return path.substr(0, path.find('/', k_keys_path.size())) == k_keys_path;
+}
+
+Result<std::string> parse_directory(std::string_view path, Seeds::Registry registry) {
+    if (contains(path, "://")) {
         return config_error(
-            "registrator: only ?system_identifier=NUMBER can follow the directory. patctl status "
-            "shows that number");
+            "registrator: write the directory once, after the last host: HOST1,HOST2/DIRECTORY");
     }
-    return std::string(query.substr(k_name.size()));
+    std::string directory(path);
+    if (registry == Seeds::Registry::etcd2 && has_keys_path(path)) {
+        directory = percent_decode(path.substr(k_keys_path.size()), /*plus_is_space=*/false);
+    }
+    directory.resize(directory.find_last_not_of('/') + 1);
+    if (directory.empty()) {
+        return config_error(
+            "registrator: the URL has no directory. Add the service's key, such as "
+            "registrator+etcd://HOST:PORT/patroni-8008");
+    }
+    if (registry == Seeds::Registry::consul_catalog && directory.rfind('/') != 0) {
+        return config_error(
+            "registrator: a service name in Consul's catalog cannot contain a slash");
+    }
+    return directory;
+}
+
+/// These options of etcd's v2 API do not change which containers are meant.
+bool is_read_option(std::string_view name) {
+    return name == "recursive" || name == "sorted" || name == "quorum";
+}
+
+Result<Seeds> with_query(Seeds seeds, std::string_view query) {
+    for (const std::string_view parameter : split(query, '&')) {
+        const std::string_view name = parameter.substr(0, parameter.find('='));
+        const std::string_view value =
+            parameter.substr(std::min(name.size() + 1, parameter.size()));
+        if (name == "system_identifier" && parse_integer<std::uint64_t>(value)) {
+            seeds.system_identifier = value;
+        } else if (name == "members" && (value == "http" || value == "https")) {
+            seeds.members_use_tls = value == "https";
+        } else if (!is_read_option(name)) {
+            return config_error(
+                "registrator: only ?members=https and ?system_identifier=NUMBER can follow the "
+                "directory, with & between them. patctl status shows that number");
+        }
+    }
+    return seeds;
 }
 
 }  // namespace
@@ -190,10 +240,10 @@ Result<Seeds> parse_seeds_url(std::string_view url) {
     }
     std::string_view scheme = scheme_of(url);
     if (scheme.empty() || scheme == "http" || scheme == "https") {
-        return Seeds::api(url);
+        return has_keys_path(path_of(url)) ? Seeds::registrator(url) : Seeds::api(url);
     }
-    if (constexpr std::string_view k_prefix = "registrator+"; scheme.starts_with(k_prefix)) {
-        return Seeds::registrator(url.substr(k_prefix.size()));
+    if (scheme.starts_with(k_registrator_prefix)) {
+        return Seeds::registrator(url);
     }
     const std::string_view rest = url.substr(scheme.size() + 3);
     const bool tls = scheme.ends_with("-tls");
@@ -205,7 +255,8 @@ Result<Seeds> parse_seeds_url(std::string_view url) {
         return config_error("unknown scheme " +
                             (is_word ? escape_untrusted(scheme, 40) : std::string("***")) +
                             ". Use http or https for a member, or etcd3, etcd, consul, "
-                            "zookeeper (with -tls for TLS) or kubernetes for the DCS");
+                            "zookeeper (with -tls for TLS) or kubernetes for the DCS, or "
+                            "registrator+etcd for registrator");
     }
     const auto slash = std::min(rest.find('/'), rest.size());
     if (has_late_user(rest.substr(slash))) {
@@ -223,6 +274,11 @@ Result<Seeds> parse_seeds_url(std::string_view url) {
     return seeds;
 }
 
+bool looks_like_source(std::string_view word) {
+    const bool is_address = contains(word, ":") && parse_host_port(word, 0);
+    return is_address || contains(word, "://") || has_keys_path(path_of(word));
+}
+
 bool is_namespace_list(std::string_view name_space) noexcept {
     return name_space == "*" || name_space.find(',') != std::string_view::npos;
 }
@@ -238,40 +294,38 @@ void set_namespace_from_scope(Seeds& seeds, std::string_view scope) {
 }
 
 Result<Seeds> Seeds::registrator(std::string_view url) {
-    const std::string_view scheme = scheme_of(url);
+    if (url.starts_with(k_registrator_prefix)) {
+        url.remove_prefix(k_registrator_prefix.size());
+    }
+    std::string_view scheme = scheme_of(url);
+    if (!scheme.empty()) {
+        url.remove_prefix(scheme.size() + 3);
+    } else if (has_keys_path(path_of(url))) {
+        scheme = "http";  // As for curl.
+    }
     const auto* known = std::ranges::find(k_registries, scheme, &RegistryScheme::scheme);
     if (known == std::end(k_registries)) {
         return unknown_registry(scheme);
     }
-    const std::string_view rest = url.substr(scheme.size() + 3);
-    const auto slash = std::min(rest.find('/'), rest.size());
-    if (has_late_user(rest.substr(slash))) {
+    const std::string_view path = path_of(url);
+    if (has_late_user(path)) {
         return late_user();
     }
-    const auto query = std::min(rest.find('?', slash), rest.size());
-    auto identifier = parse_system_identifier(rest.substr(query));
-    if (!identifier) {
-        return std::move(identifier).error();
+    const auto query = path.find('?');
+    auto directory = parse_directory(path.substr(0, query), known->registry);
+    if (!directory) {
+        return std::move(directory).error();
     }
-    std::string directory(rest.substr(slash, query - slash));
-    directory.resize(directory.find_last_not_of('/') + 1);
-    if (directory.empty()) {
-        return config_error(
-            "registrator: the URL has no directory. Add the service's key, such as "
-            "etcd://HOST:PORT/dingo-postgresql95-8008");
-    }
-    auto seeds = parse_registry_hosts(rest.substr(0, slash), *known);
+    auto seeds = parse_registry_hosts(url.substr(0, url.size() - path.size()), *known);
     if (!seeds) {
         return seeds;
     }
-    if (known->registry == Registry::consul_catalog && directory.rfind('/') != 0) {
-        return config_error(
-            "registrator: a service name in Consul's catalog cannot contain a slash");
-    }
     seeds->registry = known->registry;
-    seeds->directory = std::move(directory);
-    seeds->system_identifier = *std::move(identifier);
-    return seeds;
+    seeds->directory = *std::move(directory);
+    if (query == std::string_view::npos) {
+        return seeds;
+    }
+    return with_query(*std::move(seeds), path.substr(query + 1));
 }
 
 Result<Seeds> Seeds::etcd2(std::string_view hosts, std::string_view scope) {

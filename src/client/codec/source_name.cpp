@@ -21,6 +21,7 @@ std::string source_name(const Seeds& source) {
         {"labels", joined(kubernetes.labels, ",",
                           [](const auto& label) { return label.first + "=" + label.second; })},
         {"datacenter", source.datacenter},
+        {"members", source.members_use_tls ? "https" : ""},
         {"srv-suffix", source.srv_suffix},
         {"exhibitors", joined(source.exhibitors, ",", &Origin::text)},
         {"server-name", source.tls.server_name},

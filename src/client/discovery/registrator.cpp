@@ -241,13 +241,19 @@ private:
         });
     }
 
-    void finish(const dcs::Snapshot& postgres) {
-        done_(members_of_registrator(request_.seeds.directory, snapshot_, postgres));
+    Discovery members(const dcs::Snapshot& postgres) const {
+        Discovery discovery = members_of_registrator(request_.seeds.directory, snapshot_, postgres);
+        for (DiscoveredMember& member : discovery.members) {
+            member.api->tls = request_.seeds.members_use_tls;
+        }
+        return discovery;
     }
+
+    void finish(const dcs::Snapshot& postgres) { done_(members(postgres)); }
 
     /// The containers may publish no port for PostgreSQL, or none that is meant for this user.
     void finish_without_postgres(const Error& error) {
-        Discovery discovery = members_of_registrator(request_.seeds.directory, snapshot_, {});
+        Discovery discovery = members({});
         if (error.kind != ErrorKind::not_found && error.kind != ErrorKind::unauthorized) {
             discovery.problems.push_back(
                 {"postgres_unread", *postgres_sibling(request_.seeds.directory),

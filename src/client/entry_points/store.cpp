@@ -213,6 +213,8 @@ private:
     std::unique_ptr<dcs::Backend> backend_;  ///< Always set.
 };
 
+Store::Store(std::string_view source, StoreOptions options)
+    : Store(Seeds::from_url(source).value(), std::move(options)) {}
 Store::Store(Seeds seeds, StoreOptions options)
     : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
 Store::Store(Runtime& runtime, Seeds seeds, StoreOptions options)

@@ -229,6 +229,8 @@ private:
     maintenance::TaskThreads threads_;
 };
 
+Maintenance::Maintenance(std::string_view source, MaintenanceOptions options)
+    : Maintenance(Seeds::from_url(source).value(), std::move(options)) {}
 Maintenance::Maintenance(Seeds seeds, MaintenanceOptions options)
     : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
 Maintenance::Maintenance(Runtime& runtime, Seeds seeds, MaintenanceOptions options)

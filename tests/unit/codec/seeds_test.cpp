@@ -195,5 +195,40 @@ TEST(Seeds, UserinfoIsNeverInAMessage) {
     }
 }
 
+TEST(RegistratorUrl, EachFormHasOneMeaning) {
+    for (const auto parse : {&Seeds::from_url, &Seeds::registrator}) {
+        for (const char* url :
+             {"registrator+etcd://a,b/s/pg-8008", "http://a,b:2379/v2/keys/s/pg-8008/",
+              "a,b/v2/keys/s/pg%2D8008", "http://a,http://b/v2/keys/s/pg-8008",
+              "http://a,b/v2/keys/s/pg-8008?recursive=true&sorted=true",
+              "registrator+etcd://a,b/v2/keys/s/pg-8008?members=http"}) {
+            SCOPED_TRACE(url);
+            const Seeds seeds = parse(url).value();
+            EXPECT_EQ(seeds.kind, Seeds::Kind::registrator);
+            EXPECT_EQ(seeds.directory, "/s/pg-8008");
+            EXPECT_FALSE(seeds.members_use_tls);
+            EXPECT_THAT(endpoints(seeds), ElementsAre("http://a:2379", "http://b:2379"));
+        }
+    }
+    EXPECT_EQ(Seeds::from_url("http://a/v2/keysmith").value().kind, Seeds::Kind::api);
+}
+
+TEST(RegistratorUrl, HasTlsCredentialsAndOptions) {
+    const Seeds seeds =
+        Seeds::from_url("https://u:p%2Fw@a,b/v2/keys/pg?members=https&system_identifier=7").value();
+    EXPECT_THAT(endpoints(seeds), ElementsAre("https://a:2379", "https://b:2379"));
+    EXPECT_EQ(seeds.password.reveal(), "p/w");
+    EXPECT_TRUE(seeds.members_use_tls);
+    EXPECT_EQ(seeds.system_identifier, "7");
+}
+
+TEST(RegistratorUrl, RefusesWhatItWouldMisread) {
+    for (const char* url :
+         {"http://a/v2/keys", "http://a/v2/keys/?recursive=true", "http://a/v2/keys/pg?members=tls",
+          "http://a/v2/keys/pg,http://b/v2/keys/pg"}) {
+        EXPECT_FALSE(Seeds::from_url(url)) << url;
+    }
+}
+
 }  // namespace
 }  // namespace patroni::testing

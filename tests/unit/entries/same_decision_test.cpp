@@ -121,7 +121,7 @@ protected:
     }
 
     Answer through_maintenance() const {
-        Maintenance maintenance{Seeds::from_url(source()).value()};
+        Maintenance maintenance{source()};
         Answer answer;
         if (!is_rolling()) {
             answer.add(maintenance.run(Change{action(), "demo"}, {.dry_run = true}).plan);
