@@ -6,8 +6,8 @@
 #include "patroni-router/control_server.hpp"
 #include "patroni-router/port.hpp"
 #include "patroni-router/watched_clusters.hpp"
-#include "transport/cares_resolver.hpp"
 #include "transport/loop_timer.hpp"
+#include "transport/system_resolver.hpp"
 
 #include <boost/asio/signal_set.hpp>
 
@@ -68,7 +68,7 @@ public:
           context_(runtime.impl().context),
           read_(std::move(read)),
           log_(std::move(log)),
-          resolver_(std::make_shared<transport::CaresResolver>(context_)),
+          resolver_(std::make_shared<transport::SystemResolver>(context_)),
           poller_(context_),
           relay_(poller_),
           clusters_(

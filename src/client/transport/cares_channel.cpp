@@ -4,27 +4,12 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstring>
 #include <sys/time.h>
 #include <tuple>
 #include <utility>
 
 namespace patroni::transport {
 namespace {
-
-/// Returns all addresses. c-ares has sorted them by RFC 6724.
-Endpoints endpoints_of(const ares_addrinfo& answer) {
-    Endpoints result;
-    for (const ares_addrinfo_node* node = answer.nodes; node != nullptr; node = node->ai_next) {
-        boost::asio::ip::tcp::endpoint endpoint;
-        if (node->ai_addrlen <= endpoint.capacity()) {
-            std::memcpy(endpoint.data(), node->ai_addr, node->ai_addrlen);
-            endpoint.resize(node->ai_addrlen);
-            result.push_back(endpoint);
-        }
-    }
-    return result;
-}
 
 /// Returns the SRV records of a DNS message, best first; none if it is invalid.
 ServiceRecords services_of(const unsigned char* message, int length) {
@@ -46,25 +31,10 @@ ServiceRecords services_of(const unsigned char* message, int length) {
     return records;
 }
 
-Error resolve_error(const std::string& host, int status) {
-    Error error{.kind = ErrorKind::resolve};
-    switch (status) {
-        case ARES_ENOTFOUND:
-            error.message = "the host name " + host + " does not exist";
-            break;
-        case ARES_ENODATA:
-            error.message = "the host name " + host + " has no address";
-            break;
-        case ARES_ETIMEOUT:
-        case ARES_ECONNREFUSED:
-        case ARES_ESERVFAIL:
-            error.message = "no name server responded for the host name " + host;
-            break;
-        default:
-            error.message = "the host name " + host + " cannot be resolved";
-    }
-    error.message += std::string(" (") + ares_strerror(status) + ")";
-    return error;
+Error resolve_error(const std::string& name, int status) {
+    return {.kind = ErrorKind::resolve,
+            .message =
+                "the SRV records of " + name + " cannot be read (" + ares_strerror(status) + ")"};
 }
 
 }  // namespace
@@ -73,18 +43,13 @@ Error resolve_error(const std::string& host, int status) {
 struct CaresChannel::Query {
     CaresChannel* channel = nullptr;
     std::uint64_t id = 0;
-    std::string host;
-    Callback<void(Result<Endpoints>)> done;                ///< For addresses.
-    Callback<void(Result<ServiceRecords>)> done_services;  ///< For SRV records.
-    Result<Endpoints> result = Error{};
+    std::string name;
+    Callback<void(Result<ServiceRecords>)> done;
     Result<ServiceRecords> services = Error{};
     bool has_ended = false;
 
-    bool is_wanted() const { return static_cast<bool>(done) || static_cast<bool>(done_services); }
-    void forget() {
-        done = {};
-        done_services = {};
-    }
+    bool is_wanted() const { return static_cast<bool>(done); }
+    void forget() { done = {}; }
 };
 
 CaresChannel::CaresChannel(boost::asio::io_context& context, const std::string& servers)
@@ -119,53 +84,31 @@ void CaresChannel::close() {
     queries_.clear();
 }
 
-CaresChannel::Query& CaresChannel::add_query(std::string host) {
+CaresChannel::Query& CaresChannel::add_query(std::string name) {
     auto owned = std::make_unique<Query>();
     Query& query = *owned;
     query.channel = this;
     query.id = next_id_++;
-    query.host = std::move(host);
+    query.name = std::move(name);
     queries_.emplace(query.id, std::move(owned));
     return query;
-}
-
-/// c-ares may call back from within `send`, for example for a name in the hosts file.
-template <class Send>
-void CaresChannel::start(const Query& query, Send send) {
-    const std::uint64_t id = query.id;
-    try {
-        send();
-        rethrow();
-        arm_timer();
-    } catch (...) {
-        discard(id);
-        throw;
-    }
-}
-
-void CaresChannel::resolve(std::string host, std::uint16_t port,
-                           Callback<void(Result<Endpoints>)> done) {
-    Query& query = add_query(std::move(host));
-    query.done = std::move(done);
-    ares_addrinfo_hints hints{};
-    hints.ai_family = AF_UNSPEC;
-    hints.ai_socktype = SOCK_STREAM;
-    hints.ai_flags = ARES_AI_NUMERICSERV;
-    start(query, [&] {
-        ares_getaddrinfo(channel_, query.host.c_str(), std::to_string(port).c_str(), &hints,
-                         &CaresChannel::on_addresses, &query);
-    });
 }
 
 void CaresChannel::find_services(std::string name, Callback<void(Result<ServiceRecords>)> done) {
     constexpr int k_class_internet = 1;
     constexpr int k_type_srv = 33;
     Query& query = add_query(std::move(name));
-    query.done_services = std::move(done);
-    start(query, [&] {
-        ares_query(channel_, query.host.c_str(), k_class_internet, k_type_srv,
+    query.done = std::move(done);
+    const std::uint64_t id = query.id;
+    try {
+        ares_query(channel_, query.name.c_str(), k_class_internet, k_type_srv,
                    &CaresChannel::on_services, &query);
-    });
+        rethrow();  // c-ares may have called back already.
+        arm_timer();
+    } catch (...) {
+        discard(id);
+        throw;
+    }
 }
 
 /// A query that c-ares still holds stays until it calls back; only its callback is dropped.
@@ -194,35 +137,11 @@ void CaresChannel::cancel(std::uint64_t id) {
     }
 }
 
-void CaresChannel::on_addresses(void* argument, int status, int, ares_addrinfo* answer) {
-    Query& query = *static_cast<Query*>(argument);
-    const std::unique_ptr<ares_addrinfo, decltype(&ares_freeaddrinfo)> owned(answer,
-                                                                             &ares_freeaddrinfo);
-    query.has_ended = true;
-    // The channel may already be destroyed.
-    if (status == ARES_EDESTRUCTION) {
-        return;
-    }
-    query.channel->guarded([&] {
-        if (answer != nullptr) {
-            Endpoints endpoints = endpoints_of(*answer);
-            if (status == ARES_SUCCESS && endpoints.empty()) {
-                status = ARES_ENODATA;
-            }
-            query.result = std::move(endpoints);
-        }
-        if (status != ARES_SUCCESS) {
-            query.result = resolve_error(query.host, status);
-        }
-        post_result(query);
-    });
-}
-
 void CaresChannel::on_services(void* argument, int status, int, unsigned char* message,
                                int length) {
     Query& query = *static_cast<Query*>(argument);
     query.has_ended = true;
-    if (status == ARES_EDESTRUCTION) {
+    if (status == ARES_EDESTRUCTION) {  // The channel may already be destroyed.
         return;
     }
     query.channel->guarded([&] {
@@ -231,14 +150,14 @@ void CaresChannel::on_services(void* argument, int status, int, unsigned char* m
         } else if (status == ARES_ENOTFOUND || status == ARES_ENODATA) {
             query.services = ServiceRecords();
         } else {
-            query.services = resolve_error(query.host, status);
+            query.services = resolve_error(query.name, status);
         }
         post_result(query);
     });
 }
 
-/// Posted, because c-ares may have called back from within `start`, and must return before it can
-/// be called again.
+/// Posted, because c-ares may have called back from within `ares_query`, and must return before it
+/// can be called again.
 void CaresChannel::post_result(const Query& query) {
     boost::asio::post(query.channel->context_,
                       [weak = query.channel->weak_from_this(), id = query.id] {
@@ -257,9 +176,7 @@ void CaresChannel::deliver(std::uint64_t id) {
     close_if_unused();
     Query& query = *node.mapped();
     if (query.done) {
-        query.done(std::move(query.result));
-    } else if (query.done_services) {
-        query.done_services(std::move(query.services));
+        query.done(std::move(query.services));
     }
 }
 

@@ -34,7 +34,6 @@ public:
     /// The ID of the next query, for `cancel`.
     std::uint64_t next_id() const noexcept { return next_id_; }
     /// `done` is called once, never from within, and not after `cancel` or `close`.
-    void resolve(std::string host, std::uint16_t port, Callback<void(Result<Endpoints>)> done);
     void find_services(std::string name, Callback<void(Result<ServiceRecords>)> done);
     /// c-ares cannot cancel a single query, so its result is ignored. Closes the channel if no
     /// other query is open.
@@ -45,16 +44,13 @@ private:
     struct Watch;
 
     static void on_socket_state(void* self, ares_socket_t fd, int readable, int writable);
-    static void on_addresses(void* query, int status, int timeouts, ares_addrinfo* answer);
     static void on_services(void* query, int status, int timeouts, unsigned char* message,
                             int length);
     static void post_result(const Query& query);
 
-    Query& add_query(std::string host);
+    Query& add_query(std::string name);
     /// Removes a query that failed with an exception while it was started.
     void discard(std::uint64_t id);
-    template <class Send>
-    void start(const Query& query, Send send);
 
     /// Wraps every callback from c-ares. An exception must not pass through C code, so it is stored
     /// until `rethrow`.

@@ -35,8 +35,8 @@ std::optional<Error> CaresResolver::prepare() {
     return error;
 }
 
-template <class Answer, class Send>
-Operation CaresResolver::start(Callback<void(Result<Answer>)> done, Send send) {
+Operation CaresResolver::find_services(std::string name,
+                                       Callback<void(Result<ServiceRecords>)> done) {
     if (auto error = prepare()) {
         boost::asio::post(context_, [error = std::move(*error), done = std::move(done)]() mutable {
             done(std::move(error));
@@ -49,22 +49,8 @@ Operation CaresResolver::start(Callback<void(Result<Answer>)> done, Send send) {
             channel->cancel(id);
         }
     });
-    send(std::move(done));
+    channel_->find_services(std::move(name), std::move(done));
     return operation;
-}
-
-Operation CaresResolver::resolve(std::string host, std::uint16_t port,
-                                 Callback<void(Result<Endpoints>)> done) {
-    return start(std::move(done), [&](Callback<void(Result<Endpoints>)> callback) {
-        channel_->resolve(std::move(host), port, std::move(callback));
-    });
-}
-
-Operation CaresResolver::find_services(std::string name,
-                                       Callback<void(Result<ServiceRecords>)> done) {
-    return start(std::move(done), [&](Callback<void(Result<ServiceRecords>)> callback) {
-        channel_->find_services(std::move(name), std::move(callback));
-    });
 }
 
 }  // namespace patroni::transport

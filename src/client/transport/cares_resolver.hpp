@@ -14,23 +14,21 @@ namespace patroni::transport {
 
 class CaresChannel;
 
-/// Resolves names with c-ares, from the hosts file and DNS. Asio's own resolver calls getaddrinfo,
-/// which cannot be cancelled and blocks a thread for seconds.
-class CaresResolver final : public Resolver {
+/// Reads SRV records from DNS with c-ares, because `getaddrinfo` returns only addresses.
+class CaresResolver {
 public:
     /// `servers`: see CaresChannel.
     explicit CaresResolver(boost::asio::io_context& context, std::string servers = {});
-    ~CaresResolver() override;
+    ~CaresResolver();
+    CaresResolver(const CaresResolver&) = delete;
+    CaresResolver& operator=(const CaresResolver&) = delete;
 
-    Operation resolve(std::string host, std::uint16_t port,
-                      Callback<void(Result<Endpoints>)> done) override;
-    Operation find_services(std::string name, Callback<void(Result<ServiceRecords>)> done) override;
+    /// See `Resolver::find_services`.
+    Operation find_services(std::string name, Callback<void(Result<ServiceRecords>)> done);
 
 private:
     /// Opens `channel_` if necessary.
     std::optional<Error> prepare();
-    template <class Answer, class Send>
-    Operation start(Callback<void(Result<Answer>)> done, Send send);
 
     boost::asio::io_context& context_;
     std::string servers_;

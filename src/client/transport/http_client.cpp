@@ -80,9 +80,8 @@ Operation HttpClient::find_services(std::string name, Callback<void(Result<Servi
 
 Operation HttpClient::find_addresses(std::string host,
                                      Callback<void(Result<std::vector<std::string>>)> done) {
-    constexpr std::uint16_t k_any_port = 1;  // c-ares 1.18 refuses 0.
     return core_->resolver()->resolve(
-        std::move(host), k_any_port, [done = std::move(done)](Result<Endpoints> endpoints) mutable {
+        std::move(host), 0, [done = std::move(done)](Result<Endpoints> endpoints) mutable {
             if (!endpoints) {
                 return done(std::move(endpoints).error());
             }

@@ -15,4 +15,14 @@ public:
     NoFork& operator=(const NoFork&) = delete;
 };
 
+/// Like NoFork, but `fork` waits only briefly. It is for a call that holds global locks for
+/// moments, and can wait for the network for many seconds without them.
+class ForkDelay {
+public:
+    ForkDelay() noexcept;
+    ~ForkDelay();
+    ForkDelay(const ForkDelay&) = delete;
+    ForkDelay& operator=(const ForkDelay&) = delete;
+};
+
 }  // namespace patroni::transport

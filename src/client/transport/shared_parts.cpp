@@ -1,6 +1,6 @@
 #include "transport/shared_parts.hpp"
 
-#include "transport/cares_resolver.hpp"
+#include "transport/system_resolver.hpp"
 #include "transport/virtual_io.hpp"
 
 #include <utility>
@@ -65,8 +65,8 @@ void SharedParts::release(const HostPort& host) {
 std::shared_ptr<Resolver> SharedParts::resolver() {
     if (!resolver_) {
         VirtualIo* const io = VirtualIo::current();
-        resolver_ =
-            io != nullptr ? io->make_resolver(context_) : std::make_shared<CaresResolver>(context_);
+        resolver_ = io != nullptr ? io->make_resolver(context_)
+                                  : std::make_shared<SystemResolver>(context_);
     }
     return resolver_;
 }

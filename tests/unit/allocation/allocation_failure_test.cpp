@@ -192,7 +192,7 @@ TEST_P(AllocationFailure, AtEveryIndexOfAStatusCallByEtcd3) {
     fail_at_every_index("status by etcd3", [&] { Client(seeds, options()).status(k_ample); });
 }
 
-/// c-ares resolves names and has its own allocator.
+/// A lookup starts a thread.
 TEST_P(AllocationFailure, AtEveryIndexOfACallByName) {
     add_cluster(SimulatedStore::etcd3);
     Seeds seeds = members();

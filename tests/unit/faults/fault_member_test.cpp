@@ -1,8 +1,8 @@
 // Every fault of a member, for every query and every command. A write that may have been sent has
 // an unknown outcome and is sent once.
 #include "support/descriptors.hpp"
+#include "support/hung_name_service.hpp"
 #include "support/idle_clock.hpp"
-#include "transport/cares_resolver.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/faulty_member.hpp"
 #include "unit/faults/member_calls.hpp"
@@ -170,15 +170,14 @@ TEST(FaultAttempts, AWriteIsNeverRepeated) {
 }
 
 TEST(FaultDns, ANameServerThatNeverAnswersEndsEveryCallUnsent) {
-    FaultLab lab;
-    const std::string name_server = lab.sim.silent_name_server().text();
+    const HungNameService names;
     const Expected expected = times_out(k_not_sent);
     for (const MemberCall& call : member_calls()) {
         SCOPED_TRACE(call.name);
         for (TimedCell timed; timed.needs_run();) {
             boost::asio::io_context context;
             transport::HttpClient::Options options;
-            options.resolver = std::make_shared<transport::CaresResolver>(context, name_server);
+            options.resolver = std::make_shared<transport::SystemResolver>(context, names.lookup());
             transport::HttpClient http(context, options);
             rest::MemberCaller caller(
                 http, {.origin = {.tls = false, .address = {"pg1.silent.invalid", 8008}}});

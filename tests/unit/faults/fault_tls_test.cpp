@@ -2,8 +2,8 @@
 // server.
 #include "status/status_round.hpp"
 #include "support/descriptors.hpp"
+#include "support/hung_name_service.hpp"
 #include "support/idle_clock.hpp"
-#include "transport/cares_resolver.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/faulty_member.hpp"
 #include "unit/faults/member_calls.hpp"
@@ -188,7 +188,7 @@ TEST(FaultPlain, OnATlsPortIsToldToEveryCall) {
 /// A Client has no option for the name server, so the test sets a resolver.
 TEST(FaultDns, ANameServerThatNeverAnswersIsATimeout) {
     FaultLab lab;
-    const std::string server = lab.sim.silent_name_server().text();
+    const HungNameService names;
     for (const Kind kind :
          {Kind::members, Kind::api, Kind::etcd2, Kind::etcd3, Kind::registrator}) {
         SCOPED_TRACE(to_string(kind));
@@ -198,7 +198,7 @@ TEST(FaultDns, ANameServerThatNeverAnswersIsATimeout) {
             seeds.endpoints[0].address.host = "pg1.silent.invalid";
             boost::asio::io_context context;
             transport::HttpClient::Options options;
-            options.resolver = std::make_shared<transport::CaresResolver>(context, server);
+            options.resolver = std::make_shared<transport::SystemResolver>(context, names.lookup());
             transport::HttpClient http(context, options);
             std::optional<Error> error;
             const milliseconds total(200);

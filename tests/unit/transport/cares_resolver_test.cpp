@@ -7,21 +7,10 @@
 
 #include <boost/asio/io_context.hpp>
 
-#include <sstream>
-
 namespace patroni::transport::test {
 namespace {
 
-std::string addresses_of(const Result<Endpoints>& result) {
-    if (!result) {
-        return std::string(to_string(result.error().kind)) + ": " + result.error().message;
-    }
-    std::ostringstream text;
-    for (const auto& endpoint : *result) {
-        text << endpoint << ' ';
-    }
-    return text.str();
-}
+constexpr const char* k_record = "10 1 2379 a.example";
 
 class CaresResolverTest : public ::testing::Test {
 protected:
@@ -31,17 +20,17 @@ protected:
         EXPECT_EQ(patroni::testing::open_descriptors(), descriptors_before_);
     }
 
-    std::string resolve(const std::string& host) {
-        std::optional<Result<Endpoints>> answer;
-        operation_ = resolver_->resolve(host, 8008, [&](Result<Endpoints> result) {
+    std::string best_host(const std::string& host) {
+        std::optional<Result<ServiceRecords>> answer;
+        operation_ = resolver_->find_services(host, [&](Result<ServiceRecords> result) {
             EXPECT_FALSE(answer.has_value());
             answer = std::move(result);
         });
-        EXPECT_FALSE(answer.has_value()) << "called from within resolve()";
+        EXPECT_FALSE(answer.has_value()) << "called from within find_services()";
         context_->restart();
         context_->run_for(std::chrono::seconds(20));
         EXPECT_TRUE(context_->stopped());
-        return answer ? addresses_of(*answer) : "no answer";
+        return answer ? answer->value().at(0).host : "no answer";
     }
 
     std::size_t descriptors_before_ = patroni::testing::open_descriptors();
@@ -49,22 +38,6 @@ protected:
     std::optional<CaresResolver> resolver_{std::in_place, *context_};
     Operation operation_;
 };
-
-TEST_F(CaresResolverTest, HostsFile) {
-    EXPECT_NE(resolve("localhost").find("127.0.0.1:8008 "), std::string::npos);
-    EXPECT_NE(resolve("LOCALHOST").find("127.0.0.1:8008 "), std::string::npos);
-}
-
-TEST_F(CaresResolverTest, QueriesTheNameServer) {
-    const DnsServer server([](const std::string& name) {
-        return name == "pg1.example" ? std::string("192.0.2.7") : std::string();
-    });
-    resolver_.emplace(*context_, server.address());
-    EXPECT_EQ(resolve("pg1.example"), "192.0.2.7:8008 ");
-    const std::string unknown = resolve("pg2.example");
-    EXPECT_TRUE(unknown.starts_with("resolve: the host name pg2.example does not exist"))
-        << unknown;
-}
 
 TEST_F(CaresResolverTest, ServicesAreSortedByPriorityAndWeight) {
     const DnsServer server([](const std::string& name) -> std::string {
@@ -99,14 +72,15 @@ TEST_F(CaresResolverTest, ServicesAreSortedByPriorityAndWeight) {
 }
 
 TEST_F(CaresResolverTest, ManyQueriesAtTheSameTime) {
-    const DnsServer server([](const std::string&) { return std::string("192.0.2.7"); });
+    const DnsServer server([](const std::string&) { return std::string(k_record); });
     resolver_.emplace(*context_, server.address());
     int answers = 0;
     for (int i = 0; i < 50; ++i) {
-        resolver_->resolve("h" + std::to_string(i) + ".example", 1, [&](Result<Endpoints> result) {
-            EXPECT_TRUE(result);
-            ++answers;
-        });
+        resolver_->find_services("h" + std::to_string(i) + ".example",
+                                 [&](Result<ServiceRecords> result) {
+                                     EXPECT_TRUE(result);
+                                     ++answers;
+                                 });
     }
     context_->run_for(std::chrono::seconds(10));
     EXPECT_EQ(answers, 50);
@@ -115,10 +89,10 @@ TEST_F(CaresResolverTest, ManyQueriesAtTheSameTime) {
 TEST_F(CaresResolverTest, LostPacketsAreSentAgain) {
     std::atomic<int> questions = 0;
     const DnsServer server([&](const std::string&) {
-        return ++questions <= 2 ? std::string("silent") : std::string("192.0.2.7");
+        return ++questions <= 2 ? std::string("silent") : std::string(k_record);
     });
     resolver_.emplace(*context_, server.address());
-    EXPECT_EQ(resolve("pg1.example"), "192.0.2.7:8008 ");
+    EXPECT_EQ(best_host("pg1.example"), "a.example");
 }
 
 TEST_F(CaresResolverTest, CancelEndsTheQueryAndTheLoop) {
@@ -126,7 +100,8 @@ TEST_F(CaresResolverTest, CancelEndsTheQueryAndTheLoop) {
     const DnsServer server([](const std::string&) { return std::string("silent"); });
     resolver_.emplace(*context_, server.address());
     bool called = false;
-    operation_ = resolver_->resolve("pg1.example", 1, [&](Result<Endpoints>) { called = true; });
+    operation_ =
+        resolver_->find_services("pg1.example", [&](Result<ServiceRecords>) { called = true; });
     context_->run_for(milliseconds(30));
     operation_.cancel();
     operation_.cancel();
@@ -138,20 +113,20 @@ TEST_F(CaresResolverTest, CancelEndsTheQueryAndTheLoop) {
 
 TEST_F(CaresResolverTest, CancelDoesNotAffectOtherQueries) {
     const DnsServer server([](const std::string& name) {
-        return std::string(name == "pg1.example" ? "silent" : "192.0.2.7");
+        return std::string(name == "pg1.example" ? "silent" : k_record);
     });
     resolver_.emplace(*context_, server.address());
-    Operation first = resolver_->resolve("pg1.example", 1, [&](Result<Endpoints>) { FAIL(); });
+    Operation first =
+        resolver_->find_services("pg1.example", [&](Result<ServiceRecords>) { FAIL(); });
     first.cancel();
-    EXPECT_EQ(resolve("pg2.example"), "192.0.2.7:8008 ");
+    EXPECT_EQ(best_host("pg2.example"), "a.example");
 }
 
 TEST_F(CaresResolverTest, DestructionDropsTheCallback) {
     const patroni::testing::IdleClock idle_clock;
     const DnsServer server([](const std::string&) { return std::string("silent"); });
     resolver_.emplace(*context_, server.address());
-    operation_ = resolver_->resolve("pg1.example", 1, [&](Result<Endpoints>) { FAIL(); });
-    resolver_->resolve("localhost", 1, [&](Result<Endpoints>) { FAIL(); });
+    operation_ = resolver_->find_services("pg1.example", [&](Result<ServiceRecords>) { FAIL(); });
     resolver_.reset();
     operation_.cancel();
     context_->run_for(milliseconds(400));
