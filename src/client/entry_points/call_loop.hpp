@@ -10,11 +10,14 @@
 #include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
 
+#include <chrono>
+#include <condition_variable>
 #include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <utility>
+#include <vector>
 
 namespace patroni {
 
@@ -58,13 +61,15 @@ public:
     std::weak_ptr<const void> alive() const { return alive_; }
 
     /// Runs the own loop until the operation has ended. Returns its result or throws its Error as
-    /// Failure.
+    /// Failure. The wait for other threads is part of `timeout`, and `start(left, done)` gets the
+    /// rest.
     ///
     /// After an exception such as std::bad_alloc the state of pending operations is unknown, so the
     /// next call drops them and replaces the HttpClient. `reset` must then replace whatever else
     /// the public class has on the loop; it may throw.
     template <class T, class Start>
-    T block(Start start, const std::function<void()>& reset = nullptr);
+    T block(std::chrono::milliseconds timeout, Start start,
+            const std::function<void()>& reset = nullptr);
 
     /// Calls `start(done)`, which returns an Operation, on the loop. So `done` is never called
     /// before this function returns.
@@ -72,6 +77,22 @@ public:
     Operation begin(Callback<void(Result<T>)> done, Start start);
 
 private:
+    /// The right of one thread to run the own loop. Threads get it in the order of their calls.
+    class Turn {
+    public:
+        /// Throws Failure (timeout).
+        Turn(CallLoop& loop, std::chrono::milliseconds timeout);
+        ~Turn();
+        Turn(const Turn&) = delete;
+        Turn& operator=(const Turn&) = delete;
+
+        std::chrono::milliseconds time_left() const noexcept { return time_left_; }
+
+    private:
+        CallLoop& loop_;
+        std::chrono::milliseconds time_left_;
+    };
+
     void require_runtime() const;
     boost::asio::io_context& context() const;
     [[noreturn]] static void refuse(const char* message);
@@ -84,12 +105,15 @@ private:
     bool interrupted_ = false;                   ///< The last call ended with an exception.
     std::shared_ptr<char> alive_ = std::make_shared<char>();
     std::mutex mutex_;
+    std::condition_variable turn_ended_;
+    std::vector<const Turn*> turns_;  ///< The first one runs the loop.
 };
 
 template <class T, class Start>
-T CallLoop::block(Start start, const std::function<void()>& reset) {
+T CallLoop::block(std::chrono::milliseconds timeout, Start start,
+                  const std::function<void()>& reset) {
     check_blocking();
-    const std::lock_guard lock(mutex_);
+    const Turn turn(*this, timeout);
     if (interrupted_) {
         alive_ = std::make_shared<char>();
         http_.emplace(context(), options_);
@@ -100,12 +124,13 @@ T CallLoop::block(Start start, const std::function<void()>& reset) {
     }
     interrupted_ = true;
     const auto answer = std::make_shared<std::optional<Result<T>>>();
-    start(Callback<void(Result<T>)>([this, waiting = std::weak_ptr(answer)](Result<T> result) {
-        if (const auto slot = waiting.lock()) {
-            *slot = std::move(result);
-            runtime_.stop();  // Idle connections would keep the loop running for seconds.
-        }
-    }));
+    start(turn.time_left(),
+          Callback<void(Result<T>)>([this, waiting = std::weak_ptr(answer)](Result<T> result) {
+              if (const auto slot = waiting.lock()) {
+                  *slot = std::move(result);
+                  runtime_.stop();  // Idle connections would keep the loop running for seconds.
+              }
+          }));
     runtime_.run();
     interrupted_ = false;
     return *answer ? std::move(**answer).value() : Result<T>().value();

@@ -104,12 +104,13 @@ public:
     }
 
     template <class T, class Start>
-    T block(Start start_operation) {
-        return loop_.block<T>(std::move(start_operation), [this] {
-            store_.reset();
-            partners_.disconnect();
-            sql_.disconnect();
-        });
+    T block(std::chrono::milliseconds timeout, Start start_operation) {
+        return loop_.block<T>(or_default(timeout, default_timeout), std::move(start_operation),
+                              [this] {
+                                  store_.reset();
+                                  partners_.disconnect();
+                                  sql_.disconnect();
+                              });
     }
 
     std::chrono::milliseconds status_delay() const {
@@ -290,13 +291,16 @@ Client& Client::operator=(Client&& other) noexcept {
 
 Discovery Client::discover(std::chrono::milliseconds timeout) {
     return impl_->block<Discovery>(
-        [&](Callback<void(Result<Discovery>)> done) { impl_->discover(timeout, std::move(done)); });
+        timeout, [&](std::chrono::milliseconds left, Callback<void(Result<Discovery>)> done) {
+            impl_->discover(left, std::move(done));
+        });
 }
 
 StatusReport Client::status(std::chrono::milliseconds timeout) {
-    return impl_->block<StatusReport>([&](Callback<void(Result<StatusReport>)> done) {
-        impl_->status(timeout, std::move(done));
-    });
+    return impl_->block<StatusReport>(
+        timeout, [&](std::chrono::milliseconds left, Callback<void(Result<StatusReport>)> done) {
+            impl_->status(left, std::move(done));
+        });
 }
 
 std::chrono::milliseconds Client::status_delay() const {
@@ -317,9 +321,11 @@ bool Client::forget(std::string_view member, std::string_view scope) {
 
 WritablePrimary Client::writable_primary(std::chrono::milliseconds timeout,
                                          std::string_view scope) {
-    return impl_->block<WritablePrimary>([&](Callback<void(Result<WritablePrimary>)> done) {
-        impl_->writable_primary(timeout, scope, std::move(done));
-    });
+    return impl_->block<WritablePrimary>(
+        or_default(timeout, k_primary_timeout),
+        [&](std::chrono::milliseconds left, Callback<void(Result<WritablePrimary>)> done) {
+            impl_->writable_primary(left, scope, std::move(done));
+        });
 }
 
 Operation Client::start_writable_primary(std::chrono::milliseconds timeout, std::string_view scope,

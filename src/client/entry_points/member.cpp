@@ -53,8 +53,11 @@ public:
     }
 
     rest::AnyReply call(const rest::AnyRequest& request, CallOptions options) {
-        return loop_.block<rest::AnyReply>(
-            [&](Done done) { start(request, options, std::move(done)); });
+        return loop_.block<rest::AnyReply>(positive_or(options.timeout, request.default_timeout()),
+                                           [&](std::chrono::milliseconds left, Done done) {
+                                               options.timeout = left;
+                                               start(request, options, std::move(done));
+                                           });
     }
 
 private:

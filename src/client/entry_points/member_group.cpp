@@ -76,8 +76,11 @@ public:
     }
 
     Hedge::Answer call(const rest::AnyRequest& request, GroupOptions options) {
-        return loop_.block<Hedge::Answer>(
-            [&](Done done) { start(request, options, std::move(done)); });
+        return loop_.block<Hedge::Answer>(positive_or(options.timeout, request.default_timeout()),
+                                          [&](std::chrono::milliseconds left, Done done) {
+                                              options.timeout = left;
+                                              start(request, options, std::move(done));
+                                          });
     }
 
     template <class Request>

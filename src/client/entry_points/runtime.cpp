@@ -28,6 +28,16 @@ void run_loop(Runtime::Impl& runtime, Run run) {
     runtime.rethrow_exception();
 }
 
+/// `poll` would never return while callbacks keep posting work.
+void run_ready(asio::io_context& context) {
+    constexpr int k_max_steps = 10'000;
+    for (int step = 0; step < k_max_steps; ++step) {
+        if (context.poll_one() == 0) {
+            return;
+        }
+    }
+}
+
 }  // namespace
 
 void Runtime::Impl::stop() {
@@ -90,7 +100,13 @@ void Runtime::run() {
 }
 
 void Runtime::run_for(std::chrono::milliseconds limit) {
-    run_loop(*impl_, [this, limit] { impl_->context.run_until(deadline_after(limit)); });
+    run_loop(*impl_, [this, limit] {
+        if (limit.count() > 0) {
+            impl_->context.run_until(deadline_after(limit));
+        } else {
+            run_ready(impl_->context);
+        }
+    });
 }
 
 void Runtime::run_until_stopped() {

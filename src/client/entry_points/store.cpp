@@ -193,8 +193,9 @@ public:
     }
 
     template <class T, class Start>
-    T block(Start start_operation) {
-        return loop_.block<T>(std::move(start_operation), [this] { make_backend(); });
+    T block(std::chrono::milliseconds timeout, Start start_operation) {
+        return loop_.block<T>(or_default(timeout, default_timeout), std::move(start_operation),
+                              [this] { make_backend(); });
     }
 
 private:
@@ -237,8 +238,9 @@ std::string Store::path(std::string_view scope, std::optional<int> group) const 
 
 std::vector<Cluster> Store::clusters(std::string_view scope, std::chrono::milliseconds timeout) {
     return impl_->block<std::vector<Cluster>>(
-        [&](Callback<void(Result<std::vector<Cluster>>)> done) {
-            impl_->clusters(std::string(scope), timeout, std::move(done));
+        timeout,
+        [&](std::chrono::milliseconds left, Callback<void(Result<std::vector<Cluster>>)> done) {
+            impl_->clusters(std::string(scope), left, std::move(done));
         });
 }
 
@@ -248,9 +250,10 @@ std::map<std::string, StoredKey> Store::snapshot(std::string_view prefix,
     if (!prefix.starts_with('/') || !prefix.ends_with('/')) {
         refuse("a prefix must begin and end with a slash");
     }
-    auto snapshot = impl_->block<dcs::Snapshot>([&](Callback<void(Result<dcs::Snapshot>)> done) {
-        impl_->read(std::string(prefix), timeout, std::move(done));
-    });
+    auto snapshot = impl_->block<dcs::Snapshot>(
+        timeout, [&](std::chrono::milliseconds left, Callback<void(Result<dcs::Snapshot>)> done) {
+            impl_->read(std::string(prefix), left, std::move(done));
+        });
     std::map<std::string, StoredKey> keys;
     for (auto& entry : snapshot.entries) {
         keys.insert_or_assign(std::move(entry.key),
@@ -261,7 +264,9 @@ std::map<std::string, StoredKey> Store::snapshot(std::string_view prefix,
 
 Fleet Store::fleet(std::chrono::milliseconds timeout) {
     return impl_->block<Fleet>(
-        [&](Callback<void(Result<Fleet>)> done) { impl_->fleet(timeout, std::move(done)); });
+        timeout, [&](std::chrono::milliseconds left, Callback<void(Result<Fleet>)> done) {
+            impl_->fleet(left, std::move(done));
+        });
 }
 
 Operation Store::start_fleet(std::chrono::milliseconds timeout,
@@ -272,17 +277,19 @@ Operation Store::start_fleet(std::chrono::milliseconds timeout,
 
 StoreOutcome Store::write(StoreWrite write, std::chrono::milliseconds timeout) {
     impl_->check(write);
-    return impl_->block<StoreOutcome>([&](Callback<void(Result<StoreOutcome>)> done) {
-        impl_->write(std::move(write), timeout, std::move(done));
-    });
+    return impl_->block<StoreOutcome>(
+        timeout, [&](std::chrono::milliseconds left, Callback<void(Result<StoreOutcome>)> done) {
+            impl_->write(std::move(write), left, std::move(done));
+        });
 }
 
 StoreOutcome Store::remove_cluster(std::string_view scope, std::optional<int> group,
                                    std::chrono::milliseconds timeout) {
     auto write = impl_->removal(scope, group);
-    return impl_->block<StoreOutcome>([&](Callback<void(Result<StoreOutcome>)> done) {
-        impl_->write(std::move(write), timeout, std::move(done));
-    });
+    return impl_->block<StoreOutcome>(
+        timeout, [&](std::chrono::milliseconds left, Callback<void(Result<StoreOutcome>)> done) {
+            impl_->write(std::move(write), left, std::move(done));
+        });
 }
 
 Operation Store::start_remove_cluster(std::string_view scope, std::optional<int> group,

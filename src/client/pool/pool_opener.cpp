@@ -20,11 +20,12 @@ constexpr std::string_view k_server_not_responding = "08001";
 
 PortResponse probe_after_failure(const HostPort& endpoint) {
     CallLoop loop(nullptr, {});
-    const auto start = [&](Callback<void(Result<PortResponse>)> done) {
+    const auto start = [&](std::chrono::milliseconds left,
+                           Callback<void(Result<PortResponse>)> done) {
         probe_port(loop.http(), endpoint, PortRequest::gss, k_port_timeout_after_failure,
-                   deadline_after(2 * k_port_timeout_after_failure), std::move(done));
+                   deadline_after(left), std::move(done));
     };
-    return loop.block<PortResponse>(start);
+    return loop.block<PortResponse>(2 * k_port_timeout_after_failure, start);
 }
 
 }  // namespace

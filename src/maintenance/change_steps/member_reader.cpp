@@ -166,11 +166,12 @@ Cluster read_from_members(const Seeds& seeds, const Discovery& known, const Memb
     using Clusters = std::vector<Cluster>;
     const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
     CallLoop loop(nullptr, {.log = log_of(options)});
-    auto clusters = loop.block<Clusters>([&](Callback<void(Result<Clusters>)> done) {
-        loop.begin<Clusters>(std::move(done), [&](Callback<void(Result<Clusters>)> next) {
-            return read_from_members(loop.http(), seeds, known, access, scope, std::move(next));
+    auto clusters = loop.block<Clusters>(
+        timeout, [&](std::chrono::milliseconds, Callback<void(Result<Clusters>)> done) {
+            loop.begin<Clusters>(std::move(done), [&](Callback<void(Result<Clusters>)> next) {
+                return read_from_members(loop.http(), seeds, known, access, scope, std::move(next));
+            });
         });
-    });
     return topology::pick_cluster(std::move(clusters), scope, std::nullopt);
 }
 

@@ -161,13 +161,17 @@ public:
             });
     }
 
+    milliseconds timeout_of(const RawRequest& request, milliseconds timeout) const {
+        return positive_or(timeout, positive_or(limits_.member_timeout, usual_timeout(request)));
+    }
+
     Operation ask(const Origin& member, const RawRequest& request, milliseconds timeout,
                   Callback<void(Result<RawReply>)> done) {
         protocol::Request http;
         http.method = request.method;
         http.target = request.target;
         http.body = request.body;
-        timeout = positive_or(timeout, positive_or(limits_.member_timeout, usual_timeout(request)));
+        timeout = timeout_of(request, timeout);
         const auto send = [this, access = access_.to(member, deadline_after(timeout)),
                            http = std::move(http)](Callback<void(Result<RawReply>)> next) {
             return rest::send(loop.http(), access, http,
@@ -270,9 +274,11 @@ LeaderResult Operations::change_leader(LeaderRequest request, milliseconds timeo
 }
 
 RawReply Operations::ask(const Origin& member, const RawRequest& request, milliseconds timeout) {
-    return impl_->loop.block<RawReply>([&](Callback<void(Result<RawReply>)> done) {
-        impl_->ask(member, request, timeout, std::move(done));
-    });
+    return impl_->loop.block<RawReply>(
+        impl_->timeout_of(request, timeout),
+        [&](milliseconds left, Callback<void(Result<RawReply>)> done) {
+            impl_->ask(member, request, left, std::move(done));
+        });
 }
 
 Operation Operations::start_prepare(std::string_view scope, Action action, std::optional<int> group,
