@@ -37,8 +37,7 @@ std::string not_found(const Seeds& seeds, const std::string& prefix) {
                "; CloudNativePG does not use Patroni: kubectl cnpg status)";
     }
     return "no Patroni cluster has keys " + std::string(seeds.scope.empty() ? "below " : "at ") +
-           prefix + " (check the namespace" +
-           (seeds.kind == Seeds::Kind::etcd2 ? "; if Patroni uses etcd3, use etcd3:// here)" : ")");
+           prefix + " (check the namespace)";
 }
 
 }  // namespace

@@ -202,6 +202,27 @@ std::unique_ptr<dcs::ReadDialogue> reader_of(const Seeds& seeds, const std::stri
     return std::make_unique<dcs::etcd2::ReadTree>(path, dcs::credentials_of(seeds));
 }
 
+/// The directory of PostgreSQL's port will never list a REST API.
+std::optional<Error> wrong_directory(std::string_view directory, const dcs::Snapshot& snapshot) {
+    constexpr std::string_view k_suffix = "-5432";
+    if (!directory.ends_with(k_suffix)) {
+        return std::nullopt;
+    }
+    std::vector<Problem> ignored;
+    const std::vector<Port> ports = parse_ports(snapshot, ignored);
+    if (ports.empty() || !std::ranges::all_of(ports, &Port::is_of_postgres)) {
+        return std::nullopt;
+    }
+    directory.remove_suffix(k_suffix.size());
+    return Error{.kind = ErrorKind::config,
+                 .message =
+                     "this directory lists the ports of PostgreSQL. Use that of Patroni's REST "
+                     "API, usually " +
+                     escape_untrusted(directory) + "-8008",
+                 .endpoint = snapshot.endpoint,
+                 .delivery = Delivery::answered};
+}
+
 /// Reads the directory, then that of the PostgreSQL port.
 class RegistratorReader : public std::enable_shared_from_this<RegistratorReader> {
 public:
@@ -229,6 +250,9 @@ private:
             return done_(std::move(result).error());
         }
         snapshot_ = std::move(*result);
+        if (auto error = wrong_directory(request_.seeds.directory, snapshot_)) {
+            return done_(*std::move(error));
+        }
         const auto sibling = postgres_sibling(request_.seeds.directory);
         if (!sibling || snapshot_.entries.empty()) {
             return finish({});

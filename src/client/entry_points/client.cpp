@@ -11,6 +11,7 @@
 #include "entry_points/primary_search.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "entry_points/shared_store.hpp"
+#include "entry_points/source_adviser.hpp"
 #include "entry_points/sql_check.hpp"
 #include "roster/listing.hpp"
 #include "status/request_budget.hpp"
@@ -232,7 +233,22 @@ private:
             }
             request.store = *store;
             request.roster = roster_;
-            return start_request(std::move(request), std::move(next));
+            return start_with_advice(request, start_request, std::move(next));
+        });
+    }
+
+    template <class T, class Start>
+    Operation start_with_advice(const discovery::Request& request, const Start& start_request,
+                                Callback<void(Result<T>)> done) {
+        const auto diagnosis = std::make_shared<Operation>();
+        Operation read = start_request(request, [this, request, diagnosis,
+                                                 done = std::move(done)](Result<T> result) mutable {
+            const auto kept = diagnosis;  // `done` may destroy the Client, and so this callback.
+            *kept = adviser_.complete(loop_.http(), request, std::move(result), std::move(done));
+        });
+        return Operation([read, diagnosis]() mutable {
+            read.cancel();
+            diagnosis->cancel();
         });
     }
 
@@ -260,6 +276,7 @@ private:
     std::shared_ptr<roster::Roster> roster_;
     PartnerCheck partners_;
     SqlCheck sql_;
+    SourceAdviser adviser_;
     std::shared_ptr<RoundMemory> memory_ =
         std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_health = true}});
     RequestBudget budget_;

@@ -39,10 +39,13 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
       options_(options),
       source_(store_ ? Source::store : Source::members),
       store_timer_(http.context()),
+      source_check_(
+          std::make_shared<monitoring::SourceCheck>(http, seeds_, member_tls, roster_.known())),
       dispatcher_(std::make_shared<monitoring::Dispatcher>(http, store, std::move(member_tls))),
       clusters_(std::bind_front(&ClusterWatcher::make_cluster, this)) {}
 
-void ClusterWatcher::start() {
+void ClusterWatcher::start(Log log) {
+    source_check_->start(weak_from_this(), std::move(log));
     members_.emplace(weak_from_this(), seeds_, roster_, clusters_, *dispatcher_, http_.context());
     if (!store_) {
         return members_->start();
@@ -78,6 +81,7 @@ void ClusterWatcher::stop() {
     listeners_.clear();
     selections_.clear();
     store_timer_.stop();
+    source_check_->stop();
     dispatcher_->stop();
     if (members_) {
         members_->stop();

@@ -6,6 +6,7 @@
 #include "monitor/dispatcher.hpp"
 #include "monitor/member_watcher.hpp"
 #include "monitor/read_choice.hpp"
+#include "monitor/source_check.hpp"
 
 #include <patroni/seeds.hpp>
 #include <patroni/topology.hpp>
@@ -31,6 +32,7 @@ Error cluster_forgotten();
 /// members to each cluster, and its changes to the listeners and selections. Callbacks may call any
 /// function, even `stop`.
 class ClusterWatcher final : public monitoring::MemberWatcher::Host,
+                             public monitoring::SourceCheck::Host,
                              public std::enable_shared_from_this<ClusterWatcher> {
 public:
     using Listener = Callback<void(const TopologyEvent&)>;
@@ -45,7 +47,8 @@ public:
                    std::shared_ptr<const TlsSettings> member_tls, Discovery known,
                    topology::LiveCluster::Options options);
 
-    void start();
+    /// `log` gets the warnings about clusters that are awaited.
+    void start(Log log = {});
     /// No callback runs after this.
     void stop();
 
@@ -152,8 +155,11 @@ private:
     std::optional<Result<Selection>> select(PendingSelection& pending);
     const TopologyMember* choose(WatchedCluster& cluster, PendingSelection& pending);
     monitoring::ReadChoice& read_choice(const Topology& topology);
-    void retry_selections();
     void note_awaited_clusters();
+    bool has_found_cluster() override;
+    std::optional<Error> why_awaited(const std::string& scope) override;
+    std::string missing_cluster_text(const Selector& selector) const;
+    void retry_selections() override;
     void try_selection(int number);
     void end_selection(int number, Result<Selection> result);
     Error selection_timeout(const Selector& selector);
@@ -176,6 +182,7 @@ private:
     std::optional<Error> store_error_;
     std::string missing_in_store_;  ///< Why the requested cluster is missing.
 
+    std::shared_ptr<monitoring::SourceCheck> source_check_;
     std::shared_ptr<monitoring::Dispatcher> dispatcher_;
     monitoring::ClusterTable clusters_;
     std::optional<monitoring::MemberWatcher> members_;  ///< From `start` on.

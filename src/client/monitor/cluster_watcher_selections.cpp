@@ -30,6 +30,22 @@ void measure_unused(monitoring::WatchedCluster& cluster, monitoring::ReadChoice&
     }
 }
 
+/// Registrator and Patroni's keys can show a cluster whose members have all failed from the start.
+std::optional<Error> error_of_all_members(const Topology& cluster,
+                                          const topology::Contacts& contacts) {
+    std::optional<Error> last;
+    for (const TopologyMember& member : cluster.members) {
+        const topology::Contact& contact = contacts.at(member.api);
+        if (contact.last_response || cluster.writable) {
+            return std::nullopt;
+        }
+        if (contact.has_result() && !contact.seen.answer) {
+            last = contact.seen.answer.error();
+        }
+    }
+    return last;
+}
+
 }  // namespace
 
 int ClusterWatcher::add(Selector selector, std::chrono::milliseconds timeout,
@@ -65,7 +81,8 @@ void ClusterWatcher::try_selection(int number) {
     }
     const auto now = steady_now();
     if (now >= pending.deadline && !pending.retry_at) {
-        return end_selection(number, selection_timeout(pending.selector));
+        return end_selection(number, source_check_->explained(pending.selector.scope,
+                                                              selection_timeout(pending.selector)));
     }
     pending.timer->start(pending.retry_at.value_or(pending.deadline), [this, number] {
         const auto self = shared_from_this();  // A callback may destroy the Monitor.
@@ -116,14 +133,22 @@ std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pendin
     if (watch_error_) {
         return *watch_error_;
     }
+    if (auto mistake = source_check_->mistake(selector.scope)) {
+        return *std::move(mistake);
+    }
     if (!is_complete_) {
+        source_check_->on_awaited(selector.scope);
         return std::nullopt;
     }
     const auto cluster = find_cluster(selector);
     if (!cluster) {
         return cluster.error();
     }
-    if (*cluster == nullptr || !(*cluster)->is_ready_for(selector)) {
+    if (*cluster == nullptr) {
+        source_check_->on_awaited(selector.scope);
+        return std::nullopt;
+    }
+    if (!(*cluster)->is_ready_for(selector)) {
         return std::nullopt;
     }
     const auto topology = (*cluster)->live.topology();
@@ -142,6 +167,7 @@ std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pendin
     if (selector.scope.empty()) {
         clusters_.set_default_scope(topology->scope);
     }
+    source_check_->on_found(selector.scope);
     Selection selection;
     selection.member = *member;
     selection.postgres = *selection.member.postgres;
@@ -230,6 +256,50 @@ Result<ClusterWatcher::WatchedCluster*> ClusterWatcher::find_cluster(const Selec
     return nullptr;
 }
 
+bool ClusterWatcher::has_found_cluster() {
+    bool has_found = false;
+    clusters_.for_each([&](const Name&, const WatchedCluster& cluster) {
+        const Topology& now = *cluster.live.topology();
+        if (now.kind != Topology::Kind::unknown &&
+            (store_ || !error_of_all_members(now, dispatcher_->contacts()))) {
+            has_found = true;
+        }
+    });
+    return has_found;
+}
+
+std::optional<Error> ClusterWatcher::why_awaited(const std::string& scope) {
+    Selector selector;
+    selector.scope = scope;
+    const auto cluster = find_cluster(selector);
+    if (watch_error_ || refuses_selections_ || !cluster) {
+        return std::nullopt;
+    }
+    if (*cluster == nullptr) {
+        return selection_timeout(selector);
+    }
+    if (store_) {
+        return std::nullopt;
+    }
+    return error_of_all_members(*(*cluster)->live.topology(), dispatcher_->contacts());
+}
+
+std::string ClusterWatcher::missing_cluster_text(const Selector& selector) const {
+    const std::string& usual =
+        clusters_.default_scope().empty() ? seeds_.scope : clusters_.default_scope();
+    const std::string& scope = selector.scope.empty() ? usual : selector.scope;
+    const std::string name =
+        scope.empty() ? "" : " " + in_quotes(monitoring::text_of({scope, selector.group}));
+    const std::string text = "no cluster" + name + " found";
+    std::set<std::string> others = clusters_.scopes();
+    others.erase(scope);
+    if (!others.empty()) {
+        return text + ", only " + topology::some_scopes({others.begin(), others.end()}) +
+               ". Check its name";
+    }
+    return store_ ? text + ". Check the namespace" : text;
+}
+
 Error ClusterWatcher::selection_timeout(const Selector& selector) {
     const auto cluster = find_cluster(selector);
     const bool is_known = cluster && *cluster != nullptr;
@@ -241,9 +311,6 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
     if (is_known) {
         error.message = topology::no_match_reason(*(*cluster)->live.topology(), selector);
     } else {
-        const std::string& usual =
-            clusters_.default_scope().empty() ? seeds_.scope : clusters_.default_scope();
-        const std::string& scope = selector.scope.empty() ? usual : selector.scope;
         error.endpoint =
             is_complete_ && !store_endpoint_.empty() ? store_endpoint_ : dcs::all_endpoints(seeds_);
         error.delivery = is_complete_ ? Delivery::answered : Delivery::may_have_been_sent;
@@ -252,10 +319,7 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
         } else if (!missing_in_store_.empty()) {
             error.message = missing_in_store_;
         } else {
-            const std::string name =
-                scope.empty() ? "" : " " + in_quotes(monitoring::text_of({scope, selector.group}));
-            error.message =
-                "no cluster" + name + " found" + (store_ ? ". Check the namespace" : "");
+            error.message = missing_cluster_text(selector);
         }
     }
     if (source_error) {

@@ -75,7 +75,9 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
         watcher_->add(
             user_callback(runtime_, ClusterWatcher::Listener(std::bind_front(log_event, log))));
     }
-    post([](ClusterWatcher& watcher) { watcher.start(); });
+    Log warnings = log_until(user_detached(), options.log);
+    warnings.write = user_callback(runtime_, std::move(warnings.write));
+    post([warnings](ClusterWatcher& watcher) { watcher.start(warnings); });
     if (own_) {
         own_->impl().on_discarded_exception = [this, is_logging = false]() mutable {
             // The log itself may throw, which leads here again.

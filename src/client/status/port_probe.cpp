@@ -3,6 +3,7 @@
 #include "base/clock.hpp"
 #include "base/host.hpp"
 #include "base/operation_of.hpp"
+#include "base/postgres_requests.hpp"
 #include "base/text.hpp"
 #include "topology/member_identity.hpp"
 #include "transport/raw_connection.hpp"
@@ -23,7 +24,7 @@ std::string_view bytes_of(PortRequest request) {
         case PortRequest::gss:
             return "\0\0\0\x08\x04\xd2\x16\x30"sv;
         case PortRequest::tls:
-            return "\0\0\0\x08\x04\xd2\x16\x2f"sv;
+            return k_postgres_tls_request;
         case PortRequest::login:
             break;
     }

@@ -81,6 +81,11 @@ bool is_certificate_required(std::error_code code) noexcept {
     return reason_of(code) == SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED;
 }
 
+bool is_client_rejected(std::error_code code) noexcept {
+    return is_certificate_required(code) || reason_of(code) == SSL_R_TLSV1_ALERT_UNKNOWN_CA ||
+           reason_of(code) == SSL_R_SSLV3_ALERT_BAD_CERTIFICATE;
+}
+
 Error tls_error(std::error_code code, bool has_certificate) {
     Error error{.kind = ErrorKind::tls, .code = code};
     if (is_not_tls(code)) {

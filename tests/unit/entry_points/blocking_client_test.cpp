@@ -227,7 +227,7 @@ TEST(BlockingClient, TraceHasNoSecrets) {
     options.trace = [&](std::string_view line) { lines += std::string(line) + "\n"; };
     Client client(std::move(seeds), options);
     EXPECT_EQ(failure_of([&] { client.discover(); }).kind, ErrorKind::not_found);
-    ASSERT_EQ(store.requests().size(), 2U);
+    ASSERT_EQ(store.requests().size(), 3U) << "the diagnosis also reads with the v2 API";
     EXPECT_THAT(store.requests()[1].head, HasSubstr("TOKEN-hush"));
     EXPECT_THAT(lines, HasSubstr(store.text()));
     EXPECT_THAT(lines, HasSubstr("/v3/kv/range"));

@@ -97,7 +97,8 @@ TEST_F(Source, AFileHasTheDcsTheScopeAndTheUser) {
                            "\n  username: u\n  password: pw\n");
     const auto printed = patctl({"discover", "-c", file});
     EXPECT_EQ(printed.code, 5) << printed.err;
-    EXPECT_THAT(store_.targets(), ::testing::ElementsAre(k_batman_in_db, k_db))
+    EXPECT_THAT(store_.targets(),
+                ::testing::ElementsAre(k_batman_in_db, k_db, "/v3/auth/authenticate", k_db))
         << "what is there in its place is looked for, too";
     EXPECT_EQ(credentials(), "u:pw");
 }
@@ -107,6 +108,7 @@ TEST_F(Source, OptionsOverrideTheFile) {
     patctl({"discover", "-c", file, "--namespace", "/other/", "robin"});
     EXPECT_THAT(store_.targets(),
                 ::testing::ElementsAre("/v2/keys/other/robin?recursive=true&quorum=true",
+                                       "/v2/keys/other?recursive=true&quorum=true", "/v3/kv/range",
                                        "/v2/keys/other?recursive=true&quorum=true"));
 }
 
@@ -176,18 +178,18 @@ TEST_F(Source, TheEnvironmentOverridesADirectory) {
     const auto printed = patctl({"discover", "-c", root_ + "/d"},
                                 {.variables = {{"PATRONI_ETCD_HOST", store_.text()}}});
     EXPECT_EQ(printed.code, 5) << printed.err;
-    EXPECT_THAT(
-        store_.targets(),
-        ::testing::ElementsAre("/v2/keys/service/batman?recursive=true&quorum=true", k_service));
+    EXPECT_THAT(store_.targets(),
+                ::testing::ElementsAre("/v2/keys/service/batman?recursive=true&quorum=true",
+                                       k_service, "/v3/kv/range"));
 }
 
 TEST_F(Source, VariablesAloneAreASource) {
     patctl({"discover"}, {.variables = {{"HOME", root_},
                                         {"PATRONI_SCOPE", "batman"},
                                         {"PATRONI_ETCD_HOST", store_.text()}}});
-    EXPECT_THAT(
-        store_.targets(),
-        ::testing::ElementsAre("/v2/keys/service/batman?recursive=true&quorum=true", k_service));
+    EXPECT_THAT(store_.targets(),
+                ::testing::ElementsAre("/v2/keys/service/batman?recursive=true&quorum=true",
+                                       k_service, "/v3/kv/range"));
 }
 
 TEST_F(Source, ADcsUrlReplacesTheDcsOfTheFile) {
@@ -195,10 +197,10 @@ TEST_F(Source, ADcsUrlReplacesTheDcsOfTheFile) {
     patctl({"discover", "-c", file, "-d", "etcd://" + store_.text() + "/db"});
     patctl({"discover", "--dcs-url", "etcd://u:pw@" + store_.text(), "robin"},
            {.variables = {{"HOME", root_}}});
-    EXPECT_THAT(
-        store_.targets(),
-        ::testing::ElementsAre(k_batman_in_db, k_db,
-                               "/v2/keys/service/robin?recursive=true&quorum=true", k_service));
+    EXPECT_THAT(store_.targets(),
+                ::testing::ElementsAre(k_batman_in_db, k_db, "/v3/kv/range", k_db,
+                                       "/v2/keys/service/robin?recursive=true&quorum=true",
+                                       k_service, "/v3/auth/authenticate"));
     const auto both = patctl({"discover", "--etcd3", "h", "-d", "etcd3://h"});
     EXPECT_EQ(both.code, 2);
     EXPECT_THAT(both.err, HasSubstr("two sources"));
@@ -253,7 +255,7 @@ TEST_F(Source, ThePasswordIsTheFirstLine) {
         ScriptedServer fresh([](const SeenRequest&) { return http_answer(404, "{}"); });
         const auto file = write("secret", text);
         patctl({"discover", "--etcd", fresh.text(), "--user", "u", "--password-file", file});
-        ASSERT_EQ(fresh.requests().size(), 1U);
+        ASSERT_EQ(fresh.requests().size(), 2U) << "one for each API of etcd";
         EXPECT_THAT(fresh.requests()[0].head + "\r\n",
                     HasSubstr("Basic " + encode_base64("u:p:w") + "\r\n"));
     }
