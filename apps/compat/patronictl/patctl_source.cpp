@@ -1,22 +1,19 @@
 #include "patronictl/patctl_source.hpp"
 
 #include "change_steps/member_reader.hpp"
-#include "codec/json.hpp"
 #include "patctl/options/options.hpp"
 #include "patctl/source/member_choice.hpp"
 #include "patctl/source/source.hpp"
 #include "patronictl/patronictl_commands.hpp"
-#include "patronictl/schedule.hpp"
+#include "patronictl/rest_view.hpp"
 
 #include <algorithm>
 #include <chrono>
-#include <iterator>
 #include <utility>
 
 namespace patronictl {
 namespace {
 
-using patroni::Value;
 using patroni::config::Configuration;
 using patroni::config::Dialect;
 using patroni::config::MemberSettings;
@@ -71,77 +68,6 @@ Settings settings_of(const patctl::ResolvedSource& source) {
     return settings;
 }
 
-/// The member in the form of its member key. Fields without a value are missing.
-DcsMember dcs_member(const patroni::PublishedMember& member) {
-    const auto bytes = [](const std::optional<patroni::Lsn>& lsn) {
-        return lsn ? Value(static_cast<std::int64_t>(lsn->bytes())) : Value();
-    };
-    Value data = Value::object(
-        {{"role", member.role_reported},
-         {"state", member.state_reported.empty() ? Value() : member.state},
-         {"conn_url", member.postgres ? "postgres://" + member.postgres->text() : Value()},
-         {"api_url", member.api ? member.api->text() + "/patroni" : Value()},
-         {"timeline", member.timeline ? *member.timeline : Value()},
-         {"xlog_location", bytes(member.position)},
-         {"receive_lsn", bytes(member.receive_lsn)},
-         {"replay_lsn", bytes(member.replay_lsn)},
-         {"pending_restart", member.pending_restart},
-         {"pause", member.paused},
-         {"pending_restart_reason", member.pending_restart_reason},
-         {"scheduled_restart", member.scheduled_restart},
-         {"tags", member.tags}});
-    std::erase_if(*data.if_object(), [](const auto& field) { return field.second.is_null(); });
-    return {member.name, 0, std::move(data)};
-}
-
-/// `needs_config`: the command uses the configuration.
-DcsCluster dcs_cluster(const patroni::Cluster& seen, bool needs_config) {
-    DcsCluster cluster;
-    for (const auto& problem : seen.problems) {
-        if (needs_config && problem.kind == "config_unread") {
-            throw Fail(problem.message);  // An empty configuration would be wrong.
-        }
-        if (seen.config.is_null() && problem.kind == patroni::problem_kind::bad_value) {
-            cluster.config_fault = problem.message;
-        }
-    }
-    cluster.initialize = seen.initialize;
-    cluster.config = seen.config;
-    std::ranges::transform(seen.members, std::back_inserter(cluster.members), dcs_member);
-    if (seen.leader) {
-        const DcsMember* leader = cluster.find(*seen.leader);
-        const patroni::PublishedMember* member = seen.find(*seen.leader);
-        cluster.leader = leader != nullptr ? *leader : DcsMember{*seen.leader};
-        cluster.leader_lsn = member != nullptr ? member->position : std::nullopt;
-    }
-    if (const auto& planned = seen.scheduled_switchover) {
-        cluster.failover = {planned->from, planned->to,
-                            iso_of_stored(planned->at, std::chrono::system_clock::now())};
-    }
-    if (seen.sync && !seen.sync->leader.empty()) {
-        cluster.sync = seen.sync;
-    }
-    return cluster;
-}
-
-/// The timeline history, from the first member that returns it.
-Value::Array read_history(const patroni::Cluster& seen, const patroni::MemberOptions& options) {
-    for (const auto& member : seen.members) {
-        try {
-            const auto reply = patroni::Member(member.api.value(), options)
-                                   .call(patroni::RawRequest{.target = "/history"},
-                                         {.timeout = std::chrono::seconds(1)});
-            const auto rows = patroni::codec::parse_json(reply.body);
-            if (reply.status == 200 && rows && rows->if_array() != nullptr) {
-                return *rows->if_array();
-            }
-        } catch (const std::exception&) {
-            continue;  // Try the next member.
-        }
-    }
-    return {};
-}
-
 /// Sets up a source of members. `scope` becomes their only cluster, if there is only one.
 void use_members(PatctlSource& taken, const patctl::ResolvedSource& source) {
     const patroni::MemberOptions options{.tls = source.client.member_tls,
@@ -166,14 +92,11 @@ void use_members(PatctlSource& taken, const patctl::ResolvedSource& source) {
     }
     const bool needs_config = std::ranges::count(taken.words, "show-config") > 0;
     taken.members = [=](const std::string& path, std::optional<int> group, bool) mutable {
-        const std::string scope = path.substr(0, path.size() - 1);
-        const std::string name = scope.substr(scope.rfind('/') + 1);
+        const std::string name = scope_of(path);
         auto known = std::exchange(first, std::nullopt);
         const auto seen = known && known->scope == name ? *std::move(known) : read(name);
-        DcsCluster cluster = dcs_cluster(seen, needs_config);
+        DcsCluster cluster = view_of_members(seen, path, options, needs_config);
         cluster.group = group;
-        cluster.path = path;
-        cluster.history = read_history(seen, options);
         return cluster;
     };
 }

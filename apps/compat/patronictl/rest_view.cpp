@@ -1,0 +1,105 @@
+#include "patronictl/rest_view.hpp"
+
+#include "codec/json.hpp"
+#include "patronictl/patronictl_failure.hpp"
+#include "patronictl/schedule.hpp"
+
+#include <patroni/problem_kind.hpp>
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <utility>
+
+namespace patronictl {
+namespace {
+
+using patroni::Value;
+
+/// The member in the form of its member key. Fields without a value are missing.
+DcsMember dcs_member(const patroni::PublishedMember& member) {
+    const auto bytes = [](const std::optional<patroni::Lsn>& lsn) {
+        return lsn ? Value(static_cast<std::int64_t>(lsn->bytes())) : Value();
+    };
+    Value data = Value::object(
+        {{"role", member.role_reported},
+         {"state", member.state_reported.empty() ? Value() : member.state},
+         {"conn_url", member.postgres ? "postgres://" + member.postgres->text() : Value()},
+         {"api_url", member.api ? member.api->text() + "/patroni" : Value()},
+         {"timeline", member.timeline ? *member.timeline : Value()},
+         {"xlog_location", bytes(member.position)},
+         {"receive_lsn", bytes(member.receive_lsn)},
+         {"replay_lsn", bytes(member.replay_lsn)},
+         {"pending_restart", member.pending_restart},
+         {"pause", member.paused},
+         {"pending_restart_reason", member.pending_restart_reason},
+         {"scheduled_restart", member.scheduled_restart},
+         {"tags", member.tags}});
+    std::erase_if(*data.if_object(), [](const auto& field) { return field.second.is_null(); });
+    return {member.name, 0, std::move(data)};
+}
+
+/// `needs_config`: the command uses the configuration.
+DcsCluster dcs_cluster(const patroni::Cluster& seen, bool needs_config) {
+    DcsCluster cluster;
+    for (const auto& problem : seen.problems) {
+        if (needs_config && problem.kind == "config_unread") {
+            throw Fail(problem.message);  // An empty configuration would be wrong.
+        }
+        if (seen.config.is_null() && problem.kind == patroni::problem_kind::bad_value) {
+            cluster.config_fault = problem.message;
+        }
+    }
+    cluster.initialize = seen.initialize;
+    cluster.config = seen.config;
+    std::ranges::transform(seen.members, std::back_inserter(cluster.members), dcs_member);
+    if (seen.leader) {
+        const DcsMember* leader = cluster.find(*seen.leader);
+        const patroni::PublishedMember* member = seen.find(*seen.leader);
+        cluster.leader = leader != nullptr ? *leader : DcsMember{*seen.leader};
+        cluster.leader_lsn = member != nullptr ? member->position : std::nullopt;
+    }
+    if (const auto& planned = seen.scheduled_switchover) {
+        cluster.failover = {planned->from, planned->to,
+                            iso_of_stored(planned->at, std::chrono::system_clock::now())};
+    }
+    if (seen.sync && !seen.sync->leader.empty()) {
+        cluster.sync = seen.sync;
+    }
+    return cluster;
+}
+
+/// The timeline history, from the first member that returns it.
+Value::Array read_history(const patroni::Cluster& seen, const patroni::MemberOptions& options) {
+    for (const auto& member : seen.members) {
+        try {
+            const auto reply = patroni::Member(member.api.value(), options)
+                                   .call(patroni::RawRequest{.target = "/history"},
+                                         {.timeout = std::chrono::seconds(1)});
+            const auto rows = patroni::codec::parse_json(reply.body);
+            if (reply.status == 200 && rows && rows->if_array() != nullptr) {
+                return *rows->if_array();
+            }
+        } catch (const std::exception&) {
+            continue;  // Try the next member.
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+std::string scope_of(const std::string& path) {
+    const std::string directory = path.substr(0, path.size() - 1);
+    return directory.substr(directory.rfind('/') + 1);
+}
+
+DcsCluster view_of_members(const patroni::Cluster& seen, const std::string& path,
+                           const patroni::MemberOptions& options, bool needs_config) {
+    DcsCluster cluster = dcs_cluster(seen, needs_config);
+    cluster.path = path;
+    cluster.history = read_history(seen, options);
+    return cluster;
+}
+
+}  // namespace patronictl
