@@ -4,6 +4,8 @@
 #include "patronictl/config_diff.hpp"
 #include "patronictl/config_patch.hpp"
 #include "patronictl/editor.hpp"
+#include "patronictl/members.hpp"
+#include "patronictl/patronictl_api.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "patronictl/prompts.hpp"
@@ -155,6 +157,31 @@ void write_config(Session& session, const std::string& key, const std::string& t
     throw Fail("Config modification aborted due to concurrent changes");
 }
 
+/// The REST API has no conditional write, so the configuration is compared just before.
+void put_config(Session& session, const std::string& scope, const DcsCluster& before,
+                const patroni::Value& config) {
+    const DcsCluster now = session.read_cluster(scope, std::nullopt);
+    if (now.config != before.config) {
+        throw Fail("Config modification aborted due to concurrent changes");
+    }
+    MemberApi api(session);
+    for (const DcsMember* member : leader_first(now)) {
+        const auto answer = api.try_to_ask(*member, "PUT", "config", &config);
+        if (answer && answer->status == 200) {
+            return;
+        }
+        if (answer) {
+            throw Fail("Config modification failed: status code=" + std::to_string(answer->status) +
+                       ", (" + answer->body + ")");
+        }
+        if (answer.error().delivery != patroni::Delivery::not_sent) {
+            throw Fail(to_line(answer.error()) + ". Check the configuration with show-config");
+        }
+        session.warn(to_line(answer.error()));
+    }
+    throw Fail("Config modification failed: no member is accessible");
+}
+
 int run_edit_config(Session& session, const Parsed& parsed) {
     const std::string scope = session.scope(parsed);
     const auto group = session.group_or_configured(parsed);
@@ -190,7 +217,11 @@ int run_edit_config(Session& session, const Parsed& parsed) {
     if (!parsed.flag("force") && !confirm(session.streams(), "Apply these changes?")) {
         return 0;
     }
-    write_config(session, cluster.path + "config", text, cluster.revision("config"));
+    if (session.has_store()) {
+        write_config(session, cluster.path + "config", text, cluster.revision("config"));
+    } else {
+        put_config(session, scope, cluster, value_of(python::to_json_value(after.config)));
+    }
     session.echo("Configuration changed");
     return 0;
 }

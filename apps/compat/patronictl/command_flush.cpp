@@ -28,6 +28,10 @@ void flush_restart(Session& session, const Parsed& parsed, const DcsCluster& clu
 /// Fallback if no member responded. Only the key that was read is replaced, because there may be a
 /// new request.
 void flush_in_store(Session& session, const DcsCluster& cluster) {
+    if (!session.has_store()) {
+        throw Fail(
+            "The switchover is still scheduled, because no member has removed it. Try again");
+    }
     try {
         auto& store = session.store();
         const WriteUnderWay write;

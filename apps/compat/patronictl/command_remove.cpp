@@ -32,6 +32,10 @@ void ask(const Session& session, const DcsCluster& cluster, const std::string& n
 }
 
 int run_remove(Session& session, const Parsed& parsed) {
+    if (!session.has_store()) {
+        throw Fail(
+            "Patroni's REST API cannot remove a cluster. With Raft, use Patroni's own patronictl");
+    }
     const std::string name = session.scope(parsed);
     const auto group = Session::group(parsed);
     auto cluster = session.read_cluster(name, group);

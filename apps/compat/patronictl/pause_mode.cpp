@@ -60,6 +60,10 @@ std::string wait_for(Session& session, const std::string& name, std::optional<in
     }
     const auto& streams = session.streams();
     const auto end = streams.now() + std::chrono::duration<double>(seconds + 1);
+    // The REST API shows the mode of the cluster, not whether each member has applied it.
+    while (!session.has_store() && streams.now() < end) {
+        streams.sleep(std::chrono::seconds(1));
+    }
     DcsCluster now;
     do {
         now = session.read_cluster(name, group);

@@ -1,7 +1,9 @@
 #include "patronictl/session.hpp"
 
 #include "base/text.hpp"
+#include "change_steps/member_reader.hpp"
 #include "codec/seeds_url.hpp"
+#include "patronictl/rest_view.hpp"
 #include "python/python_text.hpp"
 
 #include <algorithm>
@@ -97,6 +99,9 @@ Session::Session(const Streams& streams, patroni::config::Settings settings,
     streams_.sleep = outside_limit(streams.sleep);
     if (!clusters_) {
         clusters_ = [this](const std::string& path, std::optional<int> group, bool all_groups) {
+            if (!has_store()) {
+                return read_members(path);
+            }
             return view_of(store().snapshot(path, store_timeout()), path, group, all_groups);
         };
     }
@@ -150,6 +155,22 @@ const patroni::config::MemberSettings& Session::members() const {
         warn(warning);
     }
     return members;
+}
+
+bool Session::has_store() const {
+    return !settings_.store || is_store(settings_.store->seeds.kind);
+}
+
+DcsCluster Session::read_members(const std::string& path) const {
+    if (citus_) {
+        throw Fail(
+            "The groups of a Citus cluster cannot be read with Raft. Use patctl with the URL of a "
+            "member");
+    }
+    const patroni::MemberOptions options{.tls = needed(settings_.members).tls};
+    const patroni::Cluster seen = read_from_members(
+        seeds(), {}, options, scope_of(path), std::min(time_left(), patroni::k_members_timeout));
+    return view_of_members(seen, path, options, /*needs_config=*/true);
 }
 
 patroni::Store& Session::store() {

@@ -81,6 +81,8 @@ public:
     void begin_limit();
     /// Connects at the first use. Throws Fail.
     patroni::Store& store();
+    /// False if clusters are read from the REST API, as with Raft.
+    bool has_store() const;
     /// Throws Fail if this part of the configuration is invalid.
     const patroni::Seeds& seeds() const { return needed(settings_.store).seeds; }
     /// The path of a cluster in the DCS, with its last slash: "/service/batman/", or
@@ -108,6 +110,7 @@ private:
     }
     std::optional<int> configured_group() const;
     DcsCluster read_keys(std::string_view scope, std::optional<int> group);
+    DcsCluster read_members(const std::string& path) const;
     /// Wraps a function that waits for the user or pauses, so that the time limit restarts after
     /// it.
     template <class Answer, class... Arguments>

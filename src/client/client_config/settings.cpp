@@ -43,8 +43,10 @@ void read_raft(Section& section, StoreSettings& settings, const Configuration& c
     Section restapi(configuration, "restapi");
     const std::string address = restapi.text("connect_address");
     auto seeds = Seeds::api((restapi.has("certfile") ? "https://" : "http://") + address);
-    if (address.empty() || !seeds || section.dialect() == Dialect::patronictl) {
-        return section.fail("", "Patroni's own Raft has no protocol for clients",
+    if (address.empty() || !seeds) {
+        return section.fail("",
+                            "Patroni's own Raft has no protocol for clients, and "
+                            "restapi.connect_address names no member",
                             ErrorKind::unsupported);
     }
     seeds->scope = settings.seeds.scope;

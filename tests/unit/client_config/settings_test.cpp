@@ -387,15 +387,17 @@ TEST(Settings, UsesTheFirstDcsInPatronisOrder) {
 TEST(Settings, UnsupportedDcsHasLineAndAdvice) {
     const std::string file =
         "scope: demo\n\nrestapi:\n  connect_address: 10.0.0.7:8009\nraft:\n  host: h\n";
-    const auto read = try_store(file, Dialect::patronictl);
+    const auto read = try_store("scope: demo\nraft:\n  host: h\n", Dialect::patronictl);
     ASSERT_FALSE(read);
     EXPECT_EQ(read.error().kind, ErrorKind::unsupported);
-    EXPECT_EQ(read.error().endpoint, "/etc/patroni.yml:5");
+    EXPECT_EQ(read.error().endpoint, "/etc/patroni.yml:2");
     EXPECT_THAT(read.error().message, HasSubstr("raft"));
-    EXPECT_THAT(read.error().message, HasSubstr("source: http://10.0.0.7:8009"));
+    EXPECT_THAT(read.error().message, HasSubstr("source: http://HOST:8008"));
     EXPECT_EQ(read.error().delivery, Delivery::not_sent);
-    EXPECT_EQ(try_store(file, Dialect::patctl).value().seeds.endpoints.at(0).text(),
-              "http://10.0.0.7:8009");
+    for (const Dialect dialect : {Dialect::patctl, Dialect::patronictl}) {
+        EXPECT_EQ(try_store(file, dialect).value().seeds.endpoints.at(0).text(),
+                  "http://10.0.0.7:8009");
+    }
     EXPECT_THAT(try_store("raft: {self_addr: 'a:2222', partner_addrs: ['b:2222', 'c:2222']}\n")
                     .error()
                     .message,
