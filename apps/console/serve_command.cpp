@@ -65,6 +65,17 @@ struct NamedSource {
     Options options;
 };
 
+Result<patctl::ResolvedSource> watched_source(const Options& options, Terminal& terminal) {
+    auto source = patctl::resolve_source(options, terminal);
+    if (source && !is_store(source->seeds.kind) &&
+        source->seeds.kind != patroni::Seeds::Kind::api) {
+        return patctl::misuse(
+            "serve watches the DCS: give etcd3://HOST, another DCS or -c. With Raft, give "
+            "http://HOST of a member");
+    }
+    return source;
+}
+
 Result<NamedSource> parse_store(const std::string& text, const Options& options,
                                 Terminal& terminal) {
     const auto equals = text.find('=');
@@ -73,7 +84,7 @@ Result<NamedSource> parse_store(const std::string& text, const Options& options,
     }
     Options one = patctl::without_source(options);
     one.url = text.substr(equals + 1);
-    auto source = patctl::resolve_store(one, terminal, "serve watches");
+    auto source = watched_source(one, terminal);
     if (!source) {
         return source.error();
     }
@@ -95,7 +106,7 @@ Result<std::vector<NamedSource>> named_sources(const Options& options, Terminal&
         sources.push_back(*std::move(source));
     }
     if (patctl::names_source(options) || (sources.empty() && options.peers.empty())) {
-        auto source = patctl::resolve_store(options, terminal, "serve watches");
+        auto source = watched_source(options, terminal);
         if (!source) {
             return source.error();
         }

@@ -75,13 +75,20 @@ void Leadership::on_published(const Cluster* before, const Cluster& now, WallTim
         now.waiting_switchover ? std::optional(requested_at_.value_or(at)) : std::nullopt;
 }
 
+std::optional<bool> Leadership::is_planned_change() const {
+    if (!is_switchover_ && !sees_requests_) {
+        return std::nullopt;
+    }
+    return is_switchover_;
+}
+
 void Leadership::on_leader(const Cluster* before, const Cluster& now, WallTime at) {
     if (!now.leader) {
         if (last_leader_ && !leaderless_since_) {
             leaderless_since_ = at;
             is_switchover_ = (before != nullptr && is_switchover_requested(*before, at)) ||
                              is_switchover_requested(now, at);
-            writes_.on_lock_lost(is_switchover_);
+            writes_.on_lock_lost(is_planned_change());
         }
         return;
     }
@@ -91,7 +98,7 @@ void Leadership::on_leader(const Cluster* before, const Cluster& now, WallTime a
             is_switchover_ || (before != nullptr && is_switchover_requested(*before, at));
         const auto gap = at - leaderless_since_.value_or(at);
         const bool was_seen = !unseen_since_ || leaderless_since_;
-        const auto is_planned = was_seen ? std::optional(is_switchover_) : std::nullopt;
+        const auto is_planned = was_seen ? is_planned_change() : std::nullopt;
         finish_change(std::nullopt);
         writes_.on_lock_lost(is_planned);
         const bool has_time = !was_seen && leader_since_ > unseen_since_;

@@ -77,8 +77,11 @@ public:
     /// Now, soon, or at a scheduled time. Frequent polls then measure the outage.
     std::optional<patroni::WallTime> next_leader_change(const patroni::Cluster& published,
                                                         patroni::WallTime now) const;
+    /// The REST API shows no request for an immediate switchover, so that looks like a failover.
+    void set_sees_requests(bool sees_requests) { sees_requests_ = sees_requests; }
 
 private:
+    std::optional<bool> is_planned_change() const;
     void on_leader(const patroni::Cluster* before, const patroni::Cluster& now,
                    patroni::WallTime at);
     /// Returns the promotions during the absence of the console.
@@ -102,6 +105,7 @@ private:
     std::optional<std::string> last_leader_;
     std::optional<patroni::WallTime> leaderless_since_;
     bool is_switchover_ = false;
+    bool sees_requests_ = true;
     std::optional<patroni::WallTime> requested_at_;
 };
 

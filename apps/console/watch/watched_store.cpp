@@ -4,6 +4,7 @@
 #include "base/logging.hpp"
 #include "base/wall_now.hpp"
 #include "console/watch/poll_pace.hpp"
+#include "console/watch/rest_watcher.hpp"
 #include "dcs/backend.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "status/progress_check.hpp"
@@ -75,22 +76,33 @@ WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni:
           std::make_shared<const patroni::TlsSettings>(std::move(client_options.member_tls))),
       loop_(&runtime, {.log = patroni::log_of(client_options)}),
       sql_(loop_, std::move(client_options.sql), std::bind_front(&WatchedStore::on_evidence, this)),
-      backend_(patroni::dcs::make_backend(loop_.http(), seeds_).value()),
       poll_timer_(runtime.impl().context),
       retry_timer_(runtime.impl().context),
       outage_timer_(runtime.impl().context),
       certificate_timer_(runtime.impl().context) {
+    if (seeds_.kind == patroni::Seeds::Kind::api) {
+        return;
+    }
+    backend_ = patroni::dcs::make_backend(loop_.http(), seeds_).value();
     if (runtime.impl().awaits_logins) {
         backend_->await_login().value();
     }
 }
 
 void WatchedStore::start() {
-    watch();
+    if (backend_) {
+        watch();
+    } else {
+        rest_watch_ = std::make_shared<RestWatcher>(
+            loop_.runtime(), seeds_,
+            patroni::ClientOptions{.member_tls = *member_tls_, .log = loop_.log()},
+            std::bind_front(&WatchedStore::on_event, this));
+    }
     poll_due_clusters();
 }
 
 void WatchedStore::stop() {
+    rest_watch_.reset();
     poll_timer_.stop();
     retry_timer_.stop();
     outage_timer_.stop();
@@ -163,7 +175,8 @@ void WatchedStore::on_event(const StoreEvent& event) {
             retry_timer_.stop();
             return is_current_ ? set_error(std::nullopt) : void();
         case StoreEvent::Kind::lost:
-            if (is_listed_) {  // Otherwise it is being read, which must not start again and again.
+            // Until it is listed, it is being read, which must not start again and again.
+            if (watch_ && is_listed_) {
                 retry_timer_.start(k_reread_delay, [this] { watch(); });
             }
             return set_error(event.error);
@@ -181,7 +194,7 @@ void WatchedStore::on_event(const StoreEvent& event) {
 }
 
 void WatchedStore::on_current() {
-    if (!is_current_ && std::ranges::any_of(seeds_.endpoints, &patroni::Origin::tls)) {
+    if (backend_ && !is_current_ && std::ranges::any_of(seeds_.endpoints, &patroni::Origin::tls)) {
         check_certificate();
     }
     is_current_ = is_listed_ = true;
@@ -207,6 +220,7 @@ void WatchedStore::on_cluster(const StoreEvent& event) {
         cluster = std::make_unique<WatchedCluster>(event.scope, event.group);
         restore_(*this, *cluster);
     }
+    cluster->leadership().set_sees_requests(backend_ != nullptr);
     const bool is_relevant = cluster->on_published(event.cluster, patroni::wall_now());
     const auto now = steady_clock::now();
     if (is_new && !is_current_) {

@@ -27,6 +27,8 @@
 
 namespace console {
 
+class RestWatcher;
+
 /// Watches all clusters of a DCS, and polls their members: every 30 seconds, every 5
 /// while there is a problem, and immediately after a relevant change in the DCS.
 ///
@@ -128,7 +130,8 @@ private:
     std::shared_ptr<const patroni::TlsSettings> member_tls_;
     patroni::CallLoop loop_;
     SqlWatch sql_;
-    std::shared_ptr<patroni::dcs::Backend> backend_;
+    std::shared_ptr<patroni::dcs::Backend> backend_;  ///< nullptr if the source is a member.
+    std::shared_ptr<RestWatcher> rest_watch_;
     std::shared_ptr<patroni::StoreWatcher> watch_;
     /// Expires when the watch is replaced, so that late callbacks are ignored.
     std::shared_ptr<const char> watch_alive_;
