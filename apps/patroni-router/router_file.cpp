@@ -6,6 +6,7 @@
 #include "client_config/environment.hpp"
 #include "client_config/load.hpp"
 #include "client_config/section.hpp"
+#include "client_config/store_sections.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/yaml.hpp"
 #include "patroni-router/patroni_settings.hpp"
@@ -148,6 +149,7 @@ private:
                 error_ = std::move(error);
             }
         }
+        config::read_addresses(section, cluster.seeds);
         read_monitor_options(section, value, cluster);
         read_ports(section, value, cluster);
         finish(section, known);
@@ -214,8 +216,8 @@ private:
         read_duration(section, "hold_limit", monitor.hold_limit);
         monitor.early_hold = section.boolean("early_hold").value_or(false);
         // A change of these needs a new Monitor.
-        for (const std::string_view key :
-             {"lock_grace", "early_hold", "planned_hold", "hold_limit", "scope", "namespace"}) {
+        for (const std::string_view key : {"lock_grace", "early_hold", "planned_hold", "hold_limit",
+                                           "scope", "namespace", "addresses"}) {
             if (const Value* written = value.find(key)) {
                 cluster.source.set(key, *written);
             }
@@ -226,11 +228,6 @@ private:
         PortSettings shared;
         shared.backend_port = section.has("backend_port") ? section.port("backend_port", 0) : 0;
         shared.pooler = section.boolean("pooler").value_or(false);
-        for (const auto& [member, text] : section.map("addresses")) {
-            auto address = parse_host_port(text, k_postgres_port);
-            address ? void(shared.addresses.emplace(member, *std::move(address)))
-                    : section.fail("addresses", address.error().message);
-        }
         if (const Value* ports = value.find("ports")) {
             const std::string path = section.path("ports");
             configuration_.set_derived(path, *ports);
@@ -244,7 +241,6 @@ private:
         for (PortSettings& port : cluster.ports) {
             port.backend_port = shared.backend_port;
             port.pooler = shared.pooler;
-            port.addresses = shared.addresses;
             check_unique(section, port);
         }
     }

@@ -1,15 +1,17 @@
 #include "patroni-router/router_settings.hpp"
 
+#include "base/redirect.hpp"
+
 #include <cstdlib>
 #include <unistd.h>
 
 namespace patroni::route {
 
 HostPort PortSettings::address_of(const TopologyMember& member) const {
-    const auto known = addresses.find(member.name);
-    HostPort address = known != addresses.end()  ? known->second
-                       : pooler && member.pooler ? *member.pooler
-                                                 : *member.postgres;
+    HostPort address = *member.postgres;
+    if (pooler && member.pooler && !has_mapped_postgres(member.api)) {
+        address = *member.pooler;
+    }
     if (backend_port != 0) {
         address.port = backend_port;
     }

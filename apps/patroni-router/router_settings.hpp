@@ -11,7 +11,6 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -28,9 +27,8 @@ struct PortSettings {
     bool cut_promoted = false;
     std::uint16_t backend_port = 0;  ///< Of a pooler on each member; 0: none.
     bool pooler = false;             ///< Connect to the pooler that a member publishes.
-    /// By member: replaces the published address.
-    std::map<std::string, HostPort> addresses;
 
+    /// An entry in `Seeds::addresses` takes precedence over a published pooler.
     HostPort address_of(const TopologyMember& member) const;
 };
 

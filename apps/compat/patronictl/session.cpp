@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "change_steps/member_reader.hpp"
 #include "codec/seeds_url.hpp"
+#include "patronictl/mapped_members.hpp"
 #include "patronictl/rest_view.hpp"
 #include "python/python_text.hpp"
 
@@ -272,6 +273,9 @@ DcsCluster Session::read_keys(std::string_view scope, std::optional<int> group) 
     while (true) {
         try {
             DcsCluster cluster = clusters_(prefix, group, all_groups);
+            if (is_patctl() && settings_.store) {
+                map_members(seeds(), std::string(scope), cluster);
+            }
             read_once_ = true;
             return cluster;
         } catch (const patroni::Failure& failure) {

@@ -5,6 +5,7 @@
 #include "console/watch/write_outage.hpp"
 #include "topology/analysis/partner_problems.hpp"
 #include "topology/member_health.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -107,7 +108,8 @@ std::pair<Alerts::Cause, Alert> warning_of(const StoreState& store, const Watche
     if (member == nullptr || !member->has_reason(problem.kind)) {
         return {{cluster.name(), problem.kind + " " + problem.member}, alert};
     }
-    const std::string host = member->discovered.api ? member->discovered.api->address.host : "";
+    const auto api = patroni::topology::published_api(*member);
+    const std::string host = api ? api->address.host : "";
     if (store.lost_hosts.contains(host)) {
         return {{"", "host " + host},
                 {.problem = {std::string(k_host_lost), host, lost_host_text(host)}}};

@@ -1,5 +1,7 @@
 #include "console/watch/lost_hosts.hpp"
 
+#include "topology/published_addresses.hpp"
+
 #include <boost/asio/ip/address.hpp>
 
 #include <algorithm>
@@ -18,9 +20,9 @@ std::vector<HostedMember> hosted_members(const WatchedStore& store) {
     std::vector<HostedMember> members;
     for (const auto& [name, cluster] : store.clusters()) {
         for (const auto& member : cluster->status().members) {
-            if (member.discovered.api) {
-                members.push_back({member.discovered.api->address.host, cluster->name(),
-                                   cluster->has_critical(), cluster->lost_since(member.name)});
+            if (const auto api = patroni::topology::published_api(member)) {
+                members.push_back({api->address.host, cluster->name(), cluster->has_critical(),
+                                   cluster->lost_since(member.name)});
             }
         }
     }

@@ -7,6 +7,7 @@
 #include "console/watch/rest_watcher.hpp"
 #include "dcs/backend.hpp"
 #include "entry_points/runtime_impl.hpp"
+#include "rest/address_map.hpp"
 #include "status/progress_check.hpp"
 
 #include <algorithm>
@@ -413,6 +414,7 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
     poll->name = name;
     poll->targets.source = source();
     poll->targets.members = cluster.members();
+    patroni::rest::map_addresses(seeds_, poll->targets.members);
     const auto& members = poll->targets.members;
     poll->responses.assign(members.size(), {Error{}, {}, {}});
     poll->waiting = members.size();

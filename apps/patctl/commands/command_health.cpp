@@ -154,7 +154,7 @@ private:
             return;
         }
         try {
-            patroni::Member other(found->api.text(), how_);
+            patroni::Member other(found->api, how_);
             facts.leader_position = other.call(patroni::GetStatus{}, call(2)).data.location;
         } catch (const Failure&) {
             return;  // The published position is used instead.

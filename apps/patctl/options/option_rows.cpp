@@ -21,6 +21,7 @@ constexpr ValueKind k_group{"GROUP", &group_problem};
 constexpr ValueKind k_count{"N", &count_problem};
 constexpr ValueKind k_port{"PORT", &port_problem};
 constexpr ValueKind k_setting{"KEY=VALUE", &setting_problem};
+constexpr ValueKind k_address{"NAME=ADDRESS", &address_problem};
 constexpr ValueKind k_awaited{"WHAT", &awaited_problem};
 
 constexpr std::string_view k_output = "Output";
@@ -177,6 +178,9 @@ constexpr std::array k_rows = {
     Row{&put<&Options::selector>,
         {"selector", "--selector,-l", k_text,
          "only clusters with a pod that has these labels: team=acid", "", "LABELS", k_access}},
+    Row{&put<&Options::addresses>,
+        {"address", "--address", k_address,
+         "reach a member at HOST:POSTGRES_PORT[:REST_PORT]; repeatable", "", "", k_access}},
     Row{&put<&Options::ca_file>,
         {"cacert", "--cacert", k_file, "CA file or directory for the DCS and the members", "", "",
          k_access}},

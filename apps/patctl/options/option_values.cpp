@@ -4,6 +4,8 @@
 #include "base/read_double.hpp"
 #include "base/text.hpp"
 
+#include <patroni/seeds.hpp>
+
 #include <charconv>
 #include <ctime>
 
@@ -128,6 +130,15 @@ std::string setting_problem(const std::string& value) {
     return value.find('=') != std::string::npos && value[0] != '='
                ? std::string()
                : "expected KEY=VALUE, such as ttl=30; got \"" + value + "\"";
+}
+
+std::string address_problem(const std::string& value) {
+    const std::size_t sign = value.rfind('=');
+    if (sign == 0 || sign == std::string::npos ||
+        !patroni::parse_member_address(value.substr(sign + 1))) {
+        return "expected NAME=HOST:POSTGRES_PORT[:REST_PORT], such as pg1=localhost:5433:8009";
+    }
+    return {};
 }
 
 std::string awaited_problem(const std::string& value) {

@@ -28,6 +28,7 @@ std::string empty_problem(const std::string& value);
 std::string count_problem(const std::string& value);
 std::string file_problem(const std::string& value);
 std::string setting_problem(const std::string& value);
+std::string address_problem(const std::string& value);
 std::string awaited_problem(const std::string& value);
 
 }  // namespace patctl

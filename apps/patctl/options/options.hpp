@@ -50,7 +50,8 @@ struct ConnectionOptions {
     std::optional<std::string> kubeconfig;
     bool through_api_server = false;      ///< Of Kubernetes.
     std::optional<std::string> selector;  ///< Of the labels of pods.
-    // These follow from the command.
+    std::vector<std::string> addresses;   ///< Each is NAME=HOST:POSTGRES_PORT[:REST_PORT].
+                                          // These follow from the command.
     bool scope_may_be_pod = false;
     bool uses_kubectl = false;
     bool accepts_published = false;

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "client_config/kubernetes_login.hpp"
 #include "patctl/reporter.hpp"
+#include "rest/address_map.hpp"
 
 #include <utility>
 
@@ -19,6 +20,7 @@ Result<std::optional<Seeds>> partner_source(const Options& options, const Resolv
     if (!patroni::contains(*options.partner, "://")) {
         Seeds same = own.seeds;
         same.scope = *options.partner;
+        patroni::rest::drop_addresses_without_scope(same);
         return std::optional(std::move(same));
     }
     auto other = patroni::config::seeds_from_url(*options.partner, terminal.environment);
@@ -30,6 +32,8 @@ Result<std::optional<Seeds>> partner_source(const Options& options, const Resolv
                       "a password in an argument can be read by every user of this host; give "
                       "--partner the URL of a member instead");
     }
+    other->addresses = own.seeds.addresses;
+    patroni::rest::drop_addresses_without_scope(*other);
     return std::optional(*std::move(other));
 }
 

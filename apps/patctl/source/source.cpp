@@ -335,6 +335,12 @@ Result<void> apply_options(const Options& options, Terminal& terminal, ResolvedS
         seeds.kubernetes.selector = *options.selector;
         source.described += " --selector " + patroni::shell_word(*options.selector);
     }
+    for (const std::string& entry : options.addresses) {
+        const std::size_t sign = entry.rfind('=');
+        seeds.addresses[entry.substr(0, sign)] =
+            patroni::parse_member_address(entry.substr(sign + 1)).value();
+        source.described += " --address " + patroni::shell_word(entry);
+    }
     seeds.kubernetes.uses_kubectl = options.uses_kubectl && seeds.kind == Seeds::Kind::kubernetes;
     source.client.accepts_published = options.accepts_published;
     if (options.scope && (is_store(seeds.kind) || seeds.kind == Seeds::Kind::registrator)) {

@@ -1,5 +1,6 @@
 #include "base/host.hpp"
 
+#include "base/redirect.hpp"
 #include "base/text.hpp"
 
 #include <patroni/url.hpp>
@@ -86,7 +87,8 @@ std::string ip_of(const std::optional<Origin>& api, const HostPort& postgres) {
 }
 
 bool is_local_to_other_host(const HostPort& postgres, const Origin& api) {
-    return is_local_host(postgres.host) && !is_local_host(api.address.host);
+    return is_local_host(postgres.host) && !has_mapped_postgres(api) &&
+           !is_local_host(published_api(api)->address.host);
 }
 
 std::string bracketed(std::string_view host) {

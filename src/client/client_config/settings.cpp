@@ -127,9 +127,9 @@ Configuration with_namespace(Configuration read) {
     return read;
 }
 
-constexpr std::array<std::string_view, 9> k_ctl_keys = {
-    "authentication",   "auth", "cacert",    "certfile", "insecure", "keyfile",
-    "keyfile_password", "sql",  "test_write"};
+constexpr std::array<std::string_view, 10> k_ctl_keys = {
+    "authentication",   "auth", "cacert",     "certfile", "insecure", "keyfile",
+    "keyfile_password", "sql",  "test_write", "addresses"};
 
 /// `make_effective` has set `auth`. A password can contain colons, a user name cannot.
 Result<std::optional<MemberAuth>> read_auth(const Configuration& configuration) {
@@ -256,6 +256,11 @@ Result<StoreSettings> store_settings(const Configuration& configuration,
     if (section.error()) {
         return with_advice(*section.error(), configuration, store);
     }
+    Section ctl(configuration, "ctl");
+    read_addresses(ctl, settings.seeds);
+    if (ctl.has("addresses") && ctl.error()) {
+        return *ctl.error();
+    }
     warn_of_unverified_server(section, settings);
     std::ranges::copy(section.warnings(), std::back_inserter(settings.warnings));
     return settings;
@@ -267,6 +272,19 @@ Settings::Settings(Configuration read, const Environment& environment)
     : configuration(with_namespace(std::move(read))),
       store(store_settings(configuration, environment)),
       members(member_settings(configuration)) {}
+
+void read_addresses(Section& section, Seeds& seeds) {
+    constexpr std::uint16_t k_postgres_port = 5432;
+    for (const auto& [member, text] : section.map("addresses")) {
+        if (const auto postgres = parse_host_port(text, k_postgres_port)) {
+            seeds.addresses[member] = {.postgres = *postgres};
+        } else if (const auto address = parse_member_address(text)) {
+            seeds.addresses[member] = *address;
+        } else {
+            section.fail("addresses", address.error().message);
+        }
+    }
+}
 
 std::string_view store_section(const Configuration& configuration) {
     const auto* store = find_store(configuration, k_stores.begin());

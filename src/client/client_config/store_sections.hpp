@@ -17,4 +17,7 @@ void read_kubernetes(Section& section, StoreSettings& settings);
 /// Adds the API server and credentials, which the section does not have.
 void read_kubernetes_login(Section& section, const Environment& environment, Seeds& seeds);
 
+/// Adds the map `addresses` of a section to `Seeds::addresses`. PostgreSQL's port is optional.
+void read_addresses(Section& section, Seeds& seeds);
+
 }  // namespace patroni::config

@@ -1,5 +1,6 @@
 #include "codec/partnerships.hpp"
 
+#include "base/redirect.hpp"
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 
@@ -45,7 +46,7 @@ Site site_of(const ClusterStatus& cluster, std::string source) {
     Site site{cluster.scope, std::move(source), {}};
     for (const MemberHealth& member : cluster.members) {
         if (member.discovered.api) {
-            site.apis.push_back(*member.discovered.api);
+            site.apis.push_back(*published_api(member.discovered.api));
         }
     }
     return site;

@@ -2,6 +2,7 @@
 
 #include "base/clock.hpp"
 #include "base/operation_of.hpp"
+#include "base/redirect.hpp"
 #include "base/sort_by.hpp"
 #include "base/text.hpp"
 #include "codec/member_decoder.hpp"
@@ -102,7 +103,10 @@ Operation discover(transport::HttpClient& http, const Request& request,
     };
     if (request.published) {
         Discovery discovery;
-        add_cluster(discovery, *request.published);
+        Cluster cluster = *request.published;
+        restore_published_addresses(cluster.members);  // A plan has the mapped ones.
+        restore_published_addresses(cluster.gone);
+        add_cluster(discovery, std::move(cluster));
         finish(std::move(discovery));
         return Operation();
     }

@@ -13,6 +13,7 @@
 #include "entry_points/shared_store.hpp"
 #include "entry_points/source_adviser.hpp"
 #include "entry_points/sql_check.hpp"
+#include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 #include "status/request_budget.hpp"
 #include "status/status_round.hpp"
@@ -64,7 +65,15 @@ public:
         return start<Discovery>(
             timeout, std::move(done),
             [this](const discovery::Request& request, Callback<void(Result<Discovery>)> next) {
-                return discovery::discover(loop_.http(), request, std::move(next));
+                auto on_found = [this, next = std::move(next)](Result<Discovery> found) mutable {
+                    if (found && !seeds_.addresses.empty()) {
+                        auto members = to_entries(std::move(found->members));
+                        rest::map_addresses(seeds_, members);
+                        found->members = to_public(std::move(members));
+                    }
+                    next(std::move(found));
+                };
+                return discovery::discover(loop_.http(), request, std::move(on_found));
             });
     }
 

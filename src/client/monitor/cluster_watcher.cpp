@@ -2,6 +2,7 @@
 
 #include "base/clock.hpp"
 #include "base/wall_now.hpp"
+#include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 #include "topology/selection.hpp"
 
@@ -50,7 +51,8 @@ void ClusterWatcher::start(Log log) {
     if (!store_) {
         return members_->start();
     }
-    const RosterState known = roster_.known();
+    RosterState known = roster_.known();
+    rest::map_addresses(seeds_, known.members);
     for (const RosterEntry& member : known.members) {
         if (member.name && member.postgres) {
             known_addresses_[member.scope.value_or(seeds_.scope)][*member.name] = *member.postgres;
@@ -177,7 +179,8 @@ void ClusterWatcher::on_cluster_changed(const Name& name,
     if (is_catching_up_ && stored && has_older_leader(*stored, *cluster.live.topology())) {
         return;  // The DCS repeats what it has missed; see `on_store_caught_up`.
     }
-    cluster.live.on_cluster_changed(stored.get(), steady_now());
+    cluster.live.on_cluster_changed(rest::with_mapped_addresses(seeds_, stored).get(),
+                                    steady_now());
     publish_changes(cluster);
     // A cluster that was requested by name is kept, because it may be created again.
     if (!stored && seeds_.scope.empty() && !is_stopped_) {

@@ -3,7 +3,9 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/member_decoder.hpp"
+#include "codec/public_members.hpp"
 #include "discovery/registrator.hpp"
+#include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 #include "status/member_poll.hpp"
 #include "topology/dcs_contact.hpp"
@@ -104,7 +106,9 @@ void MemberList::on_listing(Result<Discovery> listed, Time now) {
 /// The last response at an address says nothing about the container that has it now.
 void MemberList::forget_replaced_containers(const Discovery& listed) {
     const auto before = std::exchange(containers_, {});
-    for (const DiscoveredMember& member : listed.members) {
+    roster::Members members = to_entries(listed.members);
+    rest::map_addresses(*seeds_, members);
+    for (const RosterEntry& member : members) {
         containers_.emplace(member.registrator_id, member.api.value_or(Origin()));
     }
     for (const auto& container : containers_) {
@@ -162,14 +166,14 @@ void MemberList::list_again(Time now) {
 
 Result<Census> MemberList::list_members() {
     if (overview_of_seeds_) {
-        SeedList list =
-            list_by_seeds(seeds_->endpoints, *overview_of_seeds_, roster_.known(), contacts_);
+        SeedList list = list_by_seeds(*seeds_, *overview_of_seeds_, roster_.known(), contacts_);
         spare_ = std::move(list.spare);
         return std::move(list.discovery);
     }
     auto listed = list_addresses();
     if (listed) {
         listed->source = to_string(seeds_->kind);
+        rest::map_addresses(*seeds_, *listed);
         skip_other_clusters(*listed);
     }
     return listed;
@@ -353,9 +357,9 @@ Result<StatusReport> MemberList::report(Time now) {
     roster::Observations observations = observations_of(listed->members, contacts_);
     std::vector<topology::OverviewAnswer> overviews;
     const std::vector<Discovery> stored = std::exchange(stored_, {});
-    const Findings found{seeds_->kind, *listed, observations, overviews, stored, keys_, skipped_};
+    const Findings found{*seeds_, *listed, observations, overviews, stored, keys_, skipped_};
     if (roster::lists_addresses(seeds_->kind)) {
-        roster::place_by_responses(listed->members, observations);
+        place_listed_addresses(*seeds_, listed->members, observations);
         add_overviews(found, now);
     } else if (overview_of_seeds_) {
         add_overview_of_seeds(found);

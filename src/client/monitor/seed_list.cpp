@@ -3,6 +3,7 @@
 #include "base/wall_now.hpp"
 #include "codec/member_decoder.hpp"
 #include "discovery/discover.hpp"
+#include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 
 #include <algorithm>
@@ -90,23 +91,27 @@ std::optional<HostPort> postgres_behind(const Origin& seed, const Contact& conta
 
 }  // namespace
 
-SeedList list_by_seeds(const std::vector<Origin>& seeds, const OverviewNeeds& overview,
-                       const RosterState& known, const Contacts& contacts) {
+SeedList list_by_seeds(const Seeds& seeds, const OverviewNeeds& overview, const RosterState& known,
+                       const Contacts& contacts) {
     SeedList list{published_members(overview, known), {}};
     list.discovery.source = to_string(Seeds::Kind::api);
+    rest::map_addresses(seeds, list.discovery);
     const roster::Members published = list.discovery.members;
-    for (const Origin& seed : seeds) {
+    for (const Origin& seed : seeds.endpoints) {
         if (std::ranges::count(list.discovery.members, seed, &RosterEntry::api) > 0) {
             continue;
         }
         const SeedUse use = use_of(contacts.at(seed), published, contacts);
-        const auto postgres = postgres_behind(seed, contacts.at(seed), known.members);
+        RosterEntry member;
+        member.api = seed;
+        member.postgres = postgres_behind(seed, contacts.at(seed), known.members);
+        if (const auto& response = contacts.at(seed).last_response; response && response->name) {
+            rest::map_postgres(seeds, response->scope, *response->name, member);
+        }
         if (use == SeedUse::member) {
-            RosterEntry& member = list.discovery.members.emplace_back();
-            member.api = seed;
-            member.postgres = postgres;
+            list.discovery.members.push_back(std::move(member));
         } else if (use == SeedUse::spare) {
-            list.spare.emplace(seed, postgres);
+            list.spare.emplace(seed, member.postgres);
         }
     }
     return list;

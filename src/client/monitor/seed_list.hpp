@@ -4,7 +4,7 @@
 #include "monitor/overview_needs.hpp"
 #include "topology/contacts.hpp"
 
-#include <vector>
+#include <patroni/seeds.hpp>
 
 namespace patroni::monitoring {
 
@@ -19,7 +19,7 @@ struct SeedList {
 ///
 /// A seed that no member publishes is usually a host name or a load balancer. It counts as a member
 /// only if it is the only way to that member: a tunnel, or a primary without a member key.
-SeedList list_by_seeds(const std::vector<Origin>& seeds, const OverviewNeeds& overview,
-                       const RosterState& known, const topology::Contacts& contacts);
+SeedList list_by_seeds(const Seeds& seeds, const OverviewNeeds& overview, const RosterState& known,
+                       const topology::Contacts& contacts);
 
 }  // namespace patroni::monitoring

@@ -1,6 +1,8 @@
 #include "status/findings.hpp"
 
+#include "base/redirect.hpp"
 #include "base/wall_now.hpp"
+#include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 
 #include <algorithm>
@@ -59,11 +61,12 @@ void drop_forgotten_records(const Findings& found) {
 }
 
 void remember_members(const Findings& found, roster::Roster& roster) {
-    if (found.discovery.is_remembered && !roster::lists_addresses(found.source)) {
+    if (found.discovery.is_remembered && !roster::lists_addresses(found.source.kind)) {
         return;
     }
     RosterState learned = roster::learned_from(found.discovery, found.observations);
     learned.members.insert(learned.members.end(), found.skipped.begin(), found.skipped.end());
+    restore_published_addresses(learned.members);
     roster.remember(std::move(learned));
 }
 
@@ -77,17 +80,26 @@ std::vector<topology::Group> Findings::clusters() const {
     return topology::group_members(discovery, observations, has_other_clusters());
 }
 
+void place_listed_addresses(const Seeds& source, roster::Members& members,
+                            roster::Observations& observations) {
+    restore_published_addresses(members);
+    roster::place_by_responses(members, observations);
+    rest::map_addresses(source, members);  // A response can have shown a name.
+}
+
 void update_roster(const Findings& found, roster::ContainerNames& names, roster::Roster& roster) {
-    if (roster::lists_addresses(found.source)) {
+    if (roster::lists_addresses(found.source.kind)) {
+        restore_published_addresses(found.discovery.members);
         place_members(found);
     }
-    if (found.source == Seeds::Kind::registrator) {
+    if (found.source.kind == Seeds::Kind::registrator) {
         roster::Members& containers = found.discovery.members;
         roster::settle_ended_containers(containers, found.observations, found.skipped, wall_now());
         drop_forgotten_records(found);
         names.assign(containers, found.clusters());
     }
     remember_members(found, roster);
+    rest::map_addresses(found.source, found.discovery.members);
 }
 
 }  // namespace patroni

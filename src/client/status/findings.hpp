@@ -15,7 +15,7 @@ namespace patroni {
 
 /// What the source and the members have returned to a status or a Monitor.
 struct Findings {
-    Seeds::Kind source;
+    const Seeds& source;
     Census& discovery;
     roster::Observations& observations;  ///< One for each member.
     std::vector<topology::OverviewAnswer>& overviews;
@@ -26,6 +26,10 @@ struct Findings {
     bool has_other_clusters() const;
     std::vector<topology::Group> clusters() const;
 };
+
+/// `roster::place_by_responses` for members that can have mapped addresses.
+void place_listed_addresses(const Seeds& source, roster::Members& members,
+                            roster::Observations& observations);
 
 /// Finds the cluster and the names of each member, and remembers them. No I/O.
 void update_roster(const Findings& found, roster::ContainerNames& names, roster::Roster& roster);

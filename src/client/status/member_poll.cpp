@@ -1,13 +1,15 @@
 #include "status/member_poll.hpp"
 
 #include "base/clock.hpp"
+#include "base/redirect.hpp"
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/registrator.hpp"
+#include "rest/address_map.hpp"
 #include "roster/listing.hpp"
-#include "roster/placement.hpp"
+#include "status/findings.hpp"
 #include "status/port_probe.hpp"
 #include "status/progress_check.hpp"
 #include "transport/connect_limit.hpp"
@@ -160,6 +162,7 @@ void MemberPoll::poll(Result<Discovery> listed) {
         }
         discovery_ = *std::move(recalled);
     }
+    rest::map_addresses(request_.seeds, discovery_);
     if (discovery_.seed) {
         add_unlisted_seeds();
     }
@@ -308,8 +311,8 @@ std::optional<HostPort> MemberPoll::postgres_of(const RosterEntry& member) const
 /// A single request to a member without a known problem needs no check. A program that is run again
 /// and again then blocks one thread at most, because `known` has the members that did not respond.
 bool MemberPoll::needs_hang_check(const RosterEntry& member) const {
-    const bool may_be_hung = (member.api && were_silent_.contains(*member.api)) || member.seen_at ||
-                             discovery_.is_remembered;
+    const bool may_be_hung = (member.api && were_silent_.contains(*published_api(member.api))) ||
+                             member.seen_at || discovery_.is_remembered;
     return (request_.is_repeated || may_be_hung) && !memory_.unchecked.contains(member.api);
 }
 
@@ -324,7 +327,7 @@ void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen)
             memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
         }
         if (roster::lists_addresses(request_.seeds.kind)) {
-            roster::place_by_responses(discovery_.members, observations_);
+            place_listed_addresses(request_.seeds, discovery_.members, observations_);
         }
         const bool is_silent = std::ranges::none_of(
             observations_, [](const auto& one) { return one.answer.has_value(); });

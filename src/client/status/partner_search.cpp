@@ -5,6 +5,7 @@
 #include "base/operation_of.hpp"
 #include "codec/partnerships.hpp"
 #include "codec/source_name.hpp"
+#include "rest/address_map.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -44,10 +45,11 @@ PartnerSearch::PartnerSearch(transport::HttpClient& http, discovery::Request own
 
 void PartnerSearch::start() {
     pending_ = 1;
+    Seeds seeds = own_.seeds;
+    rest::drop_addresses_without_scope(seeds);
     if (query_.named) {
         search(*query_.named, Reason::named);
     }
-    Seeds seeds = own_.seeds;
     for (const Partnership::Site& site : query_.known) {
         if (is_store(seeds.kind) && site.source == own_source_) {
             seeds.scope = plain_scope(site.scope);

@@ -4,6 +4,7 @@
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
+#include "rest/address_map.hpp"
 #include "status/port_probe.hpp"
 #include "topology/dcs_contact.hpp"
 #include "topology/published_status.hpp"
@@ -191,8 +192,8 @@ void StatusRound::read_keys_of_patroni(const Indices& members) {
 }
 
 Findings StatusRound::findings() {
-    return {seeds_.kind, members_.discovery(), members_.observations(), overviews_,
-            stored_,     memory_->keys};
+    return {seeds_,  members_.discovery(), members_.observations(), overviews_,
+            stored_, memory_->keys};
 }
 
 /// What the roster has about the cluster of these members.
@@ -336,6 +337,7 @@ void StatusRound::add_overview(const OverviewRead& read, const Indices& members)
     }
     if (!read.history.empty()) {
         codec::add_former_leaders(overview, read.history, wall_now(), known_siblings(members));
+        rest::map_addresses(seeds_, overview.scope.value_or(""), overview.gone);
     }
     const PublishedMember* leader = overview.leader();
     const bool has_unknown_leader =

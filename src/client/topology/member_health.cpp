@@ -4,6 +4,7 @@
 #include "codec/gone_members.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/member_notes.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <set>
 #include <string>
@@ -180,17 +181,20 @@ std::optional<bool> is_connection_of(const MemberHealth& member,
 
 std::optional<bool> has_address_of(const MemberHealth& member, const ReplicationConnection& standby,
                                    const MemberHealth& upstream) {
+    const auto postgres = published_postgres(member);
     if (!standby.client_address) {  // A Unix-domain socket: both run on the same host.
-        return member.postgres && upstream.postgres
-                   ? std::optional(member.postgres->host == upstream.postgres->host)
-                   : std::nullopt;
+        const auto of_upstream = published_postgres(upstream);
+        return postgres && of_upstream ? std::optional(postgres->host == of_upstream->host)
+                                       : std::nullopt;
     }
     std::set<std::string> own;
-    for (const std::string& address : notes_of(member).postgres_addresses) {
-        own.insert(address_bytes(address));
+    if (!has_mapped_postgres(member.discovered.api)) {
+        for (const std::string& address : notes_of(member).postgres_addresses) {
+            own.insert(address_bytes(address));
+        }
     }
-    if (member.postgres) {
-        own.insert(address_bytes(member.postgres->host.substr(0, member.postgres->host.find('%'))));
+    if (postgres) {
+        own.insert(address_bytes(postgres->host.substr(0, postgres->host.find('%'))));
     }
     own.erase("");
     return own.empty() ? std::nullopt

@@ -4,6 +4,7 @@
 #include "cluster_settings/upstream.hpp"
 #include "codec/partnerships.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -61,7 +62,8 @@ bool is_standby_cluster(const ClusterStatus& cluster) {
 
 bool has_server(const ClusterStatus& cluster, std::string_view upstream) {
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
-        return member.postgres && settings::is_upstream(upstream, *member.postgres);
+        const auto postgres = published_postgres(member);
+        return postgres && settings::is_upstream(upstream, *postgres);
     });
 }
 

@@ -8,23 +8,24 @@
 
 #include <chrono>
 #include <future>
+#include <map>
 
 namespace patroni::doctor {
 namespace {
 
 /// Since 1.0 Patroni checks the credentials first, then responds with 400 and changes nothing.
-auto send_empty_change(const std::string& url, const MemberOptions& options,
+auto send_empty_change(const Origin& api, const MemberOptions& options,
                        std::chrono::milliseconds timeout) {
-    return Member(url, options)
+    return Member(api, options)
         .call(RawRequest{.method = "PATCH", .target = "/config", .body = "{}"},
               {.timeout = timeout});
 }
 
 /// `place` is where the credentials are configured.
-void check_credentials(const MemberOptions& options, const std::string& place,
+void check_credentials(const Origin& api, const MemberOptions& options, const std::string& place,
                        std::chrono::milliseconds timeout, DoctorReport::Member& member) {
     try {
-        const auto reply = send_empty_change(member.api_url, options, timeout);
+        const auto reply = send_empty_change(api, options, timeout);
         if (reply.status == 401 || reply.status == 403) {
             member.ok = false;
             member.message = "refuses changes: " + reply.body;
@@ -44,24 +45,36 @@ void check_credentials(const MemberOptions& options, const std::string& place,
     }
 }
 
-bool accepts_anyone(const std::string& url, const Request& request,
-                    std::chrono::milliseconds timeout) {
+bool accepts_anyone(const Origin& api, const Request& request, std::chrono::milliseconds timeout) {
     MemberOptions options{.tls = request.options.client.member_tls,
                           .trace = request.options.client.trace};
     options.tls.certificate_file.clear();
     options.tls.key_file.clear();
     try {
         // A proxy such as nginx has the same status for a missing client certificate.
-        const auto reply = send_empty_change(url, options, timeout);
+        const auto reply = send_empty_change(api, options, timeout);
         return reply.status == 400 && !contains(reply.body, "certificate");
     } catch (const Failure&) {
         return false;
     }
 }
 
+/// A URL alone lacks the name in the certificate of a member with a mapped address.
+std::map<std::string, Origin> apis_by_url(const StatusReport& status) {
+    std::map<std::string, Origin> apis;
+    for (const ClusterStatus& cluster : status.clusters) {
+        for (const MemberHealth& member : cluster.members) {
+            if (const auto& api = member.discovered.api) {
+                apis.emplace(api->text(), *api);
+            }
+        }
+    }
+    return apis;
+}
+
 }  // namespace
 
-std::vector<DoctorFinding> check_api(const Request& request,
+std::vector<DoctorFinding> check_api(const Request& request, const StatusReport& status,
                                      std::vector<DoctorReport::Member>& members) {
     const auto auth = request.configured ? request.configured->members->auth : std::nullopt;
     const auto end = std::chrono::steady_clock::now() + request.options.timeout / 2;
@@ -72,16 +85,18 @@ std::vector<DoctorFinding> check_api(const Request& request,
     // A namespace can have thousands of members.
     constexpr std::size_t k_max_threads = 32;
     const bool is_one_cluster = members.empty() || members.front().scope == members.back().scope;
+    const auto apis = apis_by_url(status);
     const auto is_open = [&](DoctorReport::Member& member) {
         if (member.ok && auth && left().count() > 0) {
-            check_credentials({.user = auth->user,
+            check_credentials(apis.at(member.api_url),
+                              {.user = auth->user,
                                .password = auth->password,
                                .tls = request.options.client.member_tls,
                                .trace = request.options.client.trace},
                               auth->place, request.options.timeout / 2, member);
         }
         return member.ok && is_one_cluster && left().count() > 0 &&
-               accepts_anyone(member.api_url, request, left());
+               accepts_anyone(apis.at(member.api_url), request, left());
     };
     std::vector<std::future<bool>> answers;
     for (auto& member : members) {

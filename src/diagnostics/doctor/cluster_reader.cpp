@@ -10,6 +10,7 @@
 #include "doctor/host_route.hpp"
 #include "doctor/member_reader.hpp"
 #include "doctor/server_reader.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <future>
@@ -32,7 +33,7 @@ struct MemberFacts {
 
 /// An admin host can have a copy of the file of a member.
 bool may_be_copy(const HostFacts& host, const MemberHealth& member) {
-    const auto& api = member.discovered.api;
+    const auto api = topology::published_api(member);
     const MemberConfig* config = host.config.whole();
     const DataDirectory* data = host.data.whole();
     if (!host.is_local || config == nullptr || !config->pid.empty()) {

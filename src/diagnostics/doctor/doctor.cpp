@@ -318,7 +318,7 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
             }
         }
         auto risks = start_task([&] {
-            return is_direct(status) ? check_api(request, report.members)
+            return is_direct(status) ? check_api(request, status, report.members)
                                      : std::vector<DoctorFinding>();
         });
         check_servers(client, status, request, end, report);

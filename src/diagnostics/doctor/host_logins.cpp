@@ -5,6 +5,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "doctor/server_reader.hpp"
 #include "server_files/server_settings.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <array>
@@ -275,11 +276,12 @@ Read<std::vector<RefusedLogin>> test_logins(HostShell& shell, const HostFacts& h
     std::vector<RefusedLogin> refused;
     const auto login = configured_login(*host.config.seen(), "replication");
     for (const MemberHealth* target : targets) {
-        if (!target->postgres || !is_host(target->postgres->host) || login.empty()) {
+        const auto server = topology::published_postgres(*target);
+        if (!server || !is_host(server->host) || login.empty()) {
             continue;
         }
-        const postgres::Parameters address = {{"host", target->postgres->host},
-                                              {"port", std::to_string(target->postgres->port)}};
+        const postgres::Parameters address = {{"host", server->host},
+                                              {"port", std::to_string(server->port)}};
         const auto replication =
             attempt(shell, host, "replication=true", "IDENTIFY_SYSTEM", login, address);
         if (replication.whole() == nullptr) {

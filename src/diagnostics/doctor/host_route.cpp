@@ -6,6 +6,7 @@
 #include "codec/kubectl.hpp"
 #include "codec/pod_text.hpp"
 #include "doctor/log_errors.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <set>
 #include <utility>
@@ -28,11 +29,12 @@ Words variables_of(const config::Environment& environment) {
 
 /// The name of a member without a key is often that of its host.
 std::string host_of(const MemberHealth& member) {
-    const auto& api = member.discovered.api;
-    if (api && member.postgres && is_local_host(api->address.host)) {
-        return member.postgres->host;
+    const auto api = topology::published_api(member);
+    const auto postgres = topology::published_postgres(member);
+    if (api && postgres && is_local_host(api->address.host)) {
+        return postgres->host;
     }
-    return api ? api->address.host : member.postgres ? member.postgres->host : member.name;
+    return api ? api->address.host : postgres ? postgres->host : member.name;
 }
 
 /// Nothing else ends a script that hangs on the other host, for example on a broken disk.

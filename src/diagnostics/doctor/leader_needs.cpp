@@ -5,6 +5,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
 #include "doctor/host_reader.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <array>
@@ -200,7 +201,7 @@ Read<HostShell::Facts> test_other_apis(HostShell& shell, const HostFacts& host,
     }
     Words arguments{host.config.seen()->search_path};
     for (const MemberHealth& member : status.members) {
-        const auto& api = member.discovered.api;
+        const auto api = topology::published_api(member);
         if (member.name != host.member && member.observed_at && api && !is_behind_proxy(api)) {
             arguments.insert(arguments.end(),
                              {member.name, api->tls ? "https" : "http", api->address.host,

@@ -4,6 +4,7 @@
 #include "client_config/load.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -166,7 +167,7 @@ Read<std::vector<Start>> possible_starts(HostShell& shell, const Read<Processes>
 
 /// A host can have several members, and a copied file can have the name of another one.
 int similarity(const MemberConfig& config, const MemberHealth& member) {
-    const auto& api = member.discovered.api;
+    const auto api = topology::published_api(member);
     return (api && config.api_address() == api->address ? 2 : 0) +
            (config.text("name") == topology::name_in_patroni(member) ? 1 : 0);
 }

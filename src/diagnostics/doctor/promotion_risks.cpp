@@ -5,6 +5,7 @@
 #include "doctor/findings.hpp"
 #include "doctor/hba_rules.hpp"
 #include "doctor/slot_owner.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <set>
@@ -31,8 +32,9 @@ std::string address_of(const MemberHealth& member, const ServerFacts& leader) {
     if (login != leader.logins.end()) {
         return login->address;
     }
-    const bool has_ip = member.postgres && !address_bytes(member.postgres->host).empty();
-    return has_ip ? member.postgres->host : "";
+    const auto postgres = topology::published_postgres(member);
+    const bool has_ip = postgres && !address_bytes(postgres->host).empty();
+    return has_ip ? postgres->host : "";
 }
 
 bool is_refused_by(const ServerFacts& server, const Login& login) {

@@ -5,6 +5,7 @@
 #include "doctor/host_commands.hpp"
 #include "doctor/log_errors.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -85,7 +86,7 @@ Found taken_name(const ClusterFacts& cluster, const HostFacts& host) {
     const MemberHealth* other = topology::find_by_name_in_patroni(cluster.status, name);
     const auto address = config->api_address();
     if (other == nullptr || !other->observed_at || !other->discovered.api || !address ||
-        other->discovered.api->address == *address) {
+        topology::published_api(*other)->address == *address) {
         return std::nullopt;
     }
     return Finding{.kind = "name_is_taken",

@@ -1,3 +1,4 @@
+#include "base/redirect.hpp"
 #include "base/text.hpp"
 #include "change_rules/plan_parts.hpp"
 #include "change_rules/standby_rules.hpp"
@@ -296,10 +297,10 @@ void plan_action(OperationPlan& plan, const DemoteCluster& action) {
     const bool is_standby = settings::is_standby_cluster(config);
     const bool is_changed = settings::patch_config(config, standby_patch(source, config));
     for (const PublishedMember& member : plan.seen.members) {
-        if (member.postgres &&
-            settings::is_upstream(settings::upstream_of(config), *member.postgres)) {
+        const auto postgres = published_postgres(member.api, member.postgres);
+        if (postgres && settings::is_upstream(settings::upstream_of(config), *postgres)) {
             return refuse(plan, Reason::bad_request,
-                          member.postgres->text() + " is the member " + in_quotes(member.name) +
+                          postgres->text() + " is the member " + in_quotes(member.name) +
                               " of this cluster. Name a server of the other site");
         }
     }

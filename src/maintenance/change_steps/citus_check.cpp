@@ -2,6 +2,7 @@
 
 #include "advice/candidate_choice.hpp"
 #include "base/cluster_name.hpp"
+#include "base/redirect.hpp"
 #include "base/text.hpp"
 #include "change_steps/findings.hpp"
 #include "cluster_settings/dynamic_config.hpp"
@@ -98,12 +99,14 @@ std::vector<Finding> check_coordinator(Session& session, const OperationPlan& pl
 void check_worker_address(Session& session, ChangeReport& report) {
     const OperationPlan& plan = report.plan;
     const PublishedMember* primary = plan.seen.find(report.outcome->new_leader.value_or(""));
-    if (!changes_worker(plan) || !session.login().is_possible() || primary == nullptr ||
-        !primary->postgres) {
+    if (!changes_worker(plan) || !session.login().is_possible() || primary == nullptr) {
         return;
     }
-    const std::string wanted =
-        primary->postgres->host + ":" + std::to_string(primary->postgres->port);
+    const auto postgres = published_postgres(primary->api, primary->postgres);
+    if (!postgres) {
+        return;
+    }
+    const std::string wanted = postgres->host + ":" + std::to_string(postgres->port);
     std::optional<std::string> address;
     const auto outdated = [&](const ClusterStatus& coordinator) -> std::optional<std::string> {
         address = read_worker_address(coordinator, *plan.group, session.login());

@@ -141,7 +141,7 @@ void DrainedHost::check_name(const StatusReport& report) const {
         if (const MemberHealth* member = cluster.find(task_.host);
             member != nullptr && member->discovered.api) {
             named.push_back(codec::all_names(*member));
-            hosts.insert(member->discovered.api->address.host);
+            hosts.insert(published_api(member->discovered.api)->address.host);
         }
     }
     if (hosts.size() > 1) {
@@ -186,10 +186,10 @@ void DrainedHost::add(DrainedMember member, const std::optional<Origin>& api,
                       const std::optional<HostPort>& postgres) {
     exists_ = true;
     if (api) {
-        addresses_.insert(api->address.host);
+        addresses_.insert(published_api(api)->address.host);
     }
-    if (postgres) {
-        addresses_.insert(postgres->host);
+    if (const auto published = published_postgres(api, postgres)) {
+        addresses_.insert(published->host);
     }
     if (is_selected(member.cluster)) {
         members_.push_back(std::move(member));

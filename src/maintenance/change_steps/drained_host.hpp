@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/redirect.hpp"
 #include "change_steps/session.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
@@ -46,9 +47,9 @@ private:
         const auto is_host = [&](const std::string& host) {
             return host == task_.host || (is_other && hosts_of_member_.contains(host));
         };
-        return (member.name == task_.host && !is_other) ||
-               (member.postgres && is_host(member.postgres->host)) ||
-               (api && (is_host(api->address.host) || apis_.contains(api->address)));
+        const auto postgres = published_postgres(api, member.postgres);
+        return (member.name == task_.host && !is_other) || (postgres && is_host(postgres->host)) ||
+               (api && (is_host(published_api(api)->address.host) || apis_.contains(api->address)));
     }
     bool is_named(const std::string& cluster) const;
     bool is_selected(const std::string& cluster) const;

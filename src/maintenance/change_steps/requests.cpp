@@ -7,6 +7,7 @@
 #include "change_steps/member_reader.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/member_decoder.hpp"
+#include "rest/address_map.hpp"
 #include "rest/member_api.hpp"
 #include "rest/send.hpp"
 #include "topology/cluster_choice.hpp"
@@ -85,9 +86,15 @@ Result<std::vector<Cluster>> Requests::read_groups(const std::string& scope) {
     } catch (const Failure& failure) {  // The name is not valid.
         return failure.error();
     }
-    return loop_.run<Clusters>([&](auto done) {
+    auto clusters = loop_.run<Clusters>([&](auto done) {
         return store_->start_clusters(scope, limits_.store_timeout, std::move(done));
     });
+    if (clusters) {
+        for (Cluster& cluster : *clusters) {
+            rest::map_addresses(seeds_, cluster);
+        }
+    }
+    return clusters;
 }
 
 Result<Cluster> Requests::read(const std::string& scope, std::optional<int> group) {
@@ -118,7 +125,11 @@ Result<StoreOutcome> Requests::remove(const std::string& scope, std::optional<in
 
 Operation Requests::start_watch(const OperationPlan& plan,
                                 Callback<void(std::shared_ptr<const Cluster>)> on_change) {
-    return watch_cluster(*store_, plan, std::move(on_change));
+    return watch_cluster(*store_, plan,
+                         [seeds = seeds_, on_change = std::move(on_change)](
+                             std::shared_ptr<const Cluster> now) mutable {
+                             on_change(rest::with_mapped_addresses(seeds, std::move(now)));
+                         });
 }
 
 Result<MemberStatus> Requests::get_status(const Origin& member) {

@@ -153,6 +153,7 @@ void Session::replace_dead_seed() {
         const auto report = Client(seeds_, reading_.client).status(request_timeout());
         Seeds members;
         members.kind = Seeds::Kind::members;
+        members.addresses = seeds_.addresses;
         for (const auto& cluster : report.clusters) {
             for (const auto& member : cluster.members) {
                 if (member.discovered.api && !member.error && member.role != Role::gone) {

@@ -1,5 +1,6 @@
 #include "patroni-router/router_settings.hpp"
 
+#include "rest/address_map.hpp"
 #include "support/own_file.hpp"
 
 #include <gmock/gmock.h>
@@ -62,11 +63,19 @@ drivers:
     TopologyMember pg1;
     pg1.name = "pg1";
     pg1.postgres = HostPort{"pg1", 5432};
-    EXPECT_EQ(primary->address_of(pg1).text(), "192.0.2.11:6432");
+    std::vector<RosterEntry> members(1);
+    members[0].name = "pg1";
+    members[0].api = Origin{false, {"pg1", 8008}};
+    rest::map_addresses(read->clusters[0].seeds, members);
+    TopologyMember mapped = pg1;
+    mapped.api = members[0].api;
+    mapped.postgres = members[0].postgres;
+    EXPECT_EQ(primary->address_of(mapped).text(), "192.0.2.11:6432");
     route::PortSettings behind_pooler;
     behind_pooler.pooler = true;
     EXPECT_EQ(behind_pooler.address_of(pg1).text(), "pg1:5432") << "the member publishes no pooler";
-    pg1.pooler = HostPort{"pg1", 6432};
+    pg1.pooler = mapped.pooler = HostPort{"pg1", 6432};
+    EXPECT_EQ(behind_pooler.address_of(mapped).text(), "192.0.2.11:5432");
     EXPECT_EQ(behind_pooler.address_of(pg1).text(), "pg1:6432");
     EXPECT_EQ(route::PortSettings().address_of(pg1).text(), "pg1:5432");
     const auto* reports = read->find_port("demo/reports");

@@ -74,9 +74,7 @@ protected:
         ports.pop_back();
         ports[0].listen = {{{"127.0.0.1", port_}, ""}};
         ports[0].wait = std::chrono::milliseconds(1500);
-        for (const char* name : {"pg1", "pg2", "pg3"}) {
-            ports[0].addresses[name] = {"127.0.0.1", postgres_.port()};
-        }
+        ports[0].backend_port = postgres_.port();
         settings.clusters.push_back({.name = "batman",
                                      .seeds = Seeds::etcd3(sim_.etcd().text(), "batman").value(),
                                      .monitor = {},

@@ -1,5 +1,6 @@
 #include "base/host.hpp"
 #include "topology/analysis/cluster_problems.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <map>
@@ -10,14 +11,15 @@ namespace {
 /// False for an address that is left from a stopped member or pod, and can be in use again. The
 /// loopback address of a member on another host is `misconfigured` instead.
 bool has_current_address(const MemberHealth& member) {
-    return member.postgres && member.discovered.api && member.role != Role::gone &&
+    return published_postgres(member) && member.discovered.api && member.role != Role::gone &&
            (!member.pod || member.role_source == FactSource::live) &&
-           (!is_local_host(member.postgres->host) ||
-            is_local_host(member.discovered.api->address.host));
+           (!is_local_host(published_postgres(member)->host) ||
+            is_local_host(published_api(member)->address.host));
 }
 
 bool is_on_own_host(const MemberHealth& member) {
-    return host_key(member.postgres->host) == host_key(member.discovered.api->address.host);
+    return host_key(published_postgres(member)->host) ==
+           host_key(published_api(member)->address.host);
 }
 
 /// If only one member has its REST API on the host of the address, the others are wrong.
@@ -40,7 +42,7 @@ void add_sharing_members(const std::vector<const MemberHealth*>& members, Proble
         const MemberHealth* other = member == first ? *second : first;
         problems.push_back({problem_kind::shared_address, member->name,
                             "publishes the same address as " + other->name + ", " +
-                                member->postgres->text() +
+                                published_postgres(*member)->text() +
                                 ", so connections can reach the wrong PostgreSQL. Check "
                                 "postgresql.connect_address in its configuration"});
     }
@@ -52,7 +54,8 @@ Problems find_shared_addresses(const ClusterStatus& cluster) {
     std::map<HostPort, std::vector<const MemberHealth*>> by_address;
     for (const MemberHealth& member : cluster.members) {
         if (has_current_address(member)) {
-            by_address[{host_key(member.postgres->host), member.postgres->port}].push_back(&member);
+            const HostPort postgres = *published_postgres(member);
+            by_address[{host_key(postgres.host), postgres.port}].push_back(&member);
         }
     }
     Problems problems;
