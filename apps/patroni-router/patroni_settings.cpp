@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "client_config/config_file.hpp"
 #include "client_config/environment.hpp"
+#include "client_config/own_member.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -49,6 +50,9 @@ std::optional<Error> use_patroni_settings(Result<config::Settings> settings,
     cluster.source = settings->configuration.value();
     if (has_store) {
         cluster.seeds = std::move(settings->store->seeds);
+        if (auto own = config::own_member(settings->configuration)) {
+            cluster.monitor.known.members = {*std::move(own)};
+        }
     }
     if (cluster.seeds.scope.empty()) {
         cluster.seeds.scope = cluster.name;

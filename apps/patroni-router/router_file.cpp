@@ -180,6 +180,9 @@ private:
                                              config::Environment::of_process())
                          : load_patroni_file(file),
             cluster, !section.has("api"), file.empty() ? &settings_.warnings : nullptr);
+        if (section.has("scope") || section.has("namespace")) {
+            cluster.monitor.known = {};  // The member of that file can be in another cluster.
+        }
         // These take precedence over the named file.
         if (!error && !file.empty() && section.has("scope")) {
             cluster.seeds.scope = section.checked_text("scope");

@@ -44,7 +44,10 @@ WatchedClusters::ByName WatchedClusters::prepare(
 
 std::shared_ptr<Monitor> WatchedClusters::make_monitor(const ClusterSettings& settings) const {
     MonitorOptions options = settings.monitor;
-    options.known = config::load_known_members(settings.seeds, environment_);
+    if (Discovery cached = config::load_known_members(settings.seeds, environment_);
+        !cached.members.empty()) {
+        options.known = std::move(cached);
+    }
     auto monitor = std::make_shared<Monitor>(runtime_, settings.seeds, std::move(options));
     keep_known_members(runtime_, *monitor, settings.seeds, environment_);
     return monitor;

@@ -181,8 +181,12 @@ int run_dsn(const Options& options, Terminal& terminal) {
     patroni::Seeds seeds = source.seeds;
     const auto cluster = patroni::ClusterName::parse(*name);
     seeds.scope = cluster.scope;
+    auto known = load_known_members(seeds, terminal.environment);
+    if (known.members.empty() && seeds.scope == source.seeds.scope) {
+        known = source.client.known;  // It has the member of the configuration file.
+    }
     patroni::Monitor monitor(seeds, {.member_tls = source.client.member_tls,
-                                     .known = load_known_members(seeds, terminal.environment),
+                                     .known = std::move(known),
                                      .trace = source.client.trace});
     const auto source_error = watch_source(monitor);
     Options wanted = options;

@@ -7,6 +7,7 @@
 #include "client_config/known_members.hpp"
 #include "client_config/kubernetes_login.hpp"
 #include "client_config/load.hpp"
+#include "client_config/own_member.hpp"
 #include "codec/public_members.hpp"
 #include "codec/seeds_url.hpp"
 #include "patctl/failure.hpp"
@@ -274,20 +275,11 @@ Result<void> apply_tls_to_api_server(const ConnectionOptions& options, Seeds& se
 
 /// The configuration on a host of the cluster has at least its own member.
 void add_own_member(ResolvedSource& source) {
-    const auto text = [&](std::string_view path) {
-        const Value* value =
-            source.configured ? source.configured->configuration.find(path) : nullptr;
-        const std::string* found = value != nullptr ? value->if_string() : nullptr;
-        return found != nullptr ? *found : std::string();
-    };
-    auto address = patroni::parse_host_port(text("restapi.connect_address"), 8008);
-    if (address && !text("scope").empty() && !text("name").empty()) {
-        source.client.known.members.push_back(
-            {.name = text("name"),
-             .scope = text("scope"),
-             .api = patroni::Origin{!text("restapi.certfile").empty(), *std::move(address)},
-             .postgres = {},
-             .registrator = {}});
+    if (!source.configured) {
+        return;
+    }
+    if (auto own = patroni::config::own_member(source.configured->configuration)) {
+        source.client.known.members.push_back(*std::move(own));
     }
 }
 

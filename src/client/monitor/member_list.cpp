@@ -8,6 +8,7 @@
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 #include "status/member_poll.hpp"
+#include "status/other_members.hpp"
 #include "topology/dcs_contact.hpp"
 
 #include <algorithm>
@@ -286,6 +287,10 @@ std::vector<Need> MemberList::needs(Progress progress, Time now) {
         read.source = unread_keys_.front();
         needs.push_back(read);
     }
+    if (lister_ && now >= lists_others_at_ &&
+        now - contacts_.at(lister_).ended_at < k_late_response) {
+        needs.push_back({.server = *lister_, .query = Query::overview, .interval = k_while_stated});
+    }
     std::size_t first_needs = 0;
     const bool searches_all =
         progress == Progress::no_cluster && seeds_->kind != Seeds::Kind::registrator;
@@ -363,6 +368,9 @@ Result<StatusReport> MemberList::report(Time now) {
         add_overviews(found, now);
     } else if (overview_of_seeds_) {
         add_overview_of_seeds(found);
+    } else {
+        const auto index = member_to_list_others(*listed, observations);
+        lister_ = index ? listed->members[*index].api : std::nullopt;
     }
     update_roster(found, names_, roster_);
     note_addresses(*listed);
@@ -466,6 +474,18 @@ void MemberList::on_keys(Result<Discovery> stored) {
     keys_.on_read(stored);
     if (stored) {
         stored_.push_back(*std::move(stored));
+    }
+}
+
+void MemberList::on_other_members(const Origin& sender, const Result<ClusterOverview>& overview,
+                                  Time now) {
+    lists_others_at_ = now + k_other_members_interval;
+    if (!overview) {
+        return;
+    }
+    remember_other_members(sender, *overview, roster_);
+    if (const auto members = list_members()) {
+        note_addresses(*members);
     }
 }
 

@@ -37,6 +37,8 @@ public:
     /// For a DCS, pass its error.
     void on_listing(Result<Discovery> listed, Time now);
     void on_keys(Result<Discovery> stored);
+    /// For a DCS that does not respond; see status/other_members.hpp.
+    void on_other_members(const Origin& sender, const Result<ClusterOverview>& overview, Time now);
     /// Queries the containers of other clusters once more, because one may have been replaced.
     void recheck_skipped(Time now);
     /// Drops all that it has read about the members that the roster has for this cluster.
@@ -104,6 +106,9 @@ private:
 
     std::shared_ptr<OverviewNeeds> overview_of_seeds_;  ///< Only for member URLs.
     std::map<ClusterKey, std::shared_ptr<OverviewNeeds>> overviews_;
+
+    std::optional<Origin> lister_;  ///< The member that should list the others in place of the DCS.
+    Time lists_others_at_{};
 
     KeySearch keys_;
     bool has_searched_keys_ = false;  ///< Since the last listing.

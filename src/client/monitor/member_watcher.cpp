@@ -129,6 +129,9 @@ void MemberWatcher::on_own_answer(const Request& request, const Answer& answer) 
     } else if (request.need.query != Query::status && list_->overview_of_seeds() != nullptr) {
         pass_to_overview(*list_->overview_of_seeds(), request, answer);
         state_needs();
+    } else if (const auto* overview = std::get_if<Result<ClusterOverview>>(&answer)) {
+        list_->on_other_members(request.need.server, *overview, steady_now());
+        state_needs();
     } else if (std::holds_alternative<NewContact>(answer) &&
                ++own_results_ % (MemberList::k_max_first_needs / 2) == 0) {
         state_needs();

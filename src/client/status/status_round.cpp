@@ -5,6 +5,8 @@
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
 #include "rest/address_map.hpp"
+#include "rest/member_api.hpp"
+#include "status/other_members.hpp"
 #include "status/port_probe.hpp"
 #include "topology/dcs_contact.hpp"
 #include "topology/published_status.hpp"
@@ -144,6 +146,9 @@ void StatusRound::read_clusters() {
     const Census& discovery = members_.discovery();
     // Patroni has probably lost its DCS too if this client has.
     const bool has_lost_dcs = discovery.is_remembered && seeds_.kind != Seeds::Kind::api;
+    if (!is_cancelled_ && is_store(seeds_.kind) && has_lost_dcs) {
+        return list_other_members();
+    }
     if (is_cancelled_ || is_store(seeds_.kind) || has_lost_dcs || discovery.members.empty()) {
         return;
     }
@@ -158,6 +163,29 @@ void StatusRound::read_clusters() {
         schedule("").on_failure(*error, steady_now());
     }
     read_cluster("", all_members());
+}
+
+void StatusRound::list_other_members() {
+    const auto index = member_to_list_others(members_.discovery(), members_.observations());
+    if (!index || steady_now() < memory_->lists_others_at) {
+        return;
+    }
+    memory_->lists_others_at = steady_now() + k_other_members_interval;
+    const rest::MemberAccess access = members_.access(*index, part_of(deadline_, 50));
+    ++pending_;
+    operations_.push_back(rest::get_cluster(
+        http_, access,
+        [this, self = shared_from_this(),
+         sender = access.origin](const Result<rest::ClusterResponse>& response) {
+            if (is_cancelled_ || !response || !response->overview) {
+                return end_step();
+            }
+            remember_other_members(sender, *response->overview, members_.roster());
+            members_.restart(*members_.source_error(), [this](std::optional<Error> error) {
+                error_ = std::move(error);
+                end_step();
+            });
+        }));
 }
 
 void StatusRound::read_groups() {

@@ -33,6 +33,8 @@ struct RoundMemory {
     std::optional<Result<Discovery>> listed = {};
     PollMemory poll = {};
     KeySearch keys = {};
+    /// Until then, no member is asked to list the others in place of the DCS.
+    transport::SteadyTime lists_others_at = {};
     /// What the last round has sent to each address.
     transport::RequestCounts requests = {};
     /// Of those, the ones to no member of its report, such as a seed that is a second address.
@@ -76,6 +78,7 @@ private:
     std::size_t index_of(const std::string& api, const Indices& members) const;
 
     void read_clusters();
+    void list_other_members();
     void read_groups();
     void read_keys_of_patroni(const Indices& members);
     Findings findings();

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "client_config/configuration.hpp"
+
+#include <patroni/discovery.hpp>
+
+#include <optional>
+
+namespace patroni::config {
+
+/// The member that a patroni.yml configures; nullopt for any other file. It can list the other
+/// members if the DCS does not respond to this host.
+std::optional<DiscoveredMember> own_member(const Configuration& configuration);
+
+}  // namespace patroni::config

@@ -1,0 +1,55 @@
+#include "support/scripted_server.hpp"
+
+#include <patroni/client.hpp>
+#include <patroni/monitor.hpp>
+#include <patroni/simulator.hpp>
+
+#include <gtest/gtest.h>
+
+namespace patroni::testing {
+namespace {
+
+using namespace std::chrono_literals;
+
+class LocalDcsNodeIsDown : public ::testing::Test {
+protected:
+    LocalDcsNodeIsDown() { sim.add_cluster({}); }
+
+    Discovery only(const std::string& name) const {
+        Discovery known;
+        DiscoveredMember& own = known.members.emplace_back();
+        own.name = name;
+        own.scope = "batman";
+        own.api = Origin{false, sim.api(name)};
+        return known;
+    }
+
+    Simulator sim;
+    const Seeds seeds = Seeds::etcd3(closed_port().text(), "batman").value();
+};
+
+TEST_F(LocalDcsNodeIsDown, AStatusFindsTheOtherMembers) {
+    for (const char* own : {"pg1", "pg2"}) {
+        const StatusReport report = Client(seeds, {.known = only(own)}).status(30s);
+        EXPECT_TRUE(report.is_remembered);
+        EXPECT_EQ(report.clusters.at(0).primary, "pg1");
+        EXPECT_EQ(report.clusters.at(0).members.size(), 3U);
+    }
+}
+
+TEST_F(LocalDcsNodeIsDown, AMonitorFindsThePrimary) {
+    for (const char* own : {"pg1", "pg2"}) {
+        EXPECT_EQ(Monitor(seeds, {.known = only(own)}).select({}, 15s).postgres,
+                  sim.postgres("pg1"));
+    }
+}
+
+TEST_F(LocalDcsNodeIsDown, AMemberWithoutItsDcsGetsNoSecondRequest) {
+    sim.partition("pg2");
+    sim.advance(60s);
+    Client(seeds, {.known = only("pg2")}).status(30s);
+    EXPECT_EQ(sim.traffic("pg2").requests, 1U);
+}
+
+}  // namespace
+}  // namespace patroni::testing
