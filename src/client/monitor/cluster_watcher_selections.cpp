@@ -4,7 +4,9 @@
 #include "base/text.hpp"
 #include "codec/member_names.hpp"
 #include "dcs/find_endpoints.hpp"
+#include "monitor/address_advice.hpp"
 #include "monitor/cluster_watcher.hpp"
+#include "topology/published_addresses.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -181,6 +183,10 @@ const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, PendingSel
     if (selector.target == Selector::Target::primary) {
         const auto primary = topology::matching_members(facts.cluster, selector);
         cluster.measure(primary);
+        for (const TopologyMember* other :
+             monitoring::members_to_compare(facts.cluster, dispatcher_->contacts())) {
+            cluster.measure({other});
+        }
         return !primary.empty() && cluster.can_return(*primary.front()) ? primary.front() : nullptr;
     }
     monitoring::ReadChoice& choice = read_choice(facts.cluster);
@@ -309,7 +315,12 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
     }
     Error error{.kind = ErrorKind::timeout};
     if (is_known) {
-        error.message = topology::no_match_reason(*(*cluster)->live.topology(), selector);
+        const Topology& now = *(*cluster)->live.topology();
+        error.message = topology::no_match_reason(now, selector);
+        const auto published = roster_.members_of(monitoring::text_of({now.scope, now.group}));
+        if (monitoring::needs_address_advice(now, published, dispatcher_->contacts())) {
+            error.message += "\n  " + topology::address_advice();
+        }
     } else {
         error.endpoint =
             is_complete_ && !store_endpoint_.empty() ? store_endpoint_ : dcs::all_endpoints(seeds_);

@@ -15,6 +15,7 @@
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -465,6 +466,9 @@ StatusReport assemble_report(const Census& discovery, const std::vector<Observat
         ClusterReport cluster(group, members, responses, by_member);
         report.clusters.push_back(cluster.build());
         std::ranges::move(cluster.take_list_problems(), std::back_inserter(report.problems));
+        if (std::string advice = address_advice(report.clusters.back()); !advice.empty()) {
+            report.problems.push_back({"addresses_unreachable", group.scope, std::move(advice)});
+        }
         if (group.contested && contested != group.scope) {
             contested = group.scope;
             report.problems.push_back({problem_kind::two_system_identifiers, group.scope,

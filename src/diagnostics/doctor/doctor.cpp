@@ -18,6 +18,7 @@
 #include "topology/container_problems.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_notes.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <patroni/client.hpp>
 
@@ -93,6 +94,10 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
         checked.message = to_line(error);
         checked.error = to_string(error.kind);
         checked.advice = member_advice(member, request.seeds);
+        if (topology::is_unreached(error) && !topology::address_advice(cluster).empty()) {
+            checked.advice += " If it has another address for this host, use " +
+                              std::string(topology::k_address_option) + ".";
+        }
     } else if (!member.healthy) {
         checked.message = described(member) + ": " + reasons_text(cluster, member);
         checked.error = member.reasons.front();

@@ -8,6 +8,7 @@
 #include "change_rules/fingerprint.hpp"
 #include "change_rules/plan.hpp"
 #include "change_rules/plan_match.hpp"
+#include "change_steps/address_advice.hpp"
 #include "change_steps/announced_change.hpp"
 #include "change_steps/catch_up_wait.hpp"
 #include "change_steps/citus_check.hpp"
@@ -311,6 +312,7 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     }
 
     auto result = send(plan);
+    check_addresses(session_, cluster_of(plan), result);
     if (!result) {
         return result;
     }

@@ -1,5 +1,6 @@
 #include "change_rules/fingerprint.hpp"
 #include "change_rules/plan.hpp"
+#include "change_steps/address_advice.hpp"
 #include "change_steps/announced_change.hpp"
 #include "change_steps/drain.hpp"
 #include "change_steps/rolling_restart.hpp"
@@ -51,6 +52,7 @@ ChangeReport checked_plan(Changer& changer, const Change& task) {
         report.plan = changer.plan_any_restart(task.cluster, std::move(report.plan)).value();
     }
     changer.check(report, task.partner).value();
+    add_address_advice(changer.session(), report);
     return report;
 }
 
@@ -67,6 +69,7 @@ ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seed
         changer.execute(report).value();
     }
     changer.conclude(task.cluster, report);
+    add_address_advice(changer.session(), report);
     return report;
 }
 
@@ -75,12 +78,17 @@ template <class Steps, class Task, class... More>
 typename Task::Report carry_out_steps(Changer& changer, const Task& task, const More&... more) {
     std::optional<Steps> steps(std::in_place, changer, task, more...);
     steps->plan().value();
-    if (ask_user(changer, task.dialog, steps->report(), steps->has_work())) {
+    const auto report = [&] {
+        auto current = steps->report();
+        add_address_advice(changer.session(), current);
+        return current;
+    };
+    if (ask_user(changer, task.dialog, report(), steps->has_work())) {
         steps.emplace(changer, task, more...);
         steps->plan().value();
     }
     steps->execute();
-    return steps->report();
+    return report();
 }
 
 RollingRestartReport carry_out(Changer& changer, const RollingRestart& task,
@@ -151,7 +159,13 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
     of_session.run = std::move(run_options);
     Session session(read_seeds, std::move(of_session));
     Changer changer(session);
-    return carry_out(changer, task, seeds);
+    try {
+        return carry_out(changer, task, seeds);
+    } catch (const Failure& failure) {
+        Error error = failure.error();
+        add_address_advice(session, error.message);
+        throw Failure(std::move(error));
+    }
 }
 
 }  // namespace

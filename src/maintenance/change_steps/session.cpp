@@ -6,6 +6,7 @@
 #include "discovery/missing_cluster.hpp"
 #include "rest/member_trust.hpp"
 #include "topology/commit_path.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -156,7 +157,8 @@ void Session::replace_dead_seed() {
         members.addresses = seeds_.addresses;
         for (const auto& cluster : report.clusters) {
             for (const auto& member : cluster.members) {
-                if (member.discovered.api && !member.error && member.role != Role::gone) {
+                if (member.discovered.api && !member.error && member.role != Role::gone &&
+                    !is_through_seed(member.discovered.api)) {
                     members.endpoints.push_back(*member.discovered.api);
                 }
             }
@@ -193,6 +195,9 @@ Result<ClusterStatus> Session::status(const std::string& cluster, milliseconds l
     auto now = loop_.run<ClusterStatus>(read);
     if (loop_.is_stopped()) {
         return interrupted("");  // Members that had no time to respond would seem to be down.
+    }
+    if (now) {
+        address_advice_ = topology::address_advice(*now);
     }
     return now;
 }

@@ -45,6 +45,8 @@ public:
     const ServerLogin& login() const { return login_; }
     const Seeds& seeds() const { return seeds_; }
     bool has_dcs() const { return is_store(seeds_.kind); }
+    /// `topology::address_advice` for the last status; nullopt: none was read.
+    const std::optional<std::string>& address_advice() const { return address_advice_; }
     /// The limit for a request outside the loop.
     std::chrono::milliseconds request_timeout() const;
 
@@ -88,6 +90,7 @@ private:
     ServerLogin login_;
     std::optional<ClusterReader> reader_;  ///< Always set.
     std::optional<Requests> requests_;
+    std::optional<std::string> address_advice_;
 };
 
 }  // namespace patroni::maintenance

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "roster/merge.hpp"
+#include "topology/contacts.hpp"
+
+#include <patroni/topology.hpp>
+
+#include <vector>
+
+namespace patroni::monitoring {
+
+/// If the leader has never been reached, the other members show whether it is dead, or no published
+/// address works. Returns those that must still be tried.
+std::vector<const TopologyMember*> members_to_compare(const Topology& cluster,
+                                                      const topology::Contacts& contacts);
+
+/// True if `topology::address_advice` applies. `published` is the cluster in the roster.
+bool needs_address_advice(const Topology& cluster, const roster::Members& published,
+                          const topology::Contacts& contacts);
+
+}  // namespace patroni::monitoring
