@@ -12,6 +12,7 @@
 #include "status/findings.hpp"
 #include "status/port_probe.hpp"
 #include "status/progress_check.hpp"
+#include "status/seed_responses.hpp"
 #include "transport/connect_limit.hpp"
 
 #include <algorithm>
@@ -26,6 +27,7 @@ using std::chrono::steady_clock;
 /// Parts of the time that is left. `GET /cluster` follows after the members.
 constexpr int k_source_percent = 60;
 constexpr int k_members_percent = 80;
+constexpr int k_spare_seeds_percent = 50;
 /// For the responses of all members: 60,000 with 2 kB each.
 constexpr std::size_t k_budget_bytes = std::size_t{128} * 1024 * 1024;
 constexpr std::size_t k_min_batch = 8;
@@ -113,6 +115,7 @@ void MemberPoll::restart(Result<Discovery> listed, Callback<void(std::optional<E
             earlier_.emplace(*api, std::move(observations_[index]));
         }
     }
+    earlier_.merge(before_merge_);
     source_error_ = seed_error_ = std::nullopt;
     poll(std::move(listed));
 }
@@ -164,7 +167,8 @@ void MemberPoll::poll(Result<Discovery> listed) {
     }
     rest::map_addresses(request_.seeds, discovery_);
     if (discovery_.seed) {
-        add_unlisted_seeds();
+        // The seed that responded is in the list, whatever its address there is.
+        add_unlisted_seeds({*discovery_.seed});
     }
     query_members();
 }
@@ -229,10 +233,8 @@ Result<Census> MemberPoll::fall_back_to(const RosterState& known, Error error) {
 }
 
 /// Adds each `--api` address that no member publishes: it can be a primary whose Patroni has
-/// failed. Its row replaces the problem of the source. The seed that responded is in the list,
-/// whatever its address there is.
-void MemberPoll::add_unlisted_seeds() {
-    std::set<Origin> known{*discovery_.seed};
+/// failed. Its row replaces the problem of the source.
+void MemberPoll::add_unlisted_seeds(std::set<Origin> known) {
     for (const auto& member : discovery_.members) {
         if (member.api) {
             known.insert(*member.api);
@@ -323,19 +325,56 @@ void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen)
     observations_[index] = std::move(seen);
     has_ended_[index] = true;
     if (--pending_ == 0) {
-        if (request_.seeds.kind == Seeds::Kind::api) {
-            memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
-        }
-        if (roster::lists_addresses(request_.seeds.kind)) {
-            place_listed_addresses(request_.seeds, discovery_.members, observations_);
-        }
-        const bool is_silent = std::ranges::none_of(
-            observations_, [](const auto& one) { return one.answer.has_value(); });
-        if (is_silent) {
-            return end(seed_error_);
-        }
-        check_gone_standbys();
+        on_all_observed();
     }
+}
+
+void MemberPoll::on_all_observed() {
+    if (request_.seeds.kind == Seeds::Kind::api) {
+        memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
+        if (query_spare_seeds()) {
+            return;
+        }
+        merge_seeds();
+    }
+    if (roster::lists_addresses(request_.seeds.kind)) {
+        place_listed_addresses(request_.seeds, discovery_.members, observations_);
+    }
+    const bool is_silent =
+        std::ranges::none_of(observations_, [](const auto& one) { return one.answer.has_value(); });
+    if (is_silent) {
+        return end(seed_error_);
+    }
+    check_gone_standbys();
+}
+
+/// A seed that was not queried may be the only way to a member. Returns false if none is needed.
+bool MemberPoll::query_spare_seeds() {
+    const bool have_seeds_failed = source_error_ && source_error_->delivery == Delivery::not_sent;
+    if (is_cancelled_ || spare_seeds_ > 0 || have_seeds_failed ||
+        !needs_seed_responses(discovery_, observations_)) {
+        return false;
+    }
+    const std::size_t first = discovery_.members.size();
+    add_unlisted_seeds({});
+    pending_ = spare_seeds_ = discovery_.members.size() - first;
+    if (spare_seeds_ == 0) {
+        return false;
+    }
+    observations_.resize(discovery_.members.size());
+    has_ended_.resize(discovery_.members.size());
+    query_batch(first, part_of(request_.deadline, k_spare_seeds_percent));
+    return true;
+}
+
+void MemberPoll::merge_seeds() {
+    for (std::size_t index = 0; index < observations_.size(); ++index) {
+        if (const auto& api = discovery_.members[index].api) {
+            before_merge_.emplace(*api, observations_[index]);
+        }
+    }
+    merge_seed_responses(discovery_, observations_, std::exchange(spare_seeds_, 0));
+    has_ended_.resize(observations_.size());
 }
 
 /// Only its port shows whether a standby without Patroni can still confirm commits.

@@ -75,13 +75,16 @@ private:
     Result<Census> fall_back_to(const RosterState& known, Error error);
 
     RosterState known_members();
-    void add_unlisted_seeds();
+    void add_unlisted_seeds(std::set<Origin> known);
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);
     std::optional<HostPort> postgres_of(const RosterEntry& member) const;
     bool needs_hang_check(const RosterEntry& member) const;
     void on_observation(std::size_t index, topology::Observation&& seen);
+    void on_all_observed();
+    bool query_spare_seeds();
+    void merge_seeds();
     void check_gone_standbys();
     void check_replicas();
     void end(std::optional<Error> error);
@@ -101,8 +104,10 @@ private:
     std::vector<topology::Observation> observations_;
     std::vector<bool> has_ended_;
     std::size_t pending_ = 0;
-    std::map<Origin, topology::Observation> earlier_;  ///< From before `restart`.
-    std::set<Origin> were_silent_;                     ///< In the last poll, however long ago.
+    std::size_t spare_seeds_ = 0;  ///< The last members, from `query_spare_seeds`.
+    std::map<Origin, topology::Observation> earlier_;       ///< From before `restart`.
+    std::map<Origin, topology::Observation> before_merge_;  ///< See `merge_seed_responses`.
+    std::set<Origin> were_silent_;                          ///< In the last poll, however long ago.
     bool is_cancelled_ = false;
     std::vector<Operation> operations_;
 };

@@ -3,6 +3,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "rest/encode.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 
@@ -62,6 +63,13 @@ void request_each_member(OperationPlan& plan, const WhichMembers& which, const c
         if (!member->api) {
             return refuse(plan, Reason::bad_request,
                           in_quotes(member->name) + " has no REST API address in the DCS");
+        }
+        if (is_through_seed(member->api)) {
+            return refuse(plan, Reason::bad_request,
+                          in_quotes(member->name) + " responds only at " + member->api->text() +
+                              ", where a load balancer could send this request to another member. "
+                              "Give its own address with " +
+                              std::string(topology::k_address_option));
         }
         plan.requests.push_back({member->name, *member->api, call});
         names += (names.empty() ? "" : ", ") + in_quotes(member->name);

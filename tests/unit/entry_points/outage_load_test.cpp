@@ -228,7 +228,7 @@ TEST(LoadOfMemberUrls, ARequestWithoutAResponseCountsWhenItIsSent) {
     EXPECT_EQ(first + second, answered() - before + 1) << "the same request is still awaited";
 }
 
-TEST(LoadOfMemberUrls, BothAddressesOfAKnownMemberCount) {
+TEST(LoadOfMemberUrls, AKnownMemberWithTwoAddressesGetsOneRequest) {
     Simulator sim;
     sim.add_cluster({});
     const std::string alias = "http://localhost:" + std::to_string(sim.api("pg2").port);
@@ -237,7 +237,7 @@ TEST(LoadOfMemberUrls, BothAddressesOfAKnownMemberCount) {
     const auto before = requests_to(sim);
     const auto before_at_pg2 = sim.traffic("pg2").requests;
     const std::size_t counted = cost.next(60s, Error{.kind = ErrorKind::timeout});
-    ASSERT_GE(sim.traffic("pg2").requests - before_at_pg2, 2U);
+    EXPECT_EQ(sim.traffic("pg2").requests - before_at_pg2, 1U);
     EXPECT_EQ(counted, requests_to(sim) - before);
 }
 
