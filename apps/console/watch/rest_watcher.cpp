@@ -1,6 +1,7 @@
 #include "console/watch/rest_watcher.hpp"
 
 #include "advice/reported_cluster.hpp"
+#include "base/redirect.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "topology/cluster_choice.hpp"
 
@@ -49,6 +50,7 @@ Result<Cluster> RestWatcher::cluster_in(const StatusReport& report) const {
     cluster.leader = status->lock_holder;  // A primary can have lost its lock.
     std::erase_if(cluster.members,
                   [](const auto& member) { return member.role == patroni::Role::gone; });
+    patroni::restore_published_addresses(cluster.members);
     cluster.config = client_.known().configs[cluster.scope];
     return cluster;
 }
