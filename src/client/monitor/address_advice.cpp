@@ -10,13 +10,7 @@ namespace {
 
 /// True if a contact with this member says nothing about its published addresses.
 bool is_reached_indirectly(const TopologyMember& member, const roster::Members& published) {
-    if (!member.api || !member.postgres) {
-        return false;
-    }
-    if (redirect_of(member.api) != nullptr) {
-        return true;
-    }
-    if (is_local_host(member.api->address.host) && !is_local_host(member.postgres->host)) {
+    if (redirect_of(member.api) != nullptr || has_only_forwarded_api(member)) {
         return true;
     }
     const auto entry = std::ranges::find(published, member.name, &RosterEntry::name);
@@ -24,6 +18,13 @@ bool is_reached_indirectly(const TopologyMember& member, const roster::Members& 
 }
 
 }  // namespace
+
+bool has_only_forwarded_api(const TopologyMember& member) {
+    if (!member.api || !member.postgres || has_mapped_postgres(member.api)) {
+        return false;
+    }
+    return is_local_host(member.api->address.host) && !is_local_host(member.postgres->host);
+}
 
 std::vector<const TopologyMember*> members_to_compare(const Topology& cluster,
                                                       const topology::Contacts& contacts) {

@@ -9,6 +9,9 @@
 
 namespace patroni::monitoring {
 
+/// True if its REST API is a port of this host, but PostgreSQL has a published address elsewhere.
+bool has_only_forwarded_api(const TopologyMember& member);
+
 /// If the leader has never been reached, the other members show whether it is dead, or no published
 /// address works. Returns those that must still be tried.
 std::vector<const TopologyMember*> members_to_compare(const Topology& cluster,

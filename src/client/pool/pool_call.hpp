@@ -41,6 +41,8 @@ public:
 
     /// Why the last try to get a connection has failed. It becomes the error of a timeout.
     std::optional<Error> last_error;
+    /// The last server that it has tried, if this host may need another address for it.
+    std::optional<HostPort> doubtful_address;
     /// The servers that had no room for a connection of this call.
     std::vector<HostPort> full_servers;
 

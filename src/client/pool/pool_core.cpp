@@ -5,6 +5,7 @@
 #include "pool/pool_reads.hpp"
 #include "pool/pool_supply.hpp"
 #include "pool/pool_transaction.hpp"
+#include "topology/published_addresses.hpp"
 
 #include <patroni/pool_core.hpp>
 
@@ -104,7 +105,12 @@ private:
             if (failure.error().kind != ErrorKind::timeout) {
                 throw;
             }
-            throw Failure(supply_.with_statistics(failure.error()));
+            Error timeout = failure.error();
+            if (call.doubtful_address && timeout.endpoint.raw() == call.doubtful_address->text()) {
+                timeout.message += ". If this address works only inside a container network, use " +
+                                   std::string(topology::k_address_option);
+            }
+            throw Failure(supply_.with_statistics(std::move(timeout)));
         }
     }
 

@@ -1,6 +1,7 @@
 #include "pool/pool_supply.hpp"
 
 #include "base/clock.hpp"
+#include "monitor/address_advice.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "pool/pool_guard_access.hpp"
 #include "topology/selection.hpp"
@@ -139,6 +140,9 @@ PoolEntry* PoolSupply::take_or_open(PoolCall& call, PoolQueue::Turn& turn, const
     const bool takes_turns = topology::matching_members(*selection.topology, selector).size() > 1;
     if (PoolEntry* idle = takes_turns ? nullptr : connections_.take(selector)) {
         return idle;
+    }
+    if (monitoring::has_only_forwarded_api(selection.member)) {
+        call.doubtful_address = selection.postgres;
     }
     // After a read with a position, a connection to a replica serves the whole pool.
     const bool needs_primary = selector.target == Selector::Target::primary;
