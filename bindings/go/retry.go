@@ -70,7 +70,11 @@ func classify(err error, isLogin bool) errorClass {
 		if !isLogin && isStatementError(typed) {
 			return classOfStatementError(typed.SQLState())
 		}
-		return classOfState(typed.SQLState(), lost)
+		class := classOfState(typed.SQLState(), lost)
+		if class == otherError && !isLogin && canFollowCommit(typed.SQLState()) {
+			return mayBeCommitted
+		}
+		return class
 	case *net.OpError:
 		if typed.Op == "dial" {
 			return notCommitted
@@ -105,6 +109,13 @@ func classOfStatementError(state string) errorClass {
 		return otherError
 	}
 	return classOfState(state, otherError)
+}
+
+// canFollowCommit is for an error that has ended the session: a shutdown, a timeout of the transaction, a full disk, an I/O error or an internal
+// error. After a PANIC, recovery may still replay the commit record.
+func canFollowCommit(state string) bool {
+	prefixes := []string{"57P", "25P03", "25P04", "53", "58", "XX"}
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(state, prefix) })
 }
 
 func classOfState(state string, lost errorClass) errorClass {

@@ -9,6 +9,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"strings"
 	"testing"
 	"time"
 )
@@ -43,5 +44,24 @@ func TestUnansweredSelectIsRetryable(t *testing.T) {
 	t.Setenv("FAKE", "works")
 	if _, err := watch(t, "", Program(os.Args[0])).Select(within(t, 50*time.Millisecond), Primary); !ErrorIsRetryable(err) {
 		t.Error(err)
+	}
+}
+
+type errorWithSeverity struct {
+	sqlError
+	Severity string
+}
+
+func TestErrorsOfACommit(t *testing.T) {
+	table, err := os.ReadFile("../../conformance/sqlstates.txt")
+	if err != nil {
+		t.Skip("the table is not part of the module")
+	}
+	for _, row := range strings.Split(strings.TrimSpace(string(table)), "\n")[1:] {
+		columns := strings.Fields(row)
+		err, expected := errorWithSeverity{sqlError(columns[0]), columns[1]}, columns[3]
+		if ErrorIsRetryable(err) != (expected == "retry") || OutcomeIsUnknown(err) != (expected == "unknown") {
+			t.Errorf("%s: retryable %v, unknown %v", row, ErrorIsRetryable(err), OutcomeIsUnknown(err))
+		}
 	}
 }

@@ -9,8 +9,9 @@ from .errors import PatroniError, severity_of, sqlstate_of
 #: The server has rejected the statement or rolled the transaction back: serialization_failure, deadlock_detected, read_only_sql_transaction,
 #: too_many_connections, cannot_connect_now.
 REJECTED = frozenset({"40001", "40P01", "25006", "53300", "57P03"})
-#: Like class 08, these can follow a successful commit: admin_shutdown, crash_shutdown, idle_session_timeout.
-INTERRUPTED = frozenset({"57P01", "57P02", "57P05"})
+#: If they end the session, these SQLSTATEs and classes can follow a successful commit: a lost connection, a shutdown, a timeout of the
+#: transaction, a full disk, an I/O error, an internal error. After a PANIC, recovery may still replay the commit record.
+INTERRUPTED = ("08", "57P", "25P03", "25P04", "53", "58", "XX")
 #: The outcome is unknown even if the connection is open: transaction_resolution_unknown, statement_completion_unknown.
 IN_DOUBT = frozenset({"08007", "40003"})
 #: The attribute of an error that `mark` sets.
@@ -77,7 +78,7 @@ def _failure_of(error: BaseException) -> Failure:
     if severity_of(error) == "ERROR":  # Class 08 then concerns a foreign server, or the parameters of the statement.
         return Failure.OTHER
     if sqlstate:
-        return Failure.CONNECTION_LOST if sqlstate in INTERRUPTED or sqlstate.startswith("08") else Failure.OTHER
+        return Failure.CONNECTION_LOST if sqlstate.startswith(INTERRUPTED) else Failure.OTHER
     return Failure.CONNECTION_LOST if _is_lost_connection(error, classes) else Failure.OTHER
 
 

@@ -3,6 +3,7 @@
 import asyncio
 
 import pytest
+from conftest import REPOSITORY
 
 from libpatroni import PatroniError, is_retryable
 from libpatroni.plan import Change
@@ -83,3 +84,11 @@ def test_a_pool_without_a_connection(fake, monkeypatch, conninfo, expected):
     monkeypatch.setenv("FAKE_PORT", "1")
     with ConnectionPool(fake("works"), conninfo, min_size=1, open=True) as pool:
         assert is_retryable(error_of(pool.getconn, 0.5)) == expected
+
+
+@pytest.mark.parametrize("row", (REPOSITORY / "conformance" / "sqlstates.txt").read_text().splitlines()[1:])
+def test_errors_of_a_commit(row):
+    error = Exception()
+    error.sqlstate, error.severity_en, _, expected = row.split()[:4]
+    results = {(True, True): "retry", (False, True): "unknown", (False, False): "failed"}
+    assert results[is_retryable(error), is_retryable(error, idempotent=True)] == expected

@@ -5,7 +5,11 @@
 namespace patroni {
 
 constexpr std::string_view k_read_only_transaction = "25006";
-constexpr std::string_view k_statement_completion_unknown = "40003";
+
+/// statement_completion_unknown and transaction_resolution_unknown, even if the session continues.
+constexpr bool is_in_doubt(std::string_view sqlstate) {
+    return sqlstate == "40003" || sqlstate == "08007";
+}
 
 /// PostgreSQL ends a session with these SQLSTATEs. But statements fail with them too, for example
 /// for an unreachable foreign server. 08 are connection exceptions, and 57P shutdowns. 25P03 and

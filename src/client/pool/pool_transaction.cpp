@@ -82,7 +82,7 @@ bool PoolTransaction::may_repeat(const std::exception& exception, bool is_commit
     // An unknown exception of `commit` does not show that the server has rejected it.
     const bool is_rejected = sqlstate && sessions_.has_rejected_commit(entry_, *sqlstate);
     std::optional<Error> unknown;
-    if ((is_committing && !is_rejected) || sqlstate == k_statement_completion_unknown) {
+    if ((is_committing && !is_rejected) || (sqlstate && is_in_doubt(*sqlstate))) {
         unknown = unknown_commit(entry_, exception);
     }
     SessionVerdict verdict = SessionVerdict::statement;
