@@ -12,6 +12,7 @@ import time
 from collections.abc import Iterator
 
 from .errors import ConfigurationError, PatroniError
+from .greenlets import are_threads_greenlets, halt_if_inherited, refuse_eventlet
 
 #: Seconds without output after which patctl counts as hung. It prints a line at least every five seconds.
 SILENCE_LIMIT = 15.0
@@ -60,6 +61,9 @@ class Stream(Channel):
     _error_output: int | None = None
 
     def __init__(self) -> None:
+        refuse_eventlet()
+        self._owner = os.getpid()
+        self._is_read_by_greenlet = are_threads_greenlets()
         self._wake_reader, self._wake_writer = os.pipe()
         for file in (self._wake_reader, self._wake_writer):
             os.set_blocking(file, False)
@@ -88,6 +92,9 @@ class Stream(Channel):
             while not self._is_stopped:
                 self._write(selector)
                 ready = {key.fd for key, _ in selector.select(max(0.0, last_output + SILENCE_LIMIT - time.monotonic()))}
+                if self._owner != os.getpid():
+                    self._close_inherited()
+                    halt_if_inherited(self._owner)
                 if self._wake_reader in ready:
                     os.read(self._wake_reader, 4096)
                 if self._error_output is not None and self._error_output in ready and not self._read_errors():
@@ -110,8 +117,14 @@ class Stream(Channel):
                     raise Unresponsive
 
     def abandon(self) -> None:
+        # gevent aborts the process if a greenlet is waiting for a closed descriptor. So that greenlet closes them when it wakes up.
+        if not self._is_read_by_greenlet:
+            self._close_inherited()
+
+    def _close_inherited(self) -> None:
         self._lock = threading.RLock()  # A thread of the parent may have held it.
-        self._close()
+        with contextlib.suppress(OSError):  # A daemon has closed all descriptors already.
+            self._close()
 
     def _read_errors(self) -> bool:
         """Reads from `_error_output`. Returns False at its end."""

@@ -6,6 +6,7 @@ import contextlib
 import copy
 import json
 import logging
+import os
 import threading
 import time
 import weakref
@@ -16,6 +17,7 @@ from typing import Any, Callable, Optional, TypeVar
 from .channel import FORMAT, SILENCE_LIMIT, Channel, Unresponsive
 from .errors import ConfigurationError, PatroniError, error_from
 from .fork import notice_fork, register, registered
+from .greenlets import ProcessEvent, halt_if_inherited
 from .hung_reads import HungReads
 from .kinds import EventKind
 from .log import log
@@ -62,7 +64,7 @@ class Follower:
     def _reset(self) -> None:
         # RLock: the garbage collector may close another Monitor while this thread holds it.
         self._lock = threading.RLock()
-        self._closing = threading.Event()
+        self._closing = ProcessEvent()
         self._thread: threading.Thread | None = None
         self._link_thread: threading.Thread | None = None
         self._channel: Channel | None = None
@@ -142,8 +144,7 @@ class Follower:
     def forget_parent(self) -> None:
         """Called after a fork. The process and the connections belong to the parent, and its threads do not exist here."""
         if self._channel:
-            with contextlib.suppress(OSError):  # A daemon has closed all descriptors already.
-                self._channel.abandon()
+            self._channel.abandon()
         for subscription in list(self._subscriptions):
             subscription.forget_parent()
         self._subscriptions.clear()
@@ -288,10 +289,13 @@ class Follower:
 
     def _follow(self) -> PatroniError:
         """Runs one conversation until its end. Returns the reason for its end."""
+        process = os.getpid()
         try:
             channel = self._open_channel()
         except PatroniError as error:
             return error
+        finally:
+            halt_if_inherited(process)
         self._attach(channel)
         line, why, is_hung = b"", "", False
         try:
@@ -309,6 +313,7 @@ class Follower:
                 self._has_run_ended = True
             self._permission.on_process_ended()
             end = channel.end(is_hung=is_hung)
+            halt_if_inherited(process)
         return PatroniError(why, "reset", "may_have_been_sent") if why else end
 
     def _begin_run(self) -> None:

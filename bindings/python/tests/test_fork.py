@@ -6,6 +6,7 @@ import ctypes
 import os
 import select
 import signal
+import subprocess
 import sys
 import threading
 import time
@@ -13,7 +14,7 @@ import traceback
 import types
 
 import pytest
-from conftest import wait_for
+from conftest import PACKAGE, wait_for
 from postgres import Postgres
 
 from libpatroni import AsyncMonitor, ConfigurationError, Monitor
@@ -150,3 +151,36 @@ def test_a_child_observes_the_replicas_if_its_parent_did(fake, in_child, is_obse
 
     in_child(work)
     assert monitor.status()["observed"][-1] == is_observing
+
+
+def run_patched(first_line, program, *arguments):
+    ended = subprocess.run([sys.executable, "-Wignore", "-c", f"{first_line}\nimport os, sys, time\nfrom libpatroni import *\n{program}", *arguments],
+                           cwd=PACKAGE, capture_output=True, text=True, timeout=120, check=False)
+    return ended.returncode, ended.stdout, ended.stderr
+
+
+def test_greenlets_of_the_parent_do_nothing_in_a_child(simulator, patctl):
+    pytest.importorskip("gevent")
+    program = """
+monitor = Monitor(sys.argv[1], program=sys.argv[2])
+before = monitor.select()
+inherited = monitor._follower._channel
+child = os.fork()
+if not child:
+    own = monitor.select()
+    while not inherited._is_closed:
+        time.sleep(0.05)
+    monitor.status()
+    assert monitor.is_current(own) and not monitor.is_current(before)
+    sys.exit()
+status = os.waitpid(child, 0)[1]
+monitor.status()
+print(status, monitor.is_current(before))
+"""
+    assert run_patched("from gevent import monkey; monkey.patch_all()", program, simulator.source, patctl) == (0, "0 True\n", "")
+
+
+def test_eventlet_is_refused(simulator, patctl):
+    pytest.importorskip("eventlet")
+    errors = run_patched("import eventlet; eventlet.monkey_patch()", "Monitor(sys.argv[1], program=sys.argv[2])", simulator.source, patctl)[2]
+    assert "ConfigurationError: eventlet is not supported" in errors
