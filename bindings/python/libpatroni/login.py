@@ -61,3 +61,8 @@ def is_parameter_error(error: BaseException) -> bool:
     """Whether the parameters are wrong or lack the password, so that trying again does not help."""
     return (isinstance(error, (TypeError, ValueError)) or type(error).__name__ == "ProgrammingError"
             or getattr(getattr(error, "pgconn", None), "needs_password", False))
+
+
+def is_wrong_password(error: BaseException) -> bool:
+    """Whether the server has rejected the password or the user name. A translated message is not recognized."""
+    return "authentication failed" in str(error)

@@ -19,7 +19,7 @@ import os
 import time
 import weakref
 from collections.abc import Awaitable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Callable, Union
 
 import psycopg
@@ -28,7 +28,7 @@ import psycopg_pool
 from .async_monitor import AsyncMonitor
 from .errors import ConfigurationError, PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, SELECT_WAIT, Guard, check_arguments
-from .login import is_parameter_error
+from .login import is_parameter_error, is_wrong_password
 from .monitor import Monitor
 from .options import SelectOptions
 from .retry import is_retryable, mark
@@ -68,6 +68,13 @@ class Route:
     waiting_since: float | None = None
     #: The process that has opened the pool.
     process: int | None = None
+    #: By their `id`. Unlike a WeakSet, it can be copied while another thread adds a connection.
+    opened: weakref.WeakValueDictionary[int, Any] = field(default_factory=weakref.WeakValueDictionary)
+
+    def has_connections(self) -> bool:
+        """Whether a connection of the pool is open."""
+        connections = (reference() for reference in self.opened.valuerefs())
+        return any(one is not None and not one.closed for one in connections)
 
     @property
     def is_inherited(self) -> bool:
@@ -100,6 +107,8 @@ class Route:
         """Stores the error of a connection attempt."""
         self.last_error, self.is_temporary = str(error), is_retryable(error)
         self.is_lasting = error.is_lasting if isinstance(error, PatroniError) else is_parameter_error(error)
+        if is_wrong_password(error):  # After a change of the password, clients can still wait for the older connections.
+            self.is_lasting = not self.has_connections()
         self.is_cancelled = isinstance(error, PatroniError) and error.kind == "cancelled"
 
     @contextlib.contextmanager
@@ -160,6 +169,7 @@ class Connection(psycopg.Connection[Any]):
             raise
         made.guard = guard
         guard.watch(made.fileno())
+        route.opened[id(made)] = made
         return made
 
     def wait(self, *args: Any, **kwargs: Any) -> Any:
@@ -198,6 +208,7 @@ class AsyncConnection(psycopg.AsyncConnection[Any]):
             raise
         made.guard = guard
         guard.watch(made.fileno())
+        route.opened[id(made)] = made
         return made
 
     async def wait(self, *args: Any, **kwargs: Any) -> Any:

@@ -1,6 +1,7 @@
 """Mistakes of the caller, with every pool and a real cluster. They must affect neither other connections nor the primary."""
 
 import asyncio
+import concurrent.futures
 import contextlib
 import sys
 import time
@@ -358,3 +359,26 @@ def test_a_read_on_a_hung_replica_ends_without_an_option(cluster, patctl):
                 with pool.connection() as connection:
                     assert connection.execute("SELECT pg_is_in_recovery()").fetchone() == (False,)
         assert monitor.select("async", wait=60).member.name == replica.name
+
+
+def test_a_wrong_password_ends_the_wait_unless_the_pool_has_connections(cluster, patctl):
+    from psycopg_pool import PoolTimeout
+
+    from libpatroni.psycopg_pool import ConnectionPool
+
+    cluster.primary().sql("CREATE USER rotated PASSWORD 'old'")
+    login = "dbname=postgres user=rotated password=old"
+    with libpatroni.Monitor(cluster.source, "demo", program=patctl) as monitor:
+        with ConnectionPool(monitor, login, min_size=1, max_size=2, open=True) as pool:
+            pool.wait(60)
+            cluster.primary().sql("ALTER USER rotated PASSWORD 'new'")
+            with pool.connection(), concurrent.futures.ThreadPoolExecutor() as threads:
+                waiting = threads.submit(pool.getconn, 60)
+                wait_for(lambda: pool.route.last_error, 60)
+                cluster.primary().sql("ALTER USER rotated PASSWORD 'old'")
+                pool.putconn(waiting.result())
+        with ConnectionPool(monitor, login + "er", min_size=1, open=True) as pool, \
+                pytest.raises(PoolTimeout, match=r"get a connection: .*authentication failed"):
+            start = time.monotonic()
+            pool.getconn(120)
+        assert time.monotonic() - start < 120
