@@ -1,6 +1,6 @@
 #pragma once
 
-#include "patctl/change/background_change.hpp"
+#include "patctl/commands/background_command.hpp"
 
 #include <patroni/value.hpp>
 

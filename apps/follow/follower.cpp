@@ -4,7 +4,6 @@
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "client_config/known_members.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
 #include "entry_points/runtime_impl.hpp"
@@ -35,37 +34,7 @@ constexpr std::size_t k_max_changes = 32;
 constexpr std::size_t k_max_queries = 100;
 constexpr std::size_t k_max_selects = 10'000;
 
-patroni::MonitorOptions with_access(patroni::MonitorOptions options,
-                                    const patroni::ClientOptions& access) {
-    options.member_tls = access.member_tls;
-    options.known = access.known;
-    options.trace = access.trace;
-    return options;
-}
-
 }  // namespace
-
-Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
-                   patroni::MonitorOptions options, patroni::config::Environment of_cache)
-    : runtime(loop),
-      seeds(source.seeds),
-      environment(std::move(of_cache)),
-      monitor(loop, source.seeds, with_access(std::move(options), source.client)),
-      client(loop, source.seeds, source.client),
-      records(loop, source.seeds, source.client) {}
-
-void Followed::update_client() {
-    client.remember(monitor.known());
-    client.remember(patroni::config::load_known_members(seeds, environment));
-}
-
-bool Followed::forget(const std::string& member, const std::string& cluster) {
-    if (!client.forget(member, cluster)) {
-        return false;
-    }
-    patroni::config::save_forgotten_members(seeds, client.known(), environment);
-    return true;
-}
 
 Follower::Follower(Followed& followed, std::function<void(const std::string&)> print)
     : followed_(followed),
@@ -305,7 +274,7 @@ void Follower::handle(const Value& id, const Change& change) {
     };
     try {
         running->thread.emplace(followed_.runtime, *std::move(task), followed_.change_environment,
-                                patctl::BackgroundChange::Callbacks{nullptr, on_end});
+                                patctl::BackgroundCommand::Callbacks{nullptr, on_end});
     } catch (const patroni::Failure& failure) {
         changes_.erase(running);
         answer(id, failure.error());
@@ -320,14 +289,14 @@ Follower::Name Follower::name_of(const std::string& scope, std::optional<int> gr
     return {scope.empty() ? cluster->scope : scope, group ? group : cluster->group};
 }
 
-Result<patctl::ChangeTask> Follower::task_for(const Change& change) const {
+Result<patctl::CommandTask> Follower::task_for(const Change& change) const {
     const std::string& command = change.command.front();
     // A host must be drained in every cluster and every group of Citus, unless one is named.
     const auto [scope, group] =
         command == "drain"
             ? Name(change.scope.empty() ? followed_.seeds.scope : change.scope, change.group)
             : name_of(change.scope, change.group);
-    patctl::ChangeTask task(command, *followed_.change_options);
+    patctl::CommandTask task(command, *followed_.change_options);
     if (!scope.empty()) {
         task.options.scope = scope;
     }

@@ -1,16 +1,12 @@
 #pragma once
 
 #include "follow/client_request.hpp"
-#include "follow/record_queue.hpp"
-#include "patctl/change/background_change.hpp"
-#include "patctl/source/source.hpp"
+#include "follow/followed.hpp"
+#include "patctl/commands/background_command.hpp"
 #include "transport/loop_timer.hpp"
 
-#include <patroni/client.hpp>
-#include <patroni/monitor.hpp>
 #include <patroni/operation.hpp>
 #include <patroni/pool_guard.hpp>
-#include <patroni/runtime.hpp>
 
 #include <chrono>
 #include <functional>
@@ -24,28 +20,6 @@
 #include <vector>
 
 namespace follow {
-
-/// The clusters of a source. All clients share them, so there is one watch.
-struct Followed {
-    /// `loop` must outlive this object. Throws Failure.
-    Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
-             patroni::MonitorOptions options, patroni::config::Environment of_cache = {});
-
-    /// Gives `client` what `monitor` and other processes have learned about the members.
-    void update_client();
-    /// Also changes the cache, which the changes read. Throws Failure like `Client::forget`.
-    bool forget(const std::string& member, const std::string& cluster);
-
-    patroni::Runtime& runtime;
-    patroni::Seeds seeds;  ///< Without a scope: all clusters of the source.
-    patroni::config::Environment environment;
-    patroni::Monitor monitor;
-    patroni::Client client;
-    RecordQueue records;
-    /// Has the source and the credentials for changes; nullopt: changes are refused.
-    std::optional<patctl::Options> change_options;
-    patroni::config::Environment change_environment;
-};
 
 /// Prints the events for one client and answers its requests, on the thread of the runtime.
 class Follower {
@@ -67,7 +41,7 @@ private:
     using Name = std::pair<std::string, std::optional<int>>;  ///< Scope and group.
     struct RunningChange {
         patroni::Value id;
-        std::optional<patctl::BackgroundChange> thread = std::nullopt;
+        std::optional<patctl::BackgroundCommand> thread = std::nullopt;
     };
 
     void print(const patroni::Value& line) const;
@@ -91,7 +65,7 @@ private:
     bool begin_query(const patroni::Value& id);
     /// Adds what a request has left out, if only one cluster matches.
     Name name_of(const std::string& scope, std::optional<int> group) const;
-    patroni::Result<patctl::ChangeTask> task_for(const Change& change) const;
+    patroni::Result<patctl::CommandTask> task_for(const Change& change) const;
     /// Requests with and without a scope share the guard of a cluster.
     patroni::PoolGuard& pool_guard(const patroni::Topology& cluster,
                                    patroni::Selector::Target target);

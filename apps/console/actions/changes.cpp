@@ -209,10 +209,11 @@ std::vector<std::string> Changes::Settings::command(std::string_view name,
 }
 
 /// Returns a dry run until the change has begun.
-patctl::ChangeTask Changes::task_for(const Change& change) const {
+patctl::CommandTask Changes::task_for(const Change& change) const {
     const auto source = settings_.sources.find(change.store);
-    patctl::ChangeTask task(change.kind->command,
-                            source != settings_.sources.end() ? source->second : patctl::Options());
+    patctl::CommandTask task(change.kind->command, source != settings_.sources.end()
+                                                       ? source->second
+                                                       : patctl::Options());
     patctl::Options& options = task.options;
     const auto cluster = patroni::ClusterName::parse(change.cluster);
     options.scope = cluster.scope;
@@ -283,7 +284,7 @@ void Changes::plan(const Row& row, const ChangeKind& kind, std::string member, b
     };
     try {
         open->thread.emplace(runtime_, task_for(*change), settings_.environment,
-                             patctl::BackgroundChange::Callbacks{nullptr, on_end});
+                             patctl::BackgroundCommand::Callbacks{nullptr, on_end});
     } catch (const patroni::Failure& failure) {
         open_plans_.erase(open);
         change->refusal = failure.error().message;
@@ -387,7 +388,7 @@ void Changes::run(const std::shared_ptr<Change>& change) {
     }
     try {
         run.thread.emplace(runtime_, task_for(*change), settings_.environment,
-                           patctl::BackgroundChange::Callbacks{on_text, on_end});
+                           patctl::BackgroundCommand::Callbacks{on_text, on_end});
     } catch (const patroni::Failure& failure) {
         return on_end({.exit_code = patctl::exit_failed, .message = failure.error().message});
     }

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "console/fleet/fleet_monitor.hpp"
-#include "patctl/change/background_change.hpp"
+#include "patctl/commands/background_command.hpp"
 
 #include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
@@ -115,15 +115,15 @@ public:
 private:
     struct OpenPlan {
         std::string user;
-        std::optional<patctl::BackgroundChange> thread = std::nullopt;
+        std::optional<patctl::BackgroundCommand> thread = std::nullopt;
     };
     struct Run {
         bool is_stopped = false;
-        std::optional<patctl::BackgroundChange> thread = std::nullopt;  ///< Once it is logged.
+        std::optional<patctl::BackgroundCommand> thread = std::nullopt;  ///< Once it is logged.
     };
 
     std::string plan_refusal(const Row& row, const Change& change, const std::string& user) const;
-    patctl::ChangeTask task_for(const Change& change) const;
+    patctl::CommandTask task_for(const Change& change) const;
     std::string execution_refusal(const Change& change) const;
     void store(const std::shared_ptr<Change>& change);
     bool is_outdated(const Change& change) const;

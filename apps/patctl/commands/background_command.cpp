@@ -1,4 +1,4 @@
-#include "patctl/change/background_change.hpp"
+#include "patctl/commands/background_command.hpp"
 
 #include "base/start_thread.hpp"
 #include "base/text.hpp"
@@ -42,7 +42,7 @@ CommandResult run_without_user(const std::function<int(Terminal&)>& run,
     return result;
 }
 
-int run_task(ChangeTask task, Terminal& terminal) {
+int run_task(CommandTask task, Terminal& terminal) {
     task.options.format = Format::json;  // Then warnings and refusals are part of the reports.
     const auto rows = command_rows();
     return std::ranges::find(rows, task.command, &CommandRow::name)->run(task.options, terminal);
@@ -50,7 +50,7 @@ int run_task(ChangeTask task, Terminal& terminal) {
 
 }  // namespace
 
-ChangeTask::ChangeTask(std::string_view command_name, const Options& program)
+CommandTask::CommandTask(std::string_view command_name, const Options& program)
     : command(command_name) {
     static_cast<SourceOptions&>(options) = static_cast<const SourceOptions&>(program);
     static_cast<ConnectionOptions&>(options) = static_cast<const ConnectionOptions&>(program);
@@ -67,8 +67,8 @@ CommandResult result_of(const patroni::Error& error) {
                             [](std::string_view) {});
 }
 
-BackgroundChange::BackgroundChange(patroni::Runtime& runtime, ChangeTask task,
-                                   patroni::config::Environment environment, Callbacks callbacks)
+BackgroundCommand::BackgroundCommand(patroni::Runtime& runtime, CommandTask task,
+                                     patroni::config::Environment environment, Callbacks callbacks)
     : callbacks_(std::make_shared<Callbacks>(std::move(callbacks))) {
     const std::weak_ptr<Callbacks> weak = callbacks_;
     const auto post_text = [&runtime, weak](std::string_view text) {
@@ -89,7 +89,7 @@ BackgroundChange::BackgroundChange(patroni::Runtime& runtime, ChangeTask task,
         });
 }
 
-BackgroundChange::~BackgroundChange() {
+BackgroundCommand::~BackgroundCommand() {
     stop();
     thread_.join();
 }

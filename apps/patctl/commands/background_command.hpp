@@ -31,10 +31,10 @@ struct CommandResult {
 };
 
 /// A change that `follow` or the console asks for.
-struct ChangeTask {
+struct CommandTask {
     /// Takes only the source and the connection from the options of the running program.
     /// `is_change` must be true for the command.
-    ChangeTask(std::string_view command_name, const Options& program);
+    CommandTask(std::string_view command_name, const Options& program);
 
     std::string command;
     Options options;
@@ -44,7 +44,7 @@ struct ChangeTask {
 CommandResult result_of(const patroni::Error& error);
 
 /// Runs a task on a thread, for `follow` and the console. It cannot ask the user.
-class BackgroundChange {
+class BackgroundCommand {
 public:
     /// They are called on the thread of the runtime, and dropped if this object is destroyed first.
     struct Callbacks {
@@ -55,12 +55,12 @@ public:
     };
 
     /// Throws Failure (limit).
-    BackgroundChange(patroni::Runtime& runtime, ChangeTask task,
-                     patroni::config::Environment environment, Callbacks callbacks);
+    BackgroundCommand(patroni::Runtime& runtime, CommandTask task,
+                      patroni::config::Environment environment, Callbacks callbacks);
     /// Stops the change, and waits for its end.
-    ~BackgroundChange();
-    BackgroundChange(const BackgroundChange&) = delete;
-    BackgroundChange& operator=(const BackgroundChange&) = delete;
+    ~BackgroundCommand();
+    BackgroundCommand(const BackgroundCommand&) = delete;
+    BackgroundCommand& operator=(const BackgroundCommand&) = delete;
 
     /// See `RunOptions::stop`. `on_end` then says what was done.
     void stop() { stop_.request_stop(); }
