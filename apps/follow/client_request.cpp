@@ -43,6 +43,11 @@ public:
         expect(value.is_null() && !is_needed, name, "a string");
         return {};
     }
+    std::string nonempty_text(std::string_view name) {
+        std::string value = text(name);
+        expect(!value.empty(), name, "a string that is not empty");
+        return value;
+    }
     std::optional<std::int64_t> natural(std::string_view name) {
         const Value value = pop(name);
         if (value.if_int() != nullptr && *value.if_int() >= 0) {
@@ -51,14 +56,15 @@ public:
         expect(value.is_null(), name, "a whole number");
         return std::nullopt;
     }
-    double seconds(std::string_view name, double fallback) {
+    std::chrono::milliseconds seconds(std::string_view name, double fallback) {
         const Value value = pop(name);
         const double number = value.if_int() != nullptr      ? static_cast<double>(*value.if_int())
                               : value.if_number() != nullptr ? value.if_number()->as_double()
                               : value.is_null()              ? fallback
                                                              : -1;
         expect(number >= 0 && number <= k_max_wait_seconds, name, "seconds, 86400 at most");
-        return std::clamp(number, 0.0, k_max_wait_seconds);
+        return std::chrono::milliseconds(
+            std::llround(std::clamp(number, 0.0, k_max_wait_seconds) * 1000));
     }
     bool boolean(std::string_view name, bool fallback) {
         const Value value = pop(name);
@@ -155,7 +161,7 @@ Select parse_select(Fields& fields) {
     select.selector.tags = fields.tags("tags");
     select.selector.names = fields.texts("names");
     select.selector.or_primary = fields.boolean("or_primary", true);
-    select.wait = std::chrono::milliseconds(std::llround(fields.seconds("wait", 30) * 1000));
+    select.wait = fields.seconds("wait", 30);
     return select;
 }
 
@@ -175,6 +181,66 @@ Change parse_change(Fields& fields, bool execute) {
     fields.expect(!change.command.empty(), "command",
                   R"(a list of strings, such as ["switchover"])");
     return change;
+}
+
+ClientRequest parse_question(Fields& fields) {
+    const std::string ask = fields.text("ask", true);
+    if (ask == "select") {
+        return parse_select(fields);
+    }
+    if (ask == "report") {
+        return parse_report(fields);
+    }
+    if (ask == "check_identity") {
+        return CheckIdentity{.pool = parse_selector(fields),
+                             .postgres = fields.address("postgres"),
+                             .system_identifier = fields.text("system_identifier")};
+    }
+    if (ask == "prepare" || ask == "execute") {
+        return parse_change(fields, ask == "execute");
+    }
+    if (ask == "history" || ask == "config") {
+        return Record{.kind = ask == "history" ? Record::Kind::history : Record::Kind::config,
+                      .scope = fields.text("scope"),
+                      .group = fields.group()};
+    }
+    if (ask == "discover") {
+        return Discover{fields.text("scope")};
+    }
+    if (ask == "get") {
+        return Get{.member = fields.nonempty_text("member"),
+                   .path = fields.nonempty_text("path"),
+                   .scope = fields.text("scope"),
+                   .group = fields.group()};
+    }
+    if (ask == "wait") {
+        return Wait{
+            .min_members = static_cast<std::size_t>(fields.natural("min_members").value_or(0)),
+            .wait = fields.seconds("wait", 300),
+            .scope = fields.text("scope"),
+            .group = fields.group()};
+    }
+    if (ask == "known") {
+        return Known{};
+    }
+    if (ask == "forget") {
+        return Forget{.member = fields.text("member", true),
+                      .scope = fields.text("scope"),
+                      .group = fields.group()};
+    }
+    if (ask == "forget_cluster") {
+        return ForgetCluster{fields.nonempty_text("scope")};
+    }
+    if (ask == "observe") {
+        return Observe{fields.boolean("replicas", true)};
+    }
+    if (ask == "cancel") {
+        return Cancel{};
+    }
+    fields.expect(ask == "status", "ask",
+                  "select, report, check_identity, cancel, observe, status, discover, get, wait, "
+                  "known, forget, forget_cluster, history, config, prepare or execute");
+    return Status{};
 }
 
 std::optional<patctl::Credentials::Login> parse_login(Fields& fields, const std::string& prefix) {
@@ -217,34 +283,8 @@ Result<ClientRequest> parse_request(std::string_view line, Value& id) {
         return patctl::misuse(R"(a question must be a JSON object: {"id": 1, "ask": "select"})");
     }
     Fields fields(std::move(*document->if_object()));
-    ClientRequest request = Status{};
     id = fields.id();
-    const std::string ask = fields.text("ask", true);
-    if (ask == "select") {
-        request = parse_select(fields);
-    } else if (ask == "report") {
-        request = parse_report(fields);
-    } else if (ask == "prepare" || ask == "execute") {
-        request = parse_change(fields, ask == "execute");
-    } else if (ask == "history" || ask == "config") {
-        request = Record{.kind = ask == "history" ? Record::Kind::history : Record::Kind::config,
-                         .scope = fields.text("scope"),
-                         .group = fields.group()};
-    } else if (ask == "known") {
-        request = Known{};
-    } else if (ask == "forget") {
-        request = Forget{.member = fields.text("member", true),
-                         .scope = fields.text("scope"),
-                         .group = fields.group()};
-    } else if (ask == "observe") {
-        request = Observe{fields.boolean("replicas", true)};
-    } else if (ask == "cancel") {
-        request = Cancel{};
-    } else {
-        fields.expect(ask == "status", "ask",
-                      "select, report, cancel, observe, status, known, forget, history, config, "
-                      "prepare or execute");
-    }
+    ClientRequest request = parse_question(fields);
     if (std::string error = fields.error(); !error.empty()) {
         return patctl::misuse(std::move(error));
     }

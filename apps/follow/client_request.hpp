@@ -7,6 +7,7 @@
 #include <patroni/value.hpp>
 
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -32,6 +33,12 @@ struct Report {
     std::uint64_t generation = 0;
     std::string sqlstate;
 };
+/// Whether a new connection has reached a server of the selected cluster.
+struct CheckIdentity {
+    patroni::Selector pool;
+    patroni::HostPort postgres;
+    std::string system_identifier;  ///< Empty if the server has not reported it.
+};
 /// Ends the `select` with this id, which is answered with an error.
 struct Cancel {};
 /// Whether the client uses the events and the state of members other than the primary.
@@ -45,6 +52,28 @@ struct Known {};
 /// `Client::forget`, after a new status.
 struct Forget {
     std::string member;
+    std::string scope;
+    std::optional<int> group;
+};
+/// `Monitor::forget`.
+struct ForgetCluster {
+    std::string scope;
+};
+/// `patctl discover`.
+struct Discover {
+    std::string scope;
+};
+/// `patctl api GET`.
+struct Get {
+    std::string member;
+    std::string path;
+    std::string scope;
+    std::optional<int> group;
+};
+/// `patctl wait --min-members`.
+struct Wait {
+    std::size_t min_members = 0;
+    std::chrono::milliseconds wait{};
     std::string scope;
     std::optional<int> group;
 };
@@ -67,8 +96,8 @@ struct Change {
     bool execute = false;
 };
 
-using ClientRequest =
-    std::variant<Select, Report, Cancel, Observe, Status, Known, Forget, Record, Change>;
+using ClientRequest = std::variant<Select, Report, CheckIdentity, Cancel, Observe, Status, Known,
+                                   Forget, ForgetCluster, Discover, Get, Wait, Record, Change>;
 
 /// Sets `id` as soon as it is known, even if the rest is invalid.
 patroni::Result<ClientRequest> parse_request(std::string_view line, patroni::Value& id);

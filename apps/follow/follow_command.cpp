@@ -37,7 +37,7 @@ namespace {
 using patctl::Options;
 using patctl::Terminal;
 
-constexpr std::chrono::seconds k_first_member_wait{5};
+constexpr std::chrono::seconds k_first_member_wait{2};
 
 int run_follow(const Options& options, Terminal& terminal);
 
@@ -135,7 +135,11 @@ int follow(const Options& options, const patctl::ResolvedSource& source, Termina
     patroni::MonitorOptions how;
     how.lock_grace = options.lock_grace.value_or(how.lock_grace);
     std::optional<std::string> end;
-    Followed followed(runtime, source, std::move(how), terminal.environment);
+    Followed followed(runtime, source, std::move(how), terminal.environment, options);
+    const auto warn = [&](const patroni::LogEvent& event) {
+        terminal.err("patctl: warning: " + event.message + "\n");  // print_warning would keep it.
+    };
+    followed.monitor.impl()->set_identity_log({patroni::LogLevel::warning, warn});
     patroni::keep_known_members(runtime, followed.monitor, source.seeds, terminal.environment);
     patroni::transport::LoopTimer first_member_timer(runtime.impl().context);
     first_member_timer.start(k_first_member_wait,

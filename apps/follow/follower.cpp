@@ -1,6 +1,7 @@
 #include "follow/follower.hpp"
 
 #include "advice/status_document.hpp"
+#include "base/clock.hpp"
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
@@ -22,6 +23,7 @@ namespace {
 using patroni::Result;
 using patroni::Selector;
 using patroni::Value;
+using patroni::codec::to_json;
 
 /// Clients treat the program as hung after three missed heartbeats.
 constexpr std::chrono::seconds k_heartbeat{5};
@@ -29,10 +31,9 @@ constexpr std::chrono::seconds k_heartbeat{5};
 constexpr std::chrono::seconds k_writer_heartbeat{1};
 /// A late heartbeat must not stop writes. While this program runs, a `clear` stops them in time.
 constexpr std::chrono::milliseconds k_min_write_permission = 3 * k_writer_heartbeat;
-constexpr std::chrono::milliseconds k_status_timeout{2500};
 constexpr std::size_t k_max_changes = 32;
 constexpr std::size_t k_max_queries = 100;
-constexpr std::size_t k_max_selects = 10'000;
+constexpr std::size_t k_max_operations = 10'000;
 
 }  // namespace
 
@@ -49,8 +50,8 @@ Follower::Follower(Followed& followed, std::function<void(const std::string&)> p
 Follower::~Follower() {
     events_.cancel();
     observer_.cancel();
-    for (auto& [id, select] : selects_) {
-        select.cancel();
+    for (auto& [id, operation] : operations_) {
+        operation.cancel();
     }
     for (RunningChange& change : changes_) {
         change.thread->stop();  // All of them, before the first one is awaited.
@@ -58,7 +59,7 @@ Follower::~Follower() {
 }
 
 void Follower::print(const Value& line) const {
-    print_(patroni::codec::to_json(line) + "\n");
+    print_(to_json(line) + "\n");
 }
 
 void Follower::send_heartbeat() {
@@ -86,6 +87,12 @@ std::optional<std::chrono::milliseconds> Follower::write_permission() const {
 void Follower::on_event(const patroni::TopologyEvent& event) {
     print(event_line(event, event.now != printed_, patroni::wall_now()));
     printed_ = event.now;
+    if (event.kind == patroni::TopologyEvent::Kind::forgotten) {
+        // No `clear` may follow, because the generations of a new cluster start over.
+        for (const bool is_for_writes : {true, false}) {
+            guards_.erase({event.now->scope, event.now->group, is_for_writes});
+        }
+    }
 }
 
 void Follower::answer(const Value& id, Result<Value> answer) {
@@ -118,28 +125,52 @@ void Follower::on_line(std::string_view line) {
     std::visit([&](auto& what) { handle(id, std::move(what)); }, *request);
 }
 
+bool Follower::can_begin_operation(const Value& id) {
+    if (operations_.contains(to_json(id))) {
+        answer(id, patctl::misuse("id: a question with this id is still open"));
+        return false;
+    }
+    if (operations_.size() >= k_max_operations) {
+        answer(id, patroni::Error{.kind = patroni::ErrorKind::limit,
+                                  .message = "too many questions are open"});
+        return false;
+    }
+    return true;
+}
+
+void Follower::end_operation(const Value& id, Result<Value> result) {
+    operations_.erase(to_json(id));
+    answer(id, std::move(result));
+}
+
 void Follower::handle(const Value& id, const Select& select) {
-    const std::string key = patroni::codec::to_json(id);
-    if (selects_.contains(key)) {
-        return answer(id, patctl::misuse("id: a question with this id is still open"));
+    if (!can_begin_operation(id)) {
+        return;
     }
-    if (selects_.size() >= k_max_selects) {
-        return answer(id, patroni::Error{.kind = patroni::ErrorKind::limit,
-                                         .message = "too many select questions are open"});
-    }
-    selects_[key] = followed_.monitor.start_select(
+    const auto deadline = patroni::steady_now() + select.wait;
+    operations_[to_json(id)] = followed_.monitor.start_select(
         select.selector, select.wait,
-        while_alive([this, id, key,
+        while_alive([this, id, deadline,
                      selector = select.selector](const Result<patroni::Selection>& selection) {
-            selects_.erase(key);
             if (!selection) {
-                return answer(id, selection.error());
+                return fail_select(id, selection.error(), deadline);
             }
             const auto& guard = pool_guard(*selection->topology, selector.target);
             const auto generation =
                 patroni::PoolGuardAccess::generation(guard, selection->postgres, selector);
-            answer(id, selection_value(*selection, generation));
+            end_operation(id, selection_value(*selection, generation));
         }));
+}
+
+/// The Monitor gives up before the deadline only if waiting does not help.
+void Follower::fail_select(const Value& id, const patroni::Error& error,
+                           std::chrono::steady_clock::time_point deadline) {
+    if (patroni::steady_now() >= deadline) {
+        return end_operation(id, error);
+    }
+    operations_.erase(to_json(id));
+    print(lasting_error_line(id, error, patroni::wall_now()));
+    finish_request();
 }
 
 void Follower::handle(const Value& id, const Report& report) {
@@ -151,16 +182,34 @@ void Follower::handle(const Value& id, const Report& report) {
     answer(id, Value::object());
 }
 
+void Follower::handle(const Value& id, CheckIdentity check) {
+    if (!can_begin_operation(id)) {
+        return;
+    }
+    const auto on_result = [this, id](const Result<void>& checked) {
+        if (!checked) {
+            return end_operation(id, checked.error());
+        }
+        end_operation(id, Value::object());
+    };
+    operations_.try_emplace(to_json(id));  // It counts, but cannot be cancelled.
+    followed_.monitor.impl()->start_identity_check(
+        {.pool = std::move(check.pool),
+         .postgres = std::move(check.postgres),
+         .system_identifier = std::move(check.system_identifier)},
+        while_alive(on_result));
+}
+
 void Follower::handle(const Value& id, const Cancel&) {
-    if (const auto select = selects_.find(patroni::codec::to_json(id)); select != selects_.end()) {
-        select->second.cancel();
+    if (const auto found = operations_.find(to_json(id)); found != operations_.end()) {
+        found->second.cancel();
     }
     for (RunningChange& change : changes_) {
         if (change.id == id) {
             change.thread->stop();
         }
     }
-    finish_request();  // The select or the change sends the answer.
+    finish_request();  // The operation or the change sends the answer.
 }
 
 void Follower::handle(const Value& id, const Observe& observe) {
@@ -192,9 +241,9 @@ void Follower::handle(const Value& id, const Status&) {
     if (!begin_query(id)) {
         return;
     }
-    followed_.update_client();
-    followed_.client.start_status(
-        k_status_timeout, while_alive([this, id](const Result<patroni::StatusReport>& report) {
+    followed_.update_reader();
+    followed_.reader.start_status(
+        while_alive([this, id](const Result<patroni::StatusReport>& report) {
             --open_queries_;
             answer(id, report ? Result<Value>(patroni::advice::status_document(*report))
                               : Result<Value>(report.error()));
@@ -202,8 +251,9 @@ void Follower::handle(const Value& id, const Status&) {
 }
 
 void Follower::handle(const Value& id, const Known&) {
-    followed_.update_client();
-    answer(id, Value::object({{"known", patroni::known_to_json(followed_.client.known())}}));
+    followed_.update_reader();
+    answer(id,
+           Value::object({{"known", patroni::known_to_json(followed_.reader.client().known())}}));
 }
 
 void Follower::handle(const Value& id, const Forget& forget) {
@@ -232,8 +282,58 @@ void Follower::handle(const Value& id, const Forget& forget) {
             answer(id, failure.error());
         }
     };
-    followed_.update_client();
-    followed_.client.start_status(k_status_timeout, while_alive(on_report));
+    followed_.update_reader();
+    followed_.reader.start_status(while_alive(on_report));
+}
+
+void Follower::handle(const Value& id, const ForgetCluster& forget) {
+    if (!followed_.change_options) {
+        return answer(
+            id, patroni::Error{
+                    .kind = patroni::ErrorKind::unsupported,
+                    .message = "a client of a shared socket cannot end the pools of the others. "
+                               "Use the DCS as the source, or restart that process"});
+    }
+    followed_.monitor.forget(forget.scope);
+    // This runs after the Monitor has forgotten the cluster and sent its events.
+    followed_.monitor.impl()->post(while_alive([this, id, forget](const patroni::ClusterWatcher&) {
+        try {
+            followed_.drop_cluster(forget.scope);
+            answer(id, Value::object());
+        } catch (const patroni::Failure& failure) {
+            answer(id, failure.error());
+        }
+    }));
+}
+
+template <class Read>
+void Follower::start_command(const Value& id, const Read& read) {
+    if (!can_begin_operation(id)) {
+        return;
+    }
+    const auto on_end = [this, id](const Result<Value>& result) { end_operation(id, result); };
+    try {
+        operations_.emplace(to_json(id), followed_.commands.start(read, while_alive(on_end)));
+    } catch (const patroni::Failure& failure) {
+        answer(id, failure.error());
+    }
+}
+
+void Follower::handle(const Value& id, Discover discover) {
+    if (discover.scope.empty()) {
+        discover.scope = followed_.seeds.scope;
+    }
+    start_command(id, discover);
+}
+
+void Follower::handle(const Value& id, Get get) {
+    std::tie(get.scope, get.group) = name_of(get.scope, get.group);
+    start_command(id, get);
+}
+
+void Follower::handle(const Value& id, Wait wait) {
+    std::tie(wait.scope, wait.group) = name_of(wait.scope, wait.group);
+    start_command(id, wait);
 }
 
 void Follower::handle(const Value& id, Record record) {
@@ -241,10 +341,11 @@ void Follower::handle(const Value& id, Record record) {
     if (!begin_query(id)) {
         return;
     }
-    followed_.records.add(std::move(record), while_alive([this, id](const Result<Value>& document) {
-                              --open_queries_;
-                              answer(id, document);
-                          }));
+    followed_.reader.start_record(std::move(record),
+                                  while_alive([this, id](const Result<Value>& document) {
+                                      --open_queries_;
+                                      answer(id, document);
+                                  }));
 }
 
 void Follower::handle(const Value& id, const Change& change) {

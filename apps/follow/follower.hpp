@@ -54,13 +54,25 @@ private:
     void finish_request();
     void handle(const patroni::Value& id, const Select& select);
     void handle(const patroni::Value& id, const Report& report);
+    void handle(const patroni::Value& id, CheckIdentity check);
     void handle(const patroni::Value& id, const Cancel& cancel);
     void handle(const patroni::Value& id, const Observe& observe);
     void handle(const patroni::Value& id, const Status& status);
     void handle(const patroni::Value& id, const Known& known);
     void handle(const patroni::Value& id, const Forget& forget);
+    void handle(const patroni::Value& id, const ForgetCluster& forget);
+    void handle(const patroni::Value& id, Discover discover);
+    void handle(const patroni::Value& id, Get get);
+    void handle(const patroni::Value& id, Wait wait);
     void handle(const patroni::Value& id, Record record);
     void handle(const patroni::Value& id, const Change& change);
+    void fail_select(const patroni::Value& id, const patroni::Error& error,
+                     std::chrono::steady_clock::time_point deadline);
+    template <class Read>
+    void start_command(const patroni::Value& id, const Read& read);
+    /// Returns false, and answers with an error, if `operations_` cannot take this id.
+    bool can_begin_operation(const patroni::Value& id);
+    void end_operation(const patroni::Value& id, patroni::Result<patroni::Value> result);
     /// Returns false, and answers with an error, if too many queries are open.
     bool begin_query(const patroni::Value& id);
     /// Adds what a request has left out, if only one cluster matches.
@@ -87,7 +99,7 @@ private:
     patroni::Operation observer_;
     std::map<Pool, std::unique_ptr<patroni::PoolGuard>> guards_;
     std::shared_ptr<const patroni::Topology> printed_;
-    std::map<std::string, patroni::Operation> selects_;
+    std::map<std::string, patroni::Operation> operations_;  ///< By the id as JSON.
     std::list<RunningChange> changes_;
     std::size_t open_queries_ = 0;
     std::size_t open_requests_ = 0;

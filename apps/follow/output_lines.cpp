@@ -27,6 +27,7 @@ Value line(std::string_view event, WallTime at) {
                           {"clear", {}},
                           {"answer", {}},
                           {"error", {}},
+                          {"is_lasting", {}},
                           {"write_permission", {}}});
 }
 
@@ -114,11 +115,18 @@ Value answer_line(Value id, patroni::Result<Value> answer, WallTime at) {
     return result;
 }
 
+Value lasting_error_line(Value id, const patroni::Error& error, WallTime at) {
+    Value result = answer_line(std::move(id), error, at);
+    result.set("is_lasting", true);
+    return result;
+}
+
 Value selection_value(const patroni::Selection& selection, std::uint64_t generation) {
     return Value::object({{"scope", or_null(selection.topology->scope)},
                           {"group", or_null(selection.topology->group)},
                           {"postgres", or_null(std::optional(selection.postgres))},
                           {"generation", generation},
+                          {"checks_identity", true},
                           {"member", member_value(selection.member)}});
 }
 

@@ -23,6 +23,9 @@ patroni::Value clear_line(const patroni::Selector& pool, const patroni::PoolClea
                           patroni::WallTime at);
 patroni::Value answer_line(patroni::Value id, patroni::Result<patroni::Value> answer,
                            patroni::WallTime at);
+/// The answer to a "select" for which waiting does not help.
+patroni::Value lasting_error_line(patroni::Value id, const patroni::Error& error,
+                                  patroni::WallTime at);
 
 /// The answer to "select". `generation` is that of the PoolGuard.
 patroni::Value selection_value(const patroni::Selection& selection, std::uint64_t generation);

@@ -37,6 +37,7 @@ struct Terminal {
     std::optional<std::stop_token> stop = std::nullopt;
     /// For that other command: the result of each change, and the last error or advice.
     std::vector<patroni::codec::OperationReport> reports = {};
+    std::optional<patroni::codec::MemberCall> call = {};  ///< The one that `api` has printed.
     std::string last_message = {};
     std::optional<patroni::Error> last_error = std::nullopt;
     bool out_is_terminal = false;

@@ -18,13 +18,13 @@ CommandResult run_without_user(const std::function<int(Terminal&)>& run,
                                const patroni::config::Environment& environment,
                                const std::stop_token& stop,
                                std::function<void(std::string_view)> on_text) {
-    const Terminal unguarded{.out = [](std::string_view) {},
+    CommandResult result;
+    const Terminal unguarded{.out = [&result](std::string_view text) { result.output += text; },
                              .err = std::move(on_text),
                              .ask_secret = [](std::string_view) { return std::nullopt; },
                              .stop = stop,
                              .environment = environment};
     Terminal terminal = unguarded.guarded();
-    CommandResult result;
     try {
         result.exit_code = run(terminal);
     } catch (const patroni::Failure& failure) {
@@ -34,6 +34,7 @@ CommandResult run_without_user(const std::function<int(Terminal&)>& run,
         terminal.last_message = std::string("internal: ") + failure.what() + ". Check the cluster";
     }
     result.steps = std::move(terminal.reports);
+    result.call = std::move(terminal.call);
     result.error = std::move(terminal.last_error);
     for (const std::string& warning : terminal.warnings) {
         result.notices.push_back(patroni::without_userinfo(warning));
@@ -43,7 +44,9 @@ CommandResult run_without_user(const std::function<int(Terminal&)>& run,
 }
 
 int run_task(CommandTask task, Terminal& terminal) {
-    task.options.format = Format::json;  // Then warnings and refusals are part of the reports.
+    if (is_change(task.command)) {
+        task.options.format = Format::json;  // Then warnings and refusals are part of the reports.
+    }
     const auto rows = command_rows();
     return std::ranges::find(rows, task.command, &CommandRow::name)->run(task.options, terminal);
 }

@@ -18,7 +18,7 @@
 
 namespace patctl {
 
-/// What a command that changes clusters has done.
+/// What a command has done.
 struct CommandResult {
     int exit_code = exit_done;
     /// One for each change. A wrong command has none.
@@ -28,12 +28,13 @@ struct CommandResult {
     /// Its last error or advice; empty: none. An error begins with its kind: "config: ...".
     std::string message = {};
     std::optional<patroni::Error> error = {};  ///< The last one.
+    std::string output = {};
+    std::optional<patroni::codec::MemberCall> call = {};  ///< Of `api`.
 };
 
-/// A change that `follow` or the console asks for.
+/// A command that `follow` or the console asks for.
 struct CommandTask {
     /// Takes only the source and the connection from the options of the running program.
-    /// `is_change` must be true for the command.
     CommandTask(std::string_view command_name, const Options& program);
 
     std::string command;
@@ -57,7 +58,7 @@ public:
     /// Throws Failure (limit).
     BackgroundCommand(patroni::Runtime& runtime, CommandTask task,
                       patroni::config::Environment environment, Callbacks callbacks);
-    /// Stops the change, and waits for its end.
+    /// Stops the command, and waits for its end.
     ~BackgroundCommand();
     BackgroundCommand(const BackgroundCommand&) = delete;
     BackgroundCommand& operator=(const BackgroundCommand&) = delete;

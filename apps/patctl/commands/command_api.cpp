@@ -156,6 +156,7 @@ public:
             terminal_.err(render::head_text(call_));
         }
         terminal_.out(render::call_text(call_, format));
+        terminal_.call = call_;
         const auto& outcome = call_.reply.data.outcome;
         if (outcome && !is_document(format)) {
             terminal_.err(render::safe(call_.member) + ": " + to_line(*outcome) + "\n");

@@ -8,6 +8,7 @@
 #include "codec/public_members.hpp"
 #include "codec/source_name.hpp"
 #include "roster/listing.hpp"
+#include "roster/merge.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -154,6 +155,25 @@ void save_forgotten_members(const Seeds& source, const Discovery& known,
         if (is_changed) {
             write_cache_file(file.path(), document);
         }
+    }
+}
+
+void remove_known_cluster(Seeds source, const std::string& scope, const Environment& environment) {
+    const auto where = cache_directory(environment);
+    if (!where || !is_kept(source)) {
+        return;
+    }
+    source.scope.clear();
+    const std::string name_of_all = codec::source_name(source);
+    if (auto known = read_known(*where, source)) {
+        Value document = codec::known_document(roster::without_cluster(*std::move(known), scope));
+        document.set("source", name_of_all);
+        write_cache_file(*where / file_name_of(name_of_all), document);
+    }
+    source.scope = scope;
+    if (const std::string name = codec::source_name(source); name != name_of_all) {
+        std::error_code failed;
+        std::filesystem::remove(*where / file_name_of(name), failed);
     }
 }
 

@@ -22,4 +22,7 @@ void save_known_members(const Seeds& source, Discovery known, const Environment&
 void save_forgotten_members(const Seeds& source, const Discovery& known,
                             const Environment& environment);
 
+/// Removes a cluster from the files of this source, after `Monitor::forget`.
+void remove_known_cluster(Seeds source, const std::string& scope, const Environment& environment);
+
 }  // namespace patroni::config

@@ -32,6 +32,7 @@ public:
     void add(ConnectedServer server, Done done);
     /// No callback runs after this.
     void stop();
+    void set_log(Log log) { log_ = std::move(log); }
 
 private:
     struct Check {

@@ -74,6 +74,8 @@ public:
     /// it and select again. `done` is called on the loop, unless the monitor ends. Thread-safe.
     void start_identity_check(monitoring::ConnectedServer server,
                               Callback<void(Result<void>)> done) const;
+    /// For a program that wants only the warnings of these checks. Call it before the loop runs.
+    void set_identity_log(Log log) { identity_checks_->set_log(std::move(log)); }
     /// See `ClusterWatcher::report_dropped`. Thread-safe.
     void report_dropped(const Selector& pool, const HostPort& postgres) const {
         post([pool, postgres](ClusterWatcher& watcher) { watcher.report_dropped(pool, postgres); });

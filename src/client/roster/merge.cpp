@@ -1,6 +1,7 @@
 #include "roster/merge.hpp"
 
 #include "base/by_address.hpp"
+#include "base/cluster_name.hpp"
 #include "base/sort_by.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/public_members.hpp"
@@ -213,6 +214,18 @@ RosterState merge(RosterState first, RosterState second) {
         first.store = std::move(second.store);
     }
     return first;
+}
+
+RosterState without_cluster(RosterState known, std::string_view scope) {
+    std::erase_if(known.members, [scope](const RosterEntry& member) {
+        return member.scope && selects_cluster(scope, *member.scope);
+    });
+    const auto is_of_cluster = [scope](const auto& entry) {
+        return selects_cluster(scope, entry.first);
+    };
+    std::erase_if(known.configs, is_of_cluster);
+    std::erase_if(known.promotions_due, is_of_cluster);
+    return known;
 }
 
 void mark_forgotten(RosterEntry& member, WallTime now) {

@@ -4,6 +4,7 @@
 #include "codec/roster_types.hpp"
 
 #include <functional>
+#include <string_view>
 #include <vector>
 
 namespace patroni::roster {
@@ -21,6 +22,9 @@ Members merge_members(Members newer, Members older, WallTime listed_at, WallTime
 
 /// Merges the members and the other facts. `first` counts as newer unless it was found earlier.
 RosterState merge(RosterState first, RosterState second);
+
+/// Removes all that is known about a cluster, with its groups of Citus. `scope` must not be empty.
+RosterState without_cluster(RosterState known, std::string_view scope);
 
 void mark_forgotten(RosterEntry& member, WallTime now);
 

@@ -174,6 +174,35 @@ TEST_F(FollowerTest, EndsAfterTheLastAnswerWhenTheInputHasEnded) {
     EXPECT_TRUE(has_ended);
 }
 
+TEST_F(FollowerTest, RefusesAServerWithAnotherSystemIdentifier) {
+    const Value selection = object_field(answer(R"({"id":1,"ask":"select"})"), "answer");
+    EXPECT_TRUE(patroni::codec::flag_field(selection, "checks_identity"));
+    const auto error_for = [&](const std::string& identifier) {
+        const Value check = Value::object({{"id", 2},
+                                           {"ask", "check_identity"},
+                                           {"postgres", object_field(selection, "postgres")},
+                                           {"system_identifier", identifier}});
+        return text_field(object_field(answer(patroni::codec::to_json(check)), "error"), "kind");
+    };
+    const Value status = object_field(answer(R"({"id":3,"ask":"status"})"), "answer");
+    const Value cluster = status.find("clusters")->if_array()->front();
+    EXPECT_EQ(error_for(text_field(cluster, "system_identifier")), "");
+    EXPECT_EQ(error_for(""), "");
+    EXPECT_EQ(error_for("42"), "conflict");
+}
+
+TEST_F(FollowerTest, StartsOverAfterItHasForgottenACluster) {
+    answer(R"({"id":1,"ask":"select"})");
+    follower_->on_line(R"({"id":2,"ask":"status"})");
+    follower_->on_line(R"({"id":3,"ask":"forget_cluster","scope":"demo"})");
+    EXPECT_EQ(text_field(next("forgotten"), "scope"), "demo");
+    EXPECT_EQ(*next("answer").find("id"), Value(3));
+    EXPECT_THAT(followed_->reader.client().known().members, testing::IsEmpty());
+    EXPECT_EQ(*next("answer").find("id"), Value(2)) << "a running read gets its answer";
+    const Value selection = object_field(answer(R"({"id":4,"ask":"select"})"), "answer");
+    EXPECT_EQ(natural_field(selection, "generation"), 1U);
+}
+
 TEST_F(FollowerTest, KeepsPrintingWithoutRequests) {
     bool has_ended = false;
     follower_->on_input_end([&] { has_ended = true; });

@@ -1,0 +1,48 @@
+#pragma once
+
+#include "follow/client_request.hpp"
+#include "patctl/commands/background_command.hpp"
+
+#include <patroni/operation.hpp>
+
+#include <cstdint>
+#include <functional>
+#include <map>
+
+namespace follow {
+
+/// Answers "discover", "get" and "wait" with the commands of patctl, each on its own thread. They
+/// belong to no client, so that a client that leaves does not block the loop until they end.
+class ReadCommands {
+public:
+    using Done = std::function<void(const patroni::Result<patroni::Value>&)>;
+
+    /// `program` has the source.
+    ReadCommands(patroni::Runtime& runtime, patctl::Options program,
+                 patroni::config::Environment environment);
+    /// Stops the commands, and waits for their ends.
+    ~ReadCommands();
+    ReadCommands(const ReadCommands&) = delete;
+    ReadCommands& operator=(const ReadCommands&) = delete;
+
+    /// They throw Failure (limit). Cancelling has an effect only on a Wait. The Operation must
+    /// not outlive this object.
+    patroni::Operation start(const Discover& discover, Done done);
+    patroni::Operation start(const Get& get, Done done);
+    patroni::Operation start(const Wait& wait, Done done);
+
+private:
+    using ReadAnswer = patroni::Result<patroni::Value> (*)(const patctl::CommandResult&);
+
+    patctl::CommandTask task_for(std::string_view command, const std::string& scope,
+                                 std::optional<int> group) const;
+    patroni::Operation run(patctl::CommandTask task, ReadAnswer read_answer, Done done);
+
+    patroni::Runtime& runtime_;
+    patctl::Options program_;
+    patroni::config::Environment environment_;
+    std::map<std::uint64_t, patctl::BackgroundCommand> running_;
+    std::uint64_t last_number_ = 0;
+};
+
+}  // namespace follow
