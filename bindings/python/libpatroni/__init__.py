@@ -5,6 +5,7 @@ connection pools that use them, and `libpatroni.sqlalchemy` and `libpatroni.djan
 """
 
 from .async_monitor import AsyncMonitor, AsyncPlan
+from .discovery import DiscoveredMember, Discovery, Response
 from .errors import ChangeError, ConfigurationError, PatroniError, PatroniTimeout
 from .guard import Guard
 from .kinds import (
@@ -55,10 +56,11 @@ from .status import (
 
 __all__ = [
     "AsyncMonitor", "AsyncPlan", "CallOptions", "ChangeError", "ChangeErrorKind", "ChangeOptions", "Cluster",
-    "ClusterKind", "ClusterStatus", "Command", "Config", "ConfigurationError", "Container", "Delivery", "ErrorKind",
+    "ClusterKind", "ClusterStatus", "Command", "Config", "ConfigurationError", "Container", "Delivery",
+    "DiscoveredMember", "Discovery", "ErrorKind",
     "Event", "EventKind", "FactSource", "Guard", "History", "HistoryEntry", "HostPort", "Member", "MemberError",
     "MemberRole", "MemberState", "MemberStatus", "Monitor", "Outcome", "OutcomeKind", "OutcomeReason", "Partner",
-    "PatroniError", "PatroniTimeout", "Plan", "Problem", "ProblemKind", "ReplicationState", "ScheduledSwitchover",
+    "PatroniError", "PatroniTimeout", "Plan", "Problem", "ProblemKind", "ReplicationState", "Response", "ScheduledSwitchover",
     "SelectOptions", "Selection", "Severity", "SourceKind", "SourceProblem", "SourceProblemKind", "StatusReport",
     "SyncMode", "Synchronous", "SynchronousModeSetting", "Target", "Verdict", "WriteEvidence", "is_retryable",
 ]

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from .atomic_file import replace_file
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
 from .changes import Changes
+from .discovery import Discovery, Response
 from .model import Event, Outcome, Selection
 from .options import ChangeOptions, Command, Target
 from .plan import STOP_LIMIT, BasePlan, Change, report_stop
@@ -70,6 +71,18 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
         """Like `Monitor.status_report`."""
         return await self._wait(self._status(StatusReport.from_fields), QUERY_LIMIT)
 
+    async def discover(self, *, scope: str | None = None) -> Discovery:
+        """Like `Monitor.discover`."""
+        return await self._wait(self._record("discover", Discovery.from_fields, scope, None), QUERY_LIMIT)
+
+    async def get(self, member: str, path: str, *, scope: str | None = None, group: int | None = None) -> Response:
+        """Like `Monitor.get`."""
+        return await self._wait(self._get(member, path, scope, group), QUERY_LIMIT)
+
+    async def wait_for_members(self, count: int, *, wait: float = 300.0, scope: str | None = None, group: int | None = None) -> None:
+        """Like `Monitor.wait_for_members`."""
+        await self._wait(self._wait_for_members(count, wait, scope, group), wait + RESPONSE_MARGIN)
+
     async def history(self, *, scope: str | None = None, group: int | None = None) -> History:
         """Like `Monitor.history`."""
         return await self._wait(self._record("history", History.from_fields, scope, group), QUERY_LIMIT)
@@ -81,6 +94,10 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
     async def forget(self, member: str, *, scope: str | None = None, group: int | None = None) -> bool:
         """Like `Monitor.forget`."""
         return await self._wait(self._forget(member, scope, group), QUERY_LIMIT)
+
+    async def forget_cluster(self, scope: str) -> None:
+        """Like `Monitor.forget_cluster`."""
+        await self._wait(self._forget_cluster(scope), QUERY_LIMIT)
 
     async def save_known(self, path: str | os.PathLike[str]) -> None:
         """Like `Monitor.save_known`."""

@@ -21,6 +21,7 @@ import asyncpg
 
 from .errors import PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, SELECT_WAIT, WAIT, Guard, check_arguments
+from .pool_selector import PoolSelector
 from .retry import is_retryable, mark
 from .statement_errors import handle_error
 
@@ -71,8 +72,8 @@ class Pool(asyncpg.Pool):
         if not issubclass(options["connection_class"], Connection):
             raise TypeError("connection_class must be a subclass of libpatroni.asyncpg.Connection")
         self._monitor = monitor
-        self._selector: dict[str, Any] = dict(select)
-        self._wait = self._selector.pop("wait", WAIT)
+        self._selector = PoolSelector(monitor, select)
+        self._wait = select.get("wait", WAIT)
         self._own_connect = options["connect"] or asyncpg.connect
         self._own_setup = options["setup"]  # asyncpg would call it for stale connections, too.
         #: The error of the last connection attempt, or None.
@@ -85,9 +86,10 @@ class Pool(asyncpg.Pool):
             try:
                 # The wait is short, so that `_last_error` has the reason before `acquire` times out.
                 wait = max(0.0, min(SELECT_WAIT, deadline - time.monotonic()))
-                guard = Guard(self._monitor, await self._monitor.select(**self._selector, wait=wait))
+                guard = Guard(self._monitor, await self._selector.select_async(wait))
                 with guard.connecting():
                     connection = await self._own_connect(*args, **{**kwargs, "host": guard.selection.host, "port": guard.selection.port})
+                await self._selector.admit_async(guard, connection)
             except Exception as error:
                 self._last_error = error
                 if self.is_closing():
@@ -100,8 +102,6 @@ class Pool(asyncpg.Pool):
                 continue
             self._last_error = None
             connection.guard = guard
-            if not connection.is_closed():
-                guard.watch(connection._transport.get_extra_info("socket").fileno())
             return connection
 
     async def _acquire(self, timeout: float | None) -> Any:

@@ -14,11 +14,12 @@ from typing import Any, Callable, TypeVar
 
 from .channel import UNIX, SharedSocket, socket_path
 from .credentials import Credentials
+from .discovery import Response
 from .errors import ConfigurationError, PatroniTimeout
 from .follower import LONGEST_SOCKET_DELAY, Follower
 from .fork import is_before_fork_of_uwsgi
 from .log import log
-from .model import Cluster, Selection
+from .model import Cluster, Selection, known_fields
 from .process import Process
 from .program import find_program
 from .request import Request
@@ -47,12 +48,15 @@ class BaseMonitor:
     `known_file` is a file from `save_known`. patctl reads it at each start, in addition to its cache. A missing file means a first run, and an
     invalid file raises ConfigurationError.
 
+    `addresses` replaces published addresses that do not work on this host. It maps the name of a member to `HOST:POSTGRES_PORT[:REST_PORT]`, and
+    stands for the option `--address`.
+
     With `sql`, `status_report` also logs in to each primary, with `PGUSER` and `~/.pgpass`. `test_write` implies that, and also commits an empty
     message to the WAL. They stand for the options `--sql` and `--test-write`; see docs/operations/write-checks.md.
 
     The source `unix:/PATH` is the socket of a shared `patctl follow --listen unix:/PATH`. The Monitor then starts no process, and refuses
-    `options`, `program`, `known_file` and credentials. It connects again if the socket is missing or closed. Changes and `forget` are not
-    supported there.
+    `options`, `program`, `known_file` and credentials. It connects again if the socket is missing or closed. Changes, `forget` and
+    `forget_cluster` are not supported there.
 
     The source `postgres://HOST:PORT` is one server without Patroni, for development. It needs no patctl. Every selection returns that server,
     and its status is `unknown`. `options`, `program`, `known_file` and credentials are ignored.
@@ -71,7 +75,7 @@ class BaseMonitor:
                  program: str | None = None, hung_read_limit: float | None = None, known_file: str | os.PathLike[str] | None = None,
                  api_user: str | None = None, api_password: str | None = None,
                  dcs_user: str | None = None, dcs_password: str | None = None, consul_token: str | None = None,
-                 sql: bool = False, test_write: bool = False) -> None:
+                 sql: bool = False, test_write: bool = False, addresses: Mapping[str, str] | None = None) -> None:
         credentials = Credentials(api_user=api_user, api_password=api_password,
                                   dcs_user=dcs_user, dcs_password=dcs_password, consul_token=consul_token)
         if hung_read_limit is not None and not 0 < hung_read_limit < math.inf:
@@ -83,11 +87,13 @@ class BaseMonitor:
             raise ConfigurationError('options is a string. Use a list, such as ["--user=app"]', "config")
         if sql or test_write:
             options = [*options, "--test-write" if test_write else "--sql"]
+        if addresses:
+            options = [*options, *(f"--address={member}={address}" for member, address in addresses.items())]
         source = None if source is None else os.fspath(source)
         if source and source.startswith(UNIX):
             socket_path(source)
             if list(options) or program:
-                raise ConfigurationError(f"options and program have no effect with {source}. Pass them to the shared `patctl follow`", "config")
+                raise ConfigurationError(f"addresses, options and program have no effect with {source}. Pass them to the shared `patctl follow`", "config")
             if known_file:
                 raise ConfigurationError(f"known_file has no effect with {source}. Pass --known-file to the shared `patctl follow`", "config")
             if credentials:
@@ -160,6 +166,15 @@ class BaseMonitor:
 
     def _forget(self, member: str, scope: str | None, group: int | None) -> Request[bool]:
         return Request("forget", lambda answer: answer["forgotten"], member=member, scope=scope, group=group)
+
+    def _forget_cluster(self, scope: str) -> Request[None]:
+        return Request("forget_cluster", lambda _: None, scope=scope)
+
+    def _get(self, member: str, path: str, scope: str | None, group: int | None) -> Request[Response]:
+        return Request("get", partial(known_fields, Response), member=member, path=path, scope=scope or self._follower.scope, group=group)
+
+    def _wait_for_members(self, count: int, wait: float, scope: str | None, group: int | None) -> Request[None]:
+        return Request("wait", lambda _: None, wait=wait, min_members=count, scope=scope or self._follower.scope, group=group)
 
     def _known(self) -> Request[str]:
         return Request("known", lambda answer: answer["known"])

@@ -21,6 +21,8 @@ class PatroniError(Exception):
 
     kind: ErrorKind | ChangeErrorKind
     delivery: Delivery
+    #: patctl has found a mistake that waiting cannot cure, whatever its kind.
+    _is_incurable = False
 
     def __init__(self, message: str, kind: str = "internal", delivery: str = "not_sent", http_status: int | None = None) -> None:
         super().__init__(message)
@@ -32,7 +34,7 @@ class PatroniError(Exception):
     @property
     def is_lasting(self) -> bool:
         """Whether waiting and retrying are useless, for example because the Monitor is closed or an option is wrong."""
-        return self.kind in LASTING
+        return self.kind in LASTING or self._is_incurable
 
 
 class PatroniTimeout(PatroniError, TimeoutError):
@@ -56,11 +58,13 @@ class ChangeError(PatroniError):
     reason: OutcomeReason | None = None
 
 
-def error_from(fields: Mapping[str, Any]) -> PatroniError:
+def error_from(fields: Mapping[str, Any], *, is_lasting: bool = False) -> PatroniError:
     """Returns the exception for an `error` of patctl."""
     kind = str(fields.get("kind"))
     error_type = {"timeout": PatroniTimeout, "config": ConfigurationError}.get(kind, PatroniError)
-    return error_type(str(fields.get("message")), kind, str(fields.get("delivery")), fields.get("http_status"))
+    error = error_type(str(fields.get("message")), kind, str(fields.get("delivery")), fields.get("http_status"))
+    error._is_incurable = is_lasting
+    return error
 
 
 def change_error_from(fields: Mapping[str, Any]) -> PatroniError:

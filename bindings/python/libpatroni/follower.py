@@ -20,6 +20,7 @@ from .fork import notice_fork, register, registered
 from .greenlets import ProcessEvent, halt_if_inherited
 from .hung_reads import HungReads
 from .kinds import EventKind
+from .lifetimes import Lifetimes
 from .log import log
 from .model import Cluster, Event, Member, Selection, time_from
 from .request import Request
@@ -58,6 +59,7 @@ class Follower:
         self._observes_replicas = False
         #: The number of the process. Each process has its own generations, so connections of earlier ones are stale.
         self.run = 0
+        self.lifetimes = Lifetimes()
         self._reset()
         register(self)
 
@@ -205,12 +207,24 @@ class Follower:
         if is_for_writes:
             self._permission.on_selected((response["scope"], response["group"]))
         return Selection(response["postgres"]["host"], response["postgres"]["port"], response["generation"], Member.from_fields(response["member"]),
-                         response["scope"], response["group"], is_for_writes, self.run)
+                         response["scope"], response["group"], is_for_writes, self.run, self.lifetimes.of(response["scope"]),
+                         response.get("checks_identity", False))
+
+    def identity_check(self, selection: Selection, identifier: str) -> Request[None]:
+        """Returns a request that fails unless a new connection may be used."""
+
+        def read(_: Mapping[str, Any]) -> None:
+            if selection.run != self.run or self._has_run_ended:  # The new process may not know the cluster yet.
+                raise PatroniError("patctl has restarted during the connection attempt", "reset")
+
+        scope, group, target = selection.pool
+        return Request("check_identity", read, scope=scope, group=group, target=target,
+                       postgres={"host": selection.host, "port": selection.port}, system_identifier=identifier)
 
     def is_current(self, selection: Selection) -> bool:
         """Whether a connection is still valid, by the rules in docs/library/follow.md, "A pool"."""
         notice_fork()
-        if self._permission.has_ended(selection):
+        if self._permission.has_ended(selection) or _is_forgotten(selection):
             return False
         cleared = self._cleared.get((*selection.pool, selection.host, selection.port), 0)
         return selection.run == self.run and selection.generation > cleared and not self._has_other_primary(selection)
@@ -230,6 +244,8 @@ class Follower:
     def report(self, selection: Selection, sqlstate: str, generation: int) -> None:
         """Reports an error of a connection. The generation of a failed connection attempt is 0."""
         notice_fork()
+        if _is_forgotten(selection):  # A new cluster can have the same address and generation.
+            return
         scope, group, target = selection.pool
         if selection.run == self.run and not self._has_run_ended:  # A later process does not know this generation.
             with contextlib.suppress(PatroniError):  # This error must not hide the reported one.
@@ -267,6 +283,24 @@ class Follower:
         if closed:
             log(logging.WARNING, "closed %d connections to %s (%s:%d), because %s", len(closed), closed[0].member.name, closed[0].host, closed[0].port,
                 "their writes could be lost" if closed[0].is_for_writes else "it is not responding")
+
+    def _drop_placeholder(self) -> None:
+        """While the source has no cluster, patctl reports an empty one without a name."""
+        nameless = self.clusters.get((None, None))
+        if nameless and not nameless.members:
+            del self.clusters[None, None]
+
+    def _drop_cluster(self, scope: str, group: int | None, *, was_only_cluster: bool) -> None:
+        key = (scope, group)
+        self.clusters.pop(key, None)
+        self.lifetimes.end(scope, was_only_cluster=was_only_cluster)
+        # A cluster that was forgotten just before the source dropped it was found again, and is unknown now.
+        self.clusters = {name: one for name, one in self.clusters.items() if one.kind != "unknown" or self.lifetimes.is_in_use(one.scope)}
+        self._cleared = {server: generation for server, generation in self._cleared.items() if server[:2] != key}
+        self._permission.on_forgotten(key)
+        for watched in self._all(self._watched):
+            if _is_forgotten(watched.selection):
+                watched.cut(f'the cluster "{scope}" was forgotten')
 
     # ---- the thread
 
@@ -346,7 +380,7 @@ class Follower:
             self.last_error = ""
             request = self._requests.get(line["id"])
             if request:
-                request.finish(line["answer"], line["error"] and error_from(line["error"]))
+                request.finish(line["answer"], line["error"] and error_from(line["error"], is_lasting=bool(line.get("is_lasting"))))
         elif kind == "alive":
             self._permission.on_alive(line.get("write_permission"))
         elif self.scope and line["scope"] != self.scope:
@@ -367,7 +401,9 @@ class Follower:
         key = (line["scope"], line["group"])
         self._begin_run()
         with self._lock:
+            is_only_cluster = kind == "forgotten" and self.clusters.keys() == {key}
             if line["cluster"]:
+                self._drop_placeholder()
                 self.clusters[key] = Cluster.from_fields(line["cluster"], *key)
             event = Event(kind, self.clusters.get(key) or Cluster(*key), line["member"], line["why"], time_from(line["at"]))
             if kind in ("writable", "current") and event.cluster.writable:
@@ -375,6 +411,8 @@ class Follower:
                 log(logging.INFO, "%s: %s is the primary", line["scope"], event.cluster.writable)
             elif kind == "not_writable":
                 log(logging.WARNING, "%s: no writable primary: %s", line["scope"], line["why"])
+            elif kind == "forgotten":
+                self._drop_cluster(*key, was_only_cluster=is_only_cluster)
             for subscription in self._all(self._subscriptions):
                 subscription.put(event)
         # The ended process could not report stale connections, so they are compared with the new primary.
@@ -389,6 +427,10 @@ class Follower:
     def _all(self, objects: weakref.WeakSet[Any]) -> list[Any]:
         with self._lock:
             return list(objects)
+
+
+def _is_forgotten(selection: Selection) -> bool:
+    return selection._lifetime.forgotten_scope is not None
 
 
 def _why_cut(selection: Selection) -> str:

@@ -14,6 +14,7 @@ from .base import BaseMonitor
 from .errors import PatroniError
 from .login import is_parameter_error, may_be_full, sqlstate_of_login
 from .model import Selection
+from .pool_selector import RETRY_DELAY, UnconfirmedServer
 from .retry import is_retryable, mark
 from .watched import Watched
 
@@ -120,20 +121,26 @@ def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async
 
 
 def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection], wait: float, connect: Callable[[Selection], T],
-                      operational_error: type[Exception]) -> tuple[Guard, T]:
-    """Opens a connection for a framework. `select` gets the seconds that are left of `wait`. Its errors become an `operational_error`."""
+                      admit: Callable[[Guard, T], None], operational_error: type[Exception],
+                      sleep: Callable[[float], None] = time.sleep) -> tuple[Guard, T]:
+    """Opens a connection for a framework. `select` gets the seconds that are left of `wait`. Its errors become an `operational_error`.
+    `admit` is that of the PoolSelector."""
     deadline, attempts_left = time.monotonic() + wait, ATTEMPTS
     full = set()  # patctl selects a full member again only if there is no other.
     while True:
         try:
             guard = Guard(monitor, select(max(0.0, deadline - time.monotonic())))
         except PatroniError as error:
-            converted = operational_error(str(error))
-            mark(converted, is_temporary=is_retryable(error))
-            raise converted from error
+            raise _converted(error, operational_error) from error
         try:
             with guard.connecting():
-                return guard, connect(guard.selection)
+                connection = connect(guard.selection)
+            admit(guard, connection)
+            return guard, connection
+        except UnconfirmedServer as error:
+            if time.monotonic() >= deadline:
+                raise _converted(error, operational_error) from error
+            sleep(RETRY_DELAY)
         except Exception as error:
             if guard._should_skip(error) and guard.selection.member.name not in full:
                 full.add(guard.selection.member.name)
@@ -142,3 +149,9 @@ def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection]
             # `connecting` has reported the error, so the Monitor waits for the next primary.
             if not attempts_left or not is_retryable(error):
                 raise
+
+
+def _converted(error: PatroniError, error_type: type[Exception]) -> Exception:
+    converted = error_type(str(error))
+    mark(converted, is_temporary=is_retryable(error))
+    return converted

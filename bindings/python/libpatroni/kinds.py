@@ -40,7 +40,7 @@ SourceKind = Literal[
 EventKind = Literal[
     "current", "lock_moved", "lock_lost", "split", "cut", "not_writable", "writable", "member_joined",
     "member_left", "role", "state", "tags", "timeline", "paused", "resumed", "failsafe", "switchover_scheduled",
-    "store_lost", "store_back", "ended", "draining",
+    "store_lost", "store_back", "ended", "draining", "forgotten",
 ]
 #: On what `ClusterStatus.accepts_writes` rests.
 WriteEvidence = Literal["patroni", "login", "test_write"]

@@ -17,6 +17,7 @@ from .kinds import (
     OutcomeKind,
     OutcomeReason,
 )
+from .lifetimes import Lifetime
 from .times import aware_time
 
 if TYPE_CHECKING:
@@ -173,6 +174,9 @@ class Selection:
     is_for_writes: bool = True
     #: The number of the patctl process. Each process starts with new generations.
     run: int = dataclasses.field(default=0, repr=False)
+    _lifetime: Lifetime = dataclasses.field(default_factory=Lifetime, repr=False, compare=False)
+    #: False with an older patctl, a fake cluster or a single server.
+    _checks_identity: bool = dataclasses.field(default=False, repr=False, compare=False)
 
     @property
     def pool(self) -> tuple[str | None, int | None, str]:

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from .atomic_file import replace_file
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
 from .changes import Changes
+from .discovery import Discovery, Response
 from .model import Event, Outcome, Selection
 from .options import ChangeOptions, Command, Target
 from .plan import STOP_LIMIT, BasePlan, Change, report_stop
@@ -70,6 +71,19 @@ class Monitor(BaseMonitor, Changes[Outcome]):
         """Queries every member, and returns the health of each cluster. To decide where to connect, use `select`."""
         return self._wait(self._status(StatusReport.from_fields), QUERY_LIMIT)
 
+    def discover(self, *, scope: str | None = None) -> Discovery:
+        """Lists the members and their addresses as the source has them, like `patctl discover`."""
+        return self._wait(self._record("discover", Discovery.from_fields, scope, None), QUERY_LIMIT)
+
+    def get(self, member: str, path: str, *, scope: str | None = None, group: int | None = None) -> Response:
+        """Sends `GET` to the REST API of one member, like `patctl api`: `get("pg2", "/replica?lag=1MB")`. An HTTP status such as 503 is a
+        result, not an exception. Each call first finds the member in the source."""
+        return self._wait(self._get(member, path, scope, group), QUERY_LIMIT)
+
+    def wait_for_members(self, count: int, *, wait: float = 300.0, scope: str | None = None, group: int | None = None) -> None:
+        """Waits until the cluster has a primary, and at least `count` healthy members including it. PatroniTimeout has the last state."""
+        self._wait(self._wait_for_members(count, wait, scope, group), wait + RESPONSE_MARGIN)
+
     def history(self, *, scope: str | None = None, group: int | None = None) -> History:
         """Returns the past promotions of a cluster."""
         return self._wait(self._record("history", History.from_fields, scope, group), QUERY_LIMIT)
@@ -86,6 +100,11 @@ class Monitor(BaseMonitor, Changes[Outcome]):
         members. The call does not change the cluster, and is safe to repeat. An interrupted call can still take effect.
         """
         return self._wait(self._forget(member, scope, group), QUERY_LIMIT)
+
+    def forget_cluster(self, scope: str) -> None:
+        """Forgets a cluster that you have deleted, so that new pools can use a cluster that is created with this scope. Its existing pools
+        lose their connections, and fail from then on. A cluster that the source still lists is found again."""
+        self._wait(self._forget_cluster(scope), QUERY_LIMIT)
 
     def save_known(self, path: str | os.PathLike[str]) -> None:
         """Saves what the Monitor remembers about the members, for `known_file`. Replaces the file atomically, with mode 0600, or raises

@@ -31,6 +31,7 @@ from .guard import CONNECT_TIMEOUT, SELECT_WAIT, Guard, check_arguments
 from .login import is_parameter_error, is_wrong_password
 from .monitor import Monitor
 from .options import SelectOptions
+from .pool_selector import RETRY_DELAY, PoolSelector, UnconfirmedServer
 from .retry import is_retryable, mark
 from .statement_errors import handle_error
 
@@ -54,7 +55,7 @@ class Route:
     """Selects the member for each connection of one pool."""
 
     monitor: Any
-    select: Mapping[str, Any]
+    selector: PoolSelector
     pool: weakref.ref[Any]
     #: The error of the last connection attempt, or "".
     last_error: str = ""
@@ -111,15 +112,9 @@ class Route:
             self.is_lasting = not self.has_connections()
         self.is_cancelled = isinstance(error, PatroniError) and error.kind == "cancelled"
 
-    @contextlib.contextmanager
-    def connecting(self, guard: Guard) -> Iterator[None]:
-        """Stores the result of an attempt to connect, for the clients that wait for the pool."""
-        try:
-            with guard.connecting():
-                yield
-        except Exception as error:
-            self.fail(error)
-            raise
+    def succeed(self, connection: object) -> None:
+        """Records a new connection."""
+        self.opened[id(connection)] = connection
         self.last_error, self.is_lasting, self.waiting_since = "", False, None
 
     @contextlib.contextmanager
@@ -152,24 +147,19 @@ class Connection(psycopg.Connection[Any]):
         """Like in psycopg, to the member that `route` selects."""
         while True:
             try:
-                guard = Guard(route.monitor, route.monitor.select(**route.select, wait=SELECT_WAIT))
+                guard = Guard(route.monitor, route.selector.select(SELECT_WAIT))
+                with guard.connecting():
+                    made = super().connect(conninfo, **route.parameters(guard, conninfo, kwargs))
+                route.selector.admit(guard, made)
                 break
-            except PatroniError as error:
+            except Exception as error:
                 route.fail(error)
                 _fail_clients(route)
-                if route.is_over():
+                if not isinstance(error, PatroniError) or route.is_over():
                     raise
-                if not isinstance(error, PatroniTimeout):
-                    time.sleep(SELECT_WAIT)
-        try:
-            with route.connecting(guard):
-                made = super().connect(conninfo, **route.parameters(guard, conninfo, kwargs))
-        except Exception:
-            _fail_clients(route)
-            raise
+                time.sleep(_delay_after(error))
         made.guard = guard
-        guard.watch(made.fileno())
-        route.opened[id(made)] = made
+        route.succeed(made)
         return made
 
     def wait(self, *args: Any, **kwargs: Any) -> Any:
@@ -191,24 +181,19 @@ class AsyncConnection(psycopg.AsyncConnection[Any]):
         """Like `Connection.connect`."""
         while True:
             try:
-                guard = Guard(route.monitor, await route.monitor.select(**route.select, wait=SELECT_WAIT))
+                guard = Guard(route.monitor, await route.selector.select_async(SELECT_WAIT))
+                with guard.connecting():
+                    made = await super().connect(conninfo, **route.parameters(guard, conninfo, kwargs))
+                await route.selector.admit_async(guard, made)
                 break
-            except PatroniError as error:
+            except Exception as error:
                 route.fail(error)
                 await _fail_async_clients(route)
-                if route.is_over():
+                if not isinstance(error, PatroniError) or route.is_over():
                     raise
-                if not isinstance(error, PatroniTimeout):
-                    await asyncio.sleep(SELECT_WAIT)
-        try:
-            with route.connecting(guard):
-                made = await super().connect(conninfo, **route.parameters(guard, conninfo, kwargs))
-        except Exception:
-            await _fail_async_clients(route)
-            raise
+                await asyncio.sleep(_delay_after(error))
         made.guard = guard
-        guard.watch(made.fileno())
-        route.opened[id(made)] = made
+        route.succeed(made)
         return made
 
     async def wait(self, *args: Any, **kwargs: Any) -> Any:
@@ -327,7 +312,7 @@ def _route(monitor: Any, select: Mapping[str, Any] | None, pool: object, *, is_a
     if select and "wait" in select:
         raise TypeError("select: leave out 'wait', because the `timeout` of the pool limits how long its clients wait")
     check_arguments(monitor, select or {}, is_async=is_async)
-    return Route(monitor, select or {}, weakref.ref(pool))
+    return Route(monitor, PoolSelector(monitor, select or {}), weakref.ref(pool))
 
 
 def _with_route(given: Any, route: Route) -> Any:
@@ -343,6 +328,12 @@ def _with_route(given: Any, route: Route) -> Any:
         return when_done(made) if inspect.isawaitable(made) else {**made, "route": route}
 
     return parameters
+
+
+def _delay_after(error: PatroniError) -> float:
+    if isinstance(error, PatroniTimeout):
+        return 0.0
+    return RETRY_DELAY if isinstance(error, UnconfirmedServer) else SELECT_WAIT
 
 
 def _time_left(deadline: float, route: Route) -> float:

@@ -37,7 +37,7 @@ class Request(Generic[T]):
     @property
     def is_cancelled(self) -> bool:
         """Whether the caller has cancelled the request while patctl is still working on it."""
-        return self.is_sent and self._fields["ask"] in ("select", "prepare", "execute") and self.future.cancelled()
+        return self.is_sent and self._fields["ask"] in ("select", "wait", "prepare", "execute") and self.future.cancelled()
 
     def finish(self, response: Mapping[str, Any] | None, error: PatroniError | None) -> None:
         """Completes the future, unless it was cancelled."""

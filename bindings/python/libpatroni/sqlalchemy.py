@@ -15,13 +15,16 @@ the next primary.
 
 from __future__ import annotations
 
+import asyncio
+import time
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import create_engine, event, exc
 from sqlalchemy.util import await_only
 
 from .errors import sqlstate_of
-from .guard import CONNECT_TIMEOUT, WAIT, check_arguments, connect_to_member
+from .guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
+from .pool_selector import PoolSelector
 from .statement_errors import handle_error, is_in_transaction
 
 if TYPE_CHECKING:
@@ -53,12 +56,23 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         raise TypeError("an engine with creator=, async_creator= or pool= opens its own connections, so it cannot follow a cluster. "
                         "Pass the connection parameters in the URL or in connect_args.")
 
-    selector: dict[str, Any] = dict(select)
-    wait = selector.pop("wait", WAIT)
+    selector = PoolSelector(monitor, select)
+    wait = select.get("wait", WAIT)
 
     def select_member(seconds: float) -> Selection:
-        selection: Any = monitor.select(**selector, wait=seconds)
-        return await_only(selection) if engine.dialect.is_async else selection
+        return await_only(selector.select_async(seconds)) if engine.dialect.is_async else selector.select(seconds)
+
+    def admit(guard: Guard, connection: Any) -> None:
+        if engine.dialect.is_async:
+            await_only(selector.admit_async(guard, connection.driver_connection))
+        else:
+            selector.admit(guard, connection)
+
+    def sleep(seconds: float) -> None:
+        if engine.dialect.is_async:
+            await_only(asyncio.sleep(seconds))
+        else:
+            time.sleep(seconds)
 
     @event.listens_for(engine, "do_connect")
     def connect(dialect: Any, record: Any, arguments: Any, parameters: dict[str, Any]) -> Any:
@@ -68,9 +82,7 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
                 return dialect.connect(*arguments, **{"timeout": CONNECT_TIMEOUT, **parameters, "host": selection.host, "port": selection.port})
             return dialect.connect(*arguments, **{"connect_timeout": CONNECT_TIMEOUT, **parameters, **selection.parameters})
 
-        guard, connection = connect_to_member(monitor, select_member, wait, connect_to, dialect.loaded_dbapi.OperationalError)
-        inner = getattr(connection, "driver_connection", connection)
-        guard.watch((inner._transport.get_extra_info("socket") if is_asyncpg else inner).fileno())
+        guard, connection = connect_to_member(monitor, select_member, wait, connect_to, admit, dialect.loaded_dbapi.OperationalError, sleep)
         record.info[KEY] = guard
         return connection
 

@@ -65,7 +65,7 @@ class FakeCluster:
     """A cluster whose first member is the primary. Pass `source` to a Monitor or an AsyncMonitor, and close the cluster or use it in `with`.
 
     Each function returns when all Monitors of this process have seen its change. `select` returns the first matching member. Status, history,
-    configuration and changes are not supported.
+    configuration, `discover`, `get`, `wait_for_members` and changes are not supported.
 
     `address` is the host and port of your test database, for all members or by member name. Pools then open real connections, and a failover
     closes them. That database does not become read-only or hung. The default is 127.0.0.1 with the ports 1, 2 and so on.
@@ -286,9 +286,19 @@ class FakeCluster:
                     client.fail(number, "cancelled", "the question was cancelled")
             elif ask in ("report", "observe"):
                 client.send("answer", id=number, answer={})
+            elif ask == "forget_cluster":
+                self._forget(client, question["scope"])
+                client.send("answer", id=number, answer={})
             else:
                 client.fail(number, "unsupported", f"a FakeCluster does not support {ask}")
         return bool(text)
+
+    def _forget(self, client: Client, scope: str) -> None:
+        """The cluster still exists, so it is found again."""
+        if scope == self._scope:
+            client.generations.clear()
+            client.send("forgotten", scope=scope, cluster=Cluster())
+            client.send("current", scope=scope, cluster=self._cluster())
 
     def _answer_selects(self) -> None:
         for client in self._clients:

@@ -36,6 +36,10 @@ class WritePermission:
         if cluster in self._ends:
             self.on_selected(cluster)
 
+    def on_forgotten(self, cluster: Hashable) -> None:
+        self._followed.discard(cluster)
+        self._ends.pop(cluster, None)
+
     def on_process_ended(self) -> None:
         self._followed.clear()
 

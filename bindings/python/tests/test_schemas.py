@@ -11,7 +11,7 @@ from collections.abc import Mapping
 import pytest
 from conftest import REPOSITORY
 
-from libpatroni import Config, History, Monitor, Outcome, StatusReport
+from libpatroni import Config, Discovery, History, Monitor, Outcome, StatusReport
 
 sys.path.insert(0, str(REPOSITORY / "tests" / "docs"))
 
@@ -42,7 +42,8 @@ def compare(hint, schema, root, where):
 
 
 @pytest.mark.skipif(sys.version_info < (3, 10), reason="Python 3.9 cannot evaluate the annotations")
-@pytest.mark.parametrize(("kind", "name"), [(StatusReport, "status"), (History, "history"), (Config, "config"), (Outcome, "follow")])
+@pytest.mark.parametrize(("kind", "name"), [(StatusReport, "status"), (History, "history"), (Config, "config"), (Outcome, "follow"),
+                                            (Discovery, "discover")])
 def test_a_type_matches_its_schema(kind, name):
     root = schema_of(name)
     compare(kind, root["$defs"]["result"] if name == "follow" else root, root, name)
@@ -61,6 +62,7 @@ def test_the_answers_match_the_schemas(simulator, patctl):
         for answer, schema in ((ask("execute", command=["switchover"])["result"], follow["result"]),
                                (ask("execute", command=["failover"])["failure"], follow["failure"]),
                                (ask("forget", member="pg3"), follow["forget"]), (ask("known"), follow["known"]),
+                               (ask("get", member="pg3", path="/"), follow["get"]), (ask("discover"), schema_of("discover")),
                                (ask("history"), schema_of("history")), (ask("config"), schema_of("config"))):
             assert (errors(answer, schema), answer.keys()) == ([], schema["properties"].keys())
     with Monitor("postgres://localhost") as monitor:

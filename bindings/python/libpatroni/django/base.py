@@ -20,6 +20,7 @@ from ..errors import ConfigurationError
 from ..guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
 from ..model import Selection
 from ..monitor import Monitor
+from ..pool_selector import PoolSelector
 from ..statement_errors import handle_error, is_in_transaction
 
 #: By their arguments. Django has one DatabaseWrapper for each thread and database.
@@ -94,16 +95,16 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     def select_member(self, wait: float = WAIT) -> Selection:
         """Returns the member for a new connection."""
-        monitor: Monitor = self.monitor
-        return monitor.select(**{**self._selector, "wait": wait})
+        selector: PoolSelector = self._pool_selector
+        return selector.select(wait)
 
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
         connect = super().get_new_connection
         self.guard = None
         guard, connection = connect_to_member(
             self.monitor, self.select_member, self._selector.get("wait", WAIT),
-            lambda selection: connect({"connect_timeout": CONNECT_TIMEOUT, **conn_params, **selection.parameters}), self.Database.OperationalError)
-        guard.watch(connection.fileno())
+            lambda selection: connect({"connect_timeout": CONNECT_TIMEOUT, **conn_params, **selection.parameters}),
+            self._pool_selector.admit, self.Database.OperationalError)
         self.guard = guard
         return connection
 
@@ -116,6 +117,10 @@ class DatabaseWrapper(base.DatabaseWrapper):
             self.close()
         else:
             super().close_if_unusable_or_obsolete()
+
+    @cached_property
+    def _pool_selector(self) -> PoolSelector:
+        return PoolSelector(self.monitor, self._selector)
 
     @property
     def _selector(self) -> dict[str, Any]:

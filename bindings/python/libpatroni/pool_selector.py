@@ -1,0 +1,104 @@
+"""What all pools do with the Monitor for a new connection: select a member, and check which server has responded."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING, Any
+
+from .errors import PatroniError
+from .identity import read_async_identifier, read_identifier
+from .model import Selection
+
+if TYPE_CHECKING:
+    from .guard import Guard
+
+#: Seconds to wait for patctl, which needs up to 3.
+CHECK_LIMIT = 5.0
+#: Seconds before the next selection after an UnconfirmedServer.
+RETRY_DELAY = 0.1
+
+
+class UnconfirmedServer(PatroniError):
+    """patctl has not confirmed that a connection has reached the cluster. Select again, and report nothing."""
+
+
+class PoolSelector:
+    """Belongs to one pool, and to one cluster. `arguments` are those of `Monitor.select`. The async functions need an AsyncMonitor."""
+
+    def __init__(self, monitor: Any, arguments: Mapping[str, Any]) -> None:
+        self.monitor = monitor
+        self._arguments = dict(arguments)
+        self._lifetime = monitor._follower.lifetimes.of(arguments.get("scope"))
+        #: Why the last connection was not confirmed, or "".
+        self._rejection = ""
+
+    def select(self, wait: float) -> Selection:
+        """Like `Monitor.select`. Raises PatroniError (not_found) after the cluster was forgotten."""
+        with self._selecting():
+            selection = self.monitor.select(**{**self._arguments, "wait": wait})
+        return self._bind(selection)
+
+    async def select_async(self, wait: float) -> Selection:
+        """Like `select`."""
+        with self._selecting():
+            selection = await self.monitor.select(**{**self._arguments, "wait": wait})
+        return self._bind(selection)
+
+    def admit(self, guard: Guard, connection: Any) -> None:
+        """Watches a new connection, and checks its server. Otherwise closes it, and raises UnconfirmedServer or an error of the driver."""
+        with contextlib.ExitStack() as on_error:
+            on_error.callback(connection.close)
+            guard.watch(connection.fileno())
+            if guard.selection._checks_identity:
+                with guard.connecting():
+                    identifier = read_identifier(connection)
+                with self._confirming():
+                    self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
+            on_error.pop_all()
+
+    async def admit_async(self, guard: Guard, connection: Any) -> None:
+        """Like `admit`, for psycopg and asyncpg."""
+        with contextlib.ExitStack() as on_error:
+            if hasattr(connection, "pgconn"):
+                on_error.callback(connection.pgconn.finish)
+                guard.watch(connection.fileno())
+            elif not connection.is_closed():
+                on_error.callback(connection.terminate)
+                guard.watch(connection._transport.get_extra_info("socket").fileno())
+            if guard.selection._checks_identity:
+                with guard.connecting():
+                    identifier = await read_async_identifier(connection)
+                with self._confirming():
+                    await self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
+            on_error.pop_all()
+
+    @contextlib.contextmanager
+    def _selecting(self) -> Iterator[None]:
+        self._refuse_if_forgotten()
+        try:
+            yield
+        except PatroniError as error:
+            self._refuse_if_forgotten()
+            if self._rejection not in error.message:
+                error.message += f"\n  the last connection attempt failed: {self._rejection}"
+                error.args = (error.message,)
+            raise
+        self._refuse_if_forgotten()
+
+    @contextlib.contextmanager
+    def _confirming(self) -> Iterator[None]:
+        try:
+            yield
+        except PatroniError as error:
+            self._rejection = error.message
+            raise UnconfirmedServer(error.message, "conflict") from error
+        self._rejection = ""
+
+    def _bind(self, selection: Selection) -> Selection:
+        self._lifetime = selection._lifetime
+        return selection
+
+    def _refuse_if_forgotten(self) -> None:
+        if scope := self._lifetime.forgotten_scope:
+            raise PatroniError(f'the cluster "{scope}" of this pool was forgotten. Create a new pool', "not_found")

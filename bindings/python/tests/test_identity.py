@@ -1,0 +1,124 @@
+"""Every pool checks the server of a new connection, with real servers."""
+
+import concurrent.futures
+import contextlib
+
+import pytest
+import test_statement_errors as pools
+from conftest import wait_for
+from test_statement_errors import LOGIN, Client, error_of, psycopg
+
+from libpatroni import Monitor, is_retryable
+from libpatroni.psycopg_pool import AsyncConnectionPool, ConnectionPool
+
+NAME = "SELECT current_setting('cluster_name')"
+
+
+class AsyncPsycopg:
+    is_async = True
+
+    def __init__(self, monitor, login, run):
+        self.run = run
+        self.pool = AsyncConnectionPool(monitor, kwargs=login, min_size=1, open=False)
+        run(self.pool.open())
+
+    @contextlib.contextmanager
+    def lend(self):
+        connection = self.run(self.pool.getconn(30))
+        assert connection.info.transaction_status == psycopg.pq.TransactionStatus.IDLE
+        try:
+            yield lambda statement: self.run(self.run(connection.execute(statement)).fetchone())[0]
+        finally:
+            self.run(self.pool.putconn(connection))
+
+    def close(self):
+        self.run(self.pool.close())
+
+
+KINDS = [pools.Psycopg, AsyncPsycopg, pools.Asyncpg, pools.PsycopgEngine, pools.Psycopg2Engine, pools.AsyncpgEngine, pools.Django]
+
+
+@pytest.fixture(scope="module")
+def primary():
+    from lab import cluster, parts, workspace
+    from lab.etcd import Etcd
+
+    try:
+        folder = workspace.Workspace("identity")
+        etcd = Etcd(folder).start()
+        members = cluster.modern_cluster(folder, etcd, size=1, dcs_extra="    ttl: 900\n").start()
+    except parts.Missing as reason:
+        pytest.skip(str(reason))
+    member = members.primary()
+    member.source = f"etcd3://{etcd.address}"
+    member.sql("CREATE USER refused PASSWORD 'super-pass'; REVOKE EXECUTE ON FUNCTION pg_control_system FROM PUBLIC")
+    yield member
+    members.stop()
+    etcd.stop()
+    folder.remove()
+
+
+@pytest.fixture(params=KINDS)
+def client(request, primary, patctl):
+    with contextlib.closing(Client(request.param, primary.source, patctl)) as made:
+        yield made
+
+
+def name_of(pool):
+    with pool.lend() as execute:
+        return execute(NAME)
+
+
+def record_identifiers(monitor):
+    identifiers, check = set(), monitor._follower.identity_check
+    monitor._follower.identity_check = lambda selection, identifier: identifiers.add(identifier) or check(selection, identifier)
+    return identifiers
+
+
+def test_a_server_may_refuse_the_query(client):
+    identifiers = record_identifiers(client.monitor)
+    assert name_of(client.open(user="refused")) == "demo"
+    assert (identifiers, client.reports) == ({""}, [])
+
+
+def test_the_factories_of_the_program_do_not_matter(primary, patctl):
+    def no_rows(_):
+        raise AssertionError
+
+    with Monitor(primary.source, program=patctl) as monitor:
+        identifiers = record_identifiers(monitor)
+        login = {**LOGIN, "row_factory": no_rows, "cursor_factory": no_rows, "prepare_threshold": 0}
+        with ConnectionPool(monitor, kwargs=login, select={"target": "replica"}, min_size=1, open=True) as pool, pool.connection() as connection:
+            assert connection.info.transaction_status == psycopg.pq.TransactionStatus.IDLE
+    assert identifiers == {primary.status()["database_system_identifier"]}
+
+
+def test_only_new_pools_continue_after_forget_cluster(client):
+    old = client.open()
+    assert name_of(old) == "demo"
+    forgetting = client.monitor.forget_cluster("demo")
+    if client.kind.is_async:
+        client.loop.run_until_complete(forgetting)
+    assert name_of(client.open()) == "demo"
+    error = error_of(old, NAME)
+    assert "was forgotten" in str(error) and not is_retryable(error)
+
+
+def test_no_pool_uses_another_cluster_at_the_same_port(primary, patctl):
+    from lab.port_swap import swapped
+
+    with contextlib.ExitStack() as stack:
+        lanes = []
+        for kind in KINDS:  # Each has its own thread, because they wait for their timeouts.
+            thread = stack.enter_context(concurrent.futures.ThreadPoolExecutor(1))
+            client = Client(kind, primary.source, patctl)
+            stack.callback(thread.submit, client.close)
+            pool = thread.submit(client.open).result()
+            assert thread.submit(name_of, pool).result() == "demo"
+            lanes.append((thread, client, pool))
+        with swapped(primary):
+            for attempt in [thread.submit(error_of, pool, NAME) for thread, _, pool in lanes]:
+                assert "system identifier" in str(attempt.result()) and is_retryable(attempt.result())
+            assert not any(client.reports for _, client, _ in lanes)
+        for thread, _, pool in lanes:
+            wait_for(lambda thread=thread, pool=pool: not thread.submit(name_of, pool).exception(), 120)
