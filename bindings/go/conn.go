@@ -74,7 +74,7 @@ func (c *conn) connect(ctx context.Context, connector driver.Connector) (err err
 	return err
 }
 
-// loginError is the error of a context that ended during a login.
+// loginError is the error of a context or a connection that ended during a login.
 type loginError struct{ cause error }
 
 func (e loginError) Error() string { return e.cause.Error() + " while logging in" }

@@ -28,12 +28,12 @@ const (
 // Stale connections are never handed out. If writes could be lost, a connection is closed even in the middle of a statement, which then fails
 // with ErrReset and may or may not have been carried out.
 type Connector struct {
-	watcher *Watcher
-	open    func(dsn string) (driver.Connector, error)
-	driver  driver.Driver
-	dsn     string
-	target  Target
-	options []SelectOption
+	watcher  *Watcher
+	open     func(dsn string) (driver.Connector, error)
+	driver   driver.Driver
+	dsn      string
+	target   Target
+	selector *PoolSelector
 
 	mu      sync.Mutex
 	waiting map[*context.CancelFunc]struct{} // The running calls of Connect.
@@ -44,13 +44,14 @@ type Connector struct {
 func NewConnector[C driver.Connector](
 	watcher *Watcher, open func(dsn string) (C, error), dsn string, target Target, options ...SelectOption,
 ) (*Connector, error) {
-	c := &Connector{watcher: watcher, dsn: dsn, target: target, options: options, waiting: map[*context.CancelFunc]struct{}{}}
+	c := &Connector{watcher: watcher, dsn: dsn, target: target, waiting: map[*context.CancelFunc]struct{}{}}
 	c.open = func(dsn string) (driver.Connector, error) { return open(dsn) }
 	first, err := c.connectorFor("localhost", 5432)
 	if err != nil {
 		return nil, err
 	}
 	c.driver = first.Driver()
+	c.selector = watcher.NewPoolSelector(target, options...)
 	return c, nil
 }
 
@@ -94,17 +95,18 @@ func (c *Connector) connect(ctx context.Context) (driver.Conn, error) {
 	}
 	full := map[Address]bool{} // patctl selects a full member again only if there is no other.
 	for {
-		selection, err := c.watcher.Select(ctx, c.target, c.options...)
+		selection, err := c.selector.Select(ctx)
 		if err != nil {
 			return nil, err
 		}
 		start := time.Now()
 		connection, err := c.dial(ctx, selection)
 		if err == nil {
-			if c.watcher.IsCurrent(selection) {
+			err = c.checkIdentity(ctx, connection)
+			if err == nil && c.watcher.IsCurrent(selection) {
 				return connection, nil
 			}
-			connection.Close() // It has become stale in the meantime.
+			connection.Close() // Its server is unconfirmed, or it has become stale in the meantime.
 		} else {
 			if ctx.Err() == nil || time.Since(start) >= minLoginTime(selection) {
 				selection.Generation = 0
@@ -136,7 +138,7 @@ func (c *Connector) connectorFor(host string, port int) (driver.Connector, error
 	return c.open(address)
 }
 
-func (c *Connector) dial(ctx context.Context, selection Selection) (driver.Conn, error) {
+func (c *Connector) dial(ctx context.Context, selection Selection) (*conn, error) {
 	connector, err := c.connectorFor(selection.Host, selection.Port)
 	if err != nil {
 		return nil, err
@@ -153,6 +155,17 @@ func (c *Connector) dial(ctx context.Context, selection Selection) (driver.Conn,
 		return nil, err
 	}
 	return made, nil
+}
+
+// checkIdentity does not report a slow query, which may be waiting in the queue of a pooler.
+func (c *Connector) checkIdentity(ctx context.Context, connection *conn) error {
+	return c.selector.CheckIdentity(ctx, connection.selection, func(query string) (string, error) {
+		value, err := connection.queryValue(ctx, query)
+		if err != nil && ctx.Err() == nil {
+			c.watcher.ReportError(connection.selection, err)
+		}
+		return value, err
+	})
 }
 
 // minLoginTime returns the time after which a failed login is reported as an error of the member. A shorter attempt only shows that the caller had

@@ -110,6 +110,7 @@ const (
 	EventStoreBack           EventKind = "store_back"
 	EventEnded               EventKind = "ended"
 	EventDraining            EventKind = "draining"
+	EventForgotten           EventKind = "forgotten"
 )
 
 func (k EventKind) Value() EventKind { return k }

@@ -61,7 +61,8 @@ type Error struct {
 	HTTPStatus int      `json:"http_status"` // 0 without an HTTP response.
 	Reason     string   `json:"reason"`      // Of a change: a value from include/patroni/outcome.hpp, such as "candidate_unknown".
 
-	cause error // The failure of a change that the end of its context has stopped.
+	isLasting bool  // patctl has found a mistake that waiting cannot cure, whatever its Kind.
+	cause     error // The failure of a change that the end of its context has stopped.
 }
 
 // Unwrap returns the failure of a change that the end of its context has stopped, or nil.
@@ -85,6 +86,9 @@ func CutError(selection Selection) error {
 	message := "the connection was closed, because writes to " + selection.Member.Name + " could be lost"
 	if !selection.pool.isForWrites {
 		message = "the connection was closed, because " + selection.Member.Name + " is not responding"
+	}
+	if selection.cluster.hasEnded() {
+		message = "the connection was closed, because its cluster was forgotten"
 	}
 	return &Error{Kind: ErrReset, Message: message, Delivery: MayHaveBeenSent}
 }

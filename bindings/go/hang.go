@@ -36,6 +36,7 @@ type HangGuard struct {
 }
 
 type probeKey struct {
+	cluster  clusterKey
 	address  string
 	interval time.Duration
 }
@@ -54,7 +55,7 @@ func (w *Watcher) NewHangGuard(selection Selection, dial func(context.Context) (
 		return nil
 	}
 	address, interval := net.JoinHostPort(selection.Host, strconv.Itoa(selection.Port)), selection.maxHang/2
-	last, _ := w.probes.LoadOrStore(probeKey{address, interval}, new(lastProbe))
+	last, _ := w.probes.LoadOrStore(probeKey{selection.pool.clusterKey, address, interval}, new(lastProbe))
 	if dial == nil {
 		dial = func(ctx context.Context) (net.Conn, error) { return new(net.Dialer).DialContext(ctx, "tcp", address) }
 	}

@@ -32,7 +32,9 @@ func (w *Watcher) logEvent(event Event) {
 func (w *Watcher) logLost(lost []*session) {
 	counts := map[poolKey]int{}
 	for _, s := range lost {
-		counts[s.selection.pool]++
+		if !s.selection.cluster.hasEnded() { // Otherwise the program has asked for it.
+			counts[s.selection.pool]++
+		}
 	}
 	for _, s := range lost {
 		if count := counts[s.selection.pool]; count > 0 {

@@ -262,6 +262,7 @@ func (p *process) send(ctx context.Context, r request) (line, bool, error) {
 	select {
 	case received := <-answer:
 		if received.Error != nil {
+			received.Error.isLasting = received.IsLasting
 			return line{}, true, received.Error
 		}
 		return received, true, nil
@@ -276,7 +277,7 @@ func (p *process) send(ctx context.Context, r request) (line, bool, error) {
 			return received, true, stoppedError(ctx, received)
 		}
 		delivery = MayHaveBeenSent
-	} else if r.Ask == "select" || r.Ask == "prepare" {
+	} else if r.Ask == "select" || r.Ask == "wait" || r.Ask == "prepare" {
 		select {
 		case p.requests <- cancel:
 		default: // It ends with its own timeout.

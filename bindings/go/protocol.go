@@ -22,6 +22,7 @@ type line struct {
 	Answer  json.RawMessage `json:"answer"`
 	Error   *Error          `json:"error"`
 
+	IsLasting       bool     `json:"is_lasting"`
 	WritePermission *float64 `json:"write_permission"` // Seconds.
 }
 
@@ -50,8 +51,24 @@ type request struct {
 	SQLState    string            `json:"sqlstate,omitempty"`
 	Command     []string          `json:"command,omitempty"`
 	Replicas    *bool             `json:"replicas,omitempty"`
+	Path        string            `json:"path,omitempty"`
+	MinMembers  int               `json:"min_members,omitempty"`
+
+	SystemIdentifier string `json:"system_identifier,omitempty"`
 
 	maxHang time.Duration // Not sent.
+}
+
+// requestAbout names the pool and the server of a connection.
+func requestAbout(ask string, selection Selection) request {
+	r := request{Ask: ask, Target: Replica, Scope: selection.pool.scope, Postgres: &Address{selection.Host, selection.Port}}
+	if selection.pool.isForWrites {
+		r.Target = Primary
+	}
+	if selection.pool.group >= 0 {
+		r.Group = &selection.pool.group
+	}
+	return r
 }
 
 // observeRequest has the ID 0, for which no caller waits. So the error of an older patctl is ignored.

@@ -62,7 +62,7 @@ func classify(err error, isLogin bool) errorClass {
 		switch {
 		case typed.Delivery == MayHaveBeenSent:
 			return lost
-		case typed.Delivery == NotSent && !slices.Contains(lastingKinds, typed.Kind):
+		case typed.Delivery == NotSent && !typed.isLasting && !slices.Contains(lastingKinds, typed.Kind):
 			return notCommitted
 		}
 		return otherError

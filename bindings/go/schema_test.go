@@ -29,7 +29,7 @@ func TestTypesMatchTheSchemas(t *testing.T) {
 		value            any
 	}{
 		{"status", "", Status{}}, {"history", "", History{}}, {"config", "", Config{}},
-		{"follow", "result", ChangeResult{}}, {"follow", "failure", Error{}},
+		{"follow", "result", ChangeResult{}}, {"follow", "failure", Error{}}, {"follow", "get", Response{}}, {"discover", "", Discovery{}},
 	} {
 		text, err := os.ReadFile("../../docs/schema/" + one.file + "-1.json")
 		if os.IsNotExist(err) {

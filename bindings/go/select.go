@@ -77,6 +77,9 @@ type Selection struct {
 	run     uint64 // The number of the process. Each process has its own generations.
 	pool    poolKey
 	maxHang time.Duration
+	cluster *lifetime
+
+	checksIdentity bool // False with an older patctl, a fake cluster or a single server.
 }
 
 const (
@@ -106,10 +109,34 @@ func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOp
 		ctx, cancel = context.WithTimeout(ctx, defaultWait)
 		defer cancel()
 	}
+	for {
+		forgotten := w.forgotten.Load()
+		selection, err := w.selectOnce(ctx, r)
+		if err != nil || w.adopt(&selection, forgotten) {
+			return selection, err
+		}
+	}
+}
+
+// adopt returns false if a cluster was forgotten during the selection. It may have been the selected one.
+func (w *Watcher) adopt(selection *Selection, forgottenBefore uint64) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.forgotten.Load() != forgottenBefore {
+		return false
+	}
+	selection.cluster = w.lifetimeOf(selection.Scope)
+	if selection.pool.isForWrites {
+		w.permission.onSelected(selection.pool.clusterKey)
+	}
+	return true
+}
+
+func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) {
 	answer, run, err := w.ask(ctx, r, true)
 	var failure *Error
 	if errors.As(err, &failure) && failure.Delivery == MayHaveBeenSent { // No statement has reached a server.
-		err = &Error{Kind: failure.Kind, Message: failure.Message, Delivery: NotSent}
+		err = &Error{Kind: failure.Kind, Message: failure.Message, Delivery: NotSent, isLasting: failure.isLasting}
 	}
 	if err != nil {
 		return Selection{}, err
@@ -120,6 +147,8 @@ func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOp
 		Postgres   Address `json:"postgres"`
 		Generation uint64  `json:"generation"`
 		Member     Member  `json:"member"`
+
+		ChecksIdentity bool `json:"checks_identity"`
 	}
 	if err := json.Unmarshal(answer.Answer, &selected); err != nil || selected.Postgres.Host == "" {
 		return Selection{}, &Error{Kind: ErrProtocol, Message: "patctl follow returned no address", Delivery: Answered}
@@ -127,14 +156,9 @@ func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOp
 	if w.isOtherCluster(selected.Scope) {
 		return Selection{}, w.otherClusterError(selected.Scope)
 	}
-	if target == Primary {
-		w.mu.Lock()
-		w.permission.onSelected(keyOf(selected.Scope, selected.Group))
-		w.mu.Unlock()
-	}
 	return Selection{
 		Host: selected.Postgres.Host, Port: selected.Postgres.Port, Generation: selected.Generation, Member: selected.Member,
-		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), target == Primary, selected.Postgres},
-		maxHang: r.maxHang,
+		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), r.Target == Primary, selected.Postgres},
+		maxHang: r.maxHang, checksIdentity: selected.ChecksIdentity,
 	}, nil
 }

@@ -40,6 +40,9 @@ func (w *Watcher) IsCurrent(selection Selection) bool {
 
 // isLostInUse is called with the lock held.
 func (w *Watcher) isLostInUse(selection Selection) bool {
+	if selection.cluster.hasEnded() {
+		return true
+	}
 	if selection.run == w.run && selection.Generation <= w.cleared[selection.pool].inUse {
 		return true
 	}
@@ -123,7 +126,7 @@ func (w *Watcher) clear(received line) {
 // ignored, such as 08001 from a foreign server, and so is a rejected login.
 func (w *Watcher) ReportError(selection Selection, err error) {
 	state, isKnown := stateOf(err, selection.Generation != 0)
-	if !isKnown {
+	if !isKnown || selection.cluster.hasEnded() { // A new cluster can have the same address and generation.
 		return
 	}
 	w.mu.Lock()
@@ -132,16 +135,8 @@ func (w *Watcher) ReportError(selection Selection, err error) {
 	if process == nil || !isRunning || (selection.run != process.number && selection.Generation != 0) {
 		return
 	}
-	r := request{
-		ID: w.lastID.Add(1), Ask: "report", Target: Replica, Scope: selection.pool.scope,
-		Postgres: &Address{selection.Host, selection.Port}, Generation: &selection.Generation, SQLState: state,
-	}
-	if selection.pool.isForWrites {
-		r.Target = Primary
-	}
-	if selection.pool.group >= 0 {
-		r.Group = &selection.pool.group
-	}
+	r := requestAbout("report", selection)
+	r.ID, r.Generation, r.SQLState = w.lastID.Add(1), &selection.Generation, state
 	select {
 	case process.requests <- r:
 	default: // The queue is full of other reports.

@@ -14,7 +14,7 @@ func socketPath(source string, settings watchSettings) (string, error) {
 	case !strings.HasPrefix(path, "/"):
 		return "", &Error{Kind: ErrConfig, Message: source + ": the path is not absolute. Use the form unix:/PATH", Delivery: NotSent}
 	case settings.program != "" || len(settings.arguments) > 0:
-		message := "Program and Arguments do not apply to the source " + source + ". Pass the options to patctl follow --listen instead"
+		message := "Addresses, Program and Arguments do not apply to the source " + source + ". Pass the options to patctl follow --listen instead"
 		return "", &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
 	case settings.knownFile != "":
 		message := "KnownFile does not apply to the source " + source + ". Pass --known-file to patctl follow --listen instead"

@@ -11,6 +11,8 @@ func (e Event) TypedKind() Enum[EventKind] { return EventKind(e.Kind) }
 
 func (s Status) TypedSource() Enum[SourceKind] { return SourceKind(s.Source) }
 
+func (d Discovery) TypedSource() Enum[SourceKind] { return SourceKind(d.Source) }
+
 func (p SourceProblem) TypedKind() Enum[ProblemKind] { return ProblemKind(p.Kind) }
 
 func (c ClusterStatus) TypedVerdict() Enum[Verdict] { return Verdict(c.Verdict) }

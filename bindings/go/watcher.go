@@ -45,6 +45,8 @@ type Watcher struct {
 	readers  map[*reader]struct{}
 
 	permission writePermission
+	lifetimes  map[string]*lifetime // By scope.
+	forgotten  atomic.Uint64        // The number of forgotten clusters. It changes only with the lock held.
 }
 
 type clusterKey struct {
@@ -60,7 +62,7 @@ func keyOf(scope string, group *int) clusterKey {
 }
 
 // WatchOption is an option of Watch: Scope, APICredentials, DCSCredentials, ConsulToken, Logger,
-// KnownFile, SQL, TestWrite, Program or Arguments.
+// Addresses, KnownFile, SQL, TestWrite, Program or Arguments.
 type WatchOption interface{ watch(*watchSettings) }
 
 type watchSettings struct {
@@ -89,6 +91,16 @@ func Arguments(arguments ...string) WatchOption {
 	return watchOption(func(settings *watchSettings) { settings.arguments = append(settings.arguments, arguments...) })
 }
 
+// Addresses replaces published addresses that do not work on this host. It maps the name of a member to "HOST:POSTGRES_PORT[:REST_PORT]", and
+// stands for Arguments("--address=NAME=...").
+func Addresses(addresses map[string]string) WatchOption {
+	var arguments []string
+	for member, address := range addresses {
+		arguments = append(arguments, "--address="+member+"="+address)
+	}
+	return Arguments(arguments...)
+}
+
 // SQL makes Status also log in to each primary, with PGUSER and ~/.pgpass. It stands for Arguments("--sql").
 // See docs/operations/write-checks.md.
 func SQL() WatchOption { return Arguments("--sql") }
@@ -108,7 +120,7 @@ func (s Scope) choose(r *request)             { r.Scope = string(s) }
 // file, or "" for the file that patctl finds by default.
 //
 // The source "unix:/PATH" connects to a shared `patctl follow SOURCE --listen unix:/PATH` instead of starting patctl. Program, Arguments,
-// KnownFile and credentials are then an error. Changes and Forget return ErrUnsupported. A lost connection counts as a restart of patctl.
+// KnownFile and credentials are then an error. Changes, Forget and ForgetCluster return ErrUnsupported. A lost connection counts as a restart of patctl.
 //
 // The source "postgres://HOST:PORT" is one server without Patroni, for development. It needs no patctl. Every selection returns that server, and its
 // status is "unknown". Program, Arguments, KnownFile and credentials are ignored.
@@ -194,7 +206,7 @@ func newWatcher(command, variables []string, settings watchSettings) *Watcher {
 	return &Watcher{
 		command: command, variables: func() []string { return variables }, settings: settings, life: life, end: end, changed: make(chan struct{}),
 		clusters: map[clusterKey]*Cluster{}, cleared: map[poolKey]cleared{}, sessions: map[*session]struct{}{}, readers: map[*reader]struct{}{},
-		observed: make(chan struct{}),
+		observed: make(chan struct{}), lifetimes: map[string]*lifetime{},
 	}
 }
 
@@ -294,7 +306,7 @@ func (w *Watcher) ask(ctx context.Context, r request, canRepeat bool) (line, uin
 			return line{}, 0, err
 		}
 		r.ID = w.lastID.Add(1)
-		if r.Ask == "select" {
+		if r.Ask == "select" || r.Ask == "wait" {
 			r.Wait = remainingWait(ctx)
 		}
 		answer, answered, err := process.send(ctx, r)
@@ -353,7 +365,9 @@ func (w *Watcher) update(from *process, received line) Event {
 		w.clusters, w.cleared = map[clusterKey]*Cluster{}, map[poolKey]cleared{}
 	}
 	key := keyOf(received.Scope, received.Group)
+	isOnlyCluster := len(w.clusters) == 1 && w.clusters[key] != nil
 	if received.Cluster != nil {
+		w.dropPlaceholder()
 		received.Cluster.Scope, received.Cluster.Group = received.Scope, received.Group
 		w.clusters[key] = received.Cluster
 	}
@@ -365,6 +379,9 @@ func (w *Watcher) update(from *process, received line) Event {
 		w.permission.onWritable(key)
 	}
 	event := Event{Kind: received.Event, At: received.At, Member: received.Member, Why: received.Why, Cluster: now}
+	if received.Event == "forgotten" {
+		w.dropCluster(key, isOnlyCluster)
+	}
 	w.publish(event)
 	return event
 }

@@ -7,6 +7,7 @@
     resume    resumes them
     fill      leaves no connection for the role `reader` on one replica, and prints its port
     empty     frees them
+    swap      gives the port of the primary to another cluster, until `swap back`. It needs the argument `single`: one member with a long ttl
     register  writes the entries of registrator, and prints their URL
 
 Prints the name of the primary after each other command. Without the lab, it prints "missing: REASON".
@@ -25,6 +26,7 @@ from lab import (
     cluster,
     etcd,
     parts,
+    port_swap,
     processes,
     readers,
     registrator,
@@ -48,16 +50,32 @@ def signal_host(member, number):
             os.kill(pid, number)
 
 
+def serve_single(primary):
+    with contextlib.ExitStack() as swap:
+        for command in map(str.strip, sys.stdin):
+            if command == "swap":
+                swap.enter_context(port_swap.swapped(primary))
+            else:
+                swap.close()
+            print(primary.name, flush=True)
+
+
 def main():
+    is_single = sys.argv[1:] == ["single"]
     folder = workspace.Workspace("go")
     try:
         store = etcd.Etcd(folder).start()
-        # Without synchronous mode, the last acknowledged rows are lost when the primary is killed.
-        members = cluster.modern_cluster(folder, store, dcs_extra="    synchronous_mode: true\n").start()
+        if is_single:
+            members = cluster.modern_cluster(folder, store, size=1, dcs_extra="    ttl: 900\n").start()
+        else:  # Without synchronous mode, the last acknowledged rows are lost when the primary is killed.
+            members = cluster.modern_cluster(folder, store, dcs_extra="    synchronous_mode: true\n").start()
     except parts.Missing as reason:
         print("missing:", reason, flush=True)
         return
     print(f"etcd3://{store.address}", flush=True)
+    if is_single:
+        serve_single(members.primary())
+        return
     frozen, hung = None, []
     filled = contextlib.ExitStack()
     for command in map(str.strip, sys.stdin):

@@ -24,12 +24,12 @@ type lab struct {
 	watcher *patroni.Watcher
 }
 
-func startLab(t testing.TB) *lab {
+func startLab(t testing.TB, arguments ...string) *lab {
 	t.Helper()
 	if os.Getenv("PATCTL") == "" {
 		t.Skip("set $PATCTL to the program of scripts/build dev")
 	}
-	cmd := exec.Command("python3", "lab.py")
+	cmd := exec.Command("python3", append([]string{"lab.py"}, arguments...)...)
 	cmd.Stderr = os.Stderr
 	input, _ := cmd.StdinPipe()
 	output, _ := cmd.StdoutPipe()

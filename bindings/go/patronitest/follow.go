@@ -116,6 +116,10 @@ func (c *Cluster) answer(ctx context.Context, to *client, q question) {
 	case q.Ask == "cancel": // The Watcher ignores the late answer.
 	case q.Ask == "observe":
 		to.send("answer", fields{"id": q.ID, "answer": fields{}})
+	case q.Ask == "forget_cluster": // The cluster still exists, so it is found again.
+		to.send("forgotten", fields{"scope": scope, "cluster": patroni.Cluster{Kind: "unknown"}})
+		to.send("current", fields{"scope": scope, "cluster": c.state()})
+		to.send("answer", fields{"id": q.ID, "answer": fields{}})
 	case q.Ask == "report":
 		p := pool{q.Postgres, q.Target}
 		isLost := slices.Contains([]string{"", "57P02", "57P03"}, q.SQLState) || strings.HasPrefix(q.SQLState, "08")

@@ -32,12 +32,16 @@ func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Tar
 	if config.ConnConfig.ConnectTimeout <= 0 {
 		config.ConnConfig.ConnectTimeout = connectTime
 	}
+	selector := watcher.NewPoolSelector(target, options...)
+	identity := &identityCheck{selector: selector}
 	next := func(ctx context.Context) (*session, error) {
-		selection, err := watcher.Select(ctx, target, options...)
+		selection, err := selector.Select(ctx)
 		if err != nil {
 			return nil, err
 		}
-		return newSession(watcher, selection, target), nil
+		s := newSession(watcher, selection, target)
+		s.identity = identity
+		return s, nil
 	}
 	beforeConnect := config.BeforeConnect
 	config.BeforeConnect = func(ctx context.Context, one *pgx.ConnConfig) error {
@@ -45,6 +49,9 @@ func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Tar
 			if err := beforeConnect(ctx, one); err != nil {
 				return err
 			}
+		}
+		if err := identity.awaitCluster(ctx, one, next); err != nil {
+			return err
 		}
 		first, err := next(ctx)
 		if err != nil {
@@ -59,6 +66,15 @@ func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Tar
 			installForReads(&one.Config, first, next)
 		}
 		return nil
+	}
+
+	if afterConnect := config.AfterConnect; afterConnect != nil {
+		config.AfterConnect = func(ctx context.Context, conn *pgx.Conn) error {
+			if conn.IsClosed() { // It has reached a wrong server.
+				return nil
+			}
+			return afterConnect(ctx, conn)
+		}
 	}
 
 	shouldPing := config.ShouldPing

@@ -34,6 +34,7 @@ type session struct {
 	isForWrites bool
 	isRetired   atomic.Bool // Only this connection is stale.
 	link        *link       // Set before isOpen. nil if the program's own hooks hide it.
+	identity    *identityCheck
 }
 
 func newSession(watcher *patroni.Watcher, selection patroni.Selection, target patroni.Target) *session {
@@ -74,6 +75,11 @@ func (s *session) install(config *pgconn.Config) {
 		}
 		s.isOpen.Store(true)
 		conn.CustomData()[key] = s
+		if isConfirmed, err := s.identity.confirm(ctx, s.selection, conn); !isConfirmed {
+			s.isRetired.Store(true)
+			conn.Close(ctx)
+			return err
+		}
 		if afterConnect != nil {
 			return afterConnect(ctx, conn)
 		}

@@ -1,0 +1,96 @@
+package patroni
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"sync"
+)
+
+const identityQuery = "SELECT system_identifier FROM pg_catalog.pg_control_system()"
+
+// PoolSelector selects and checks the servers of one pool. Connector and pgxhook have one, so you need it only for another pool.
+type PoolSelector struct {
+	watcher *Watcher
+	target  Target
+	options []SelectOption
+
+	mu        sync.Mutex
+	cluster   *lifetime
+	rejection string // Why the last connection was not confirmed, or empty.
+}
+
+// NewPoolSelector takes the arguments of Select.
+func (w *Watcher) NewPoolSelector(target Target, options ...SelectOption) *PoolSelector {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return &PoolSelector{watcher: w, target: target, options: options, cluster: w.lifetimeOf(requestWith("select", options).Scope)}
+}
+
+// Select is Watcher.Select for a new connection. After ForgetCluster, it always returns ErrNotFound.
+func (p *PoolSelector) Select(ctx context.Context) (Selection, error) {
+	p.mu.Lock()
+	cluster := p.cluster
+	p.mu.Unlock()
+	if cluster.hasEnded() {
+		return Selection{}, context.Cause(cluster)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(cluster.Context, cancel)()
+	selection, err := p.watcher.Select(ctx, p.target, p.options...)
+	if cluster.hasEnded() {
+		return Selection{}, context.Cause(cluster)
+	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	var failure *Error
+	if errors.As(err, &failure) && !strings.Contains(failure.Message, p.rejection) {
+		explained := *failure
+		explained.Message += "\n  the last connection attempt failed: " + p.rejection
+		return Selection{}, &explained
+	}
+	if err == nil {
+		p.cluster = selection.cluster
+	}
+	return selection, err
+}
+
+// CheckIdentity checks that a new connection has reached the cluster, because another cluster can have got the address. queryValue runs a query on
+// that connection, and returns its only value as text, or "" if the server refuses the query. An error of queryValue is returned unchanged.
+//
+// Any other error is ErrConflict. Then close the connection, report nothing, and select again.
+func (p *PoolSelector) CheckIdentity(ctx context.Context, selection Selection, queryValue func(query string) (string, error)) error {
+	if !selection.checksIdentity {
+		return nil
+	}
+	identifier, err := queryValue(identityQuery)
+	if err != nil {
+		return err
+	}
+	r := requestAbout("check_identity", selection)
+	r.SystemIdentifier = identifier
+	_, run, err := p.watcher.ask(ctx, r, false)
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch {
+	case err != nil:
+		p.rejection = messageOf(err)
+	case run != selection.run: // The new process may not know the cluster yet.
+		p.rejection = "patctl has restarted during the connection attempt"
+	default:
+		p.rejection = ""
+		return nil
+	}
+	return &Error{Kind: ErrConflict, Message: p.rejection, Delivery: NotSent, cause: ctx.Err()}
+}
+
+func messageOf(err error) string {
+	var failure *Error
+	if errors.As(err, &failure) {
+		return failure.Message
+	}
+	return err.Error()
+}
