@@ -59,7 +59,7 @@ ProblemKind = Literal[
 ]
 #: A problem that only a source can have. docs/reference/status.md explains the problems.
 SourceProblemKind = Literal[
-    "config_unread", "empty_directory", "local_address", "no_state", "not_host_port", "not_queried",
+    "addresses_unreachable", "config_unread", "empty_directory", "local_address", "no_state", "not_host_port", "not_queried",
     "partial_view", "partner_unread", "postgres_unread", "same_member", "seed_failed", "seed_without_cluster",
     "stale_entry", "unlisted_container", "unplaced_container",
 ]
