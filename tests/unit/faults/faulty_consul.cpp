@@ -26,7 +26,11 @@ FaultyConsul::FaultyConsul(const std::map<std::string, std::string>& keys) {
                                               simulation::HttpResponder responder) {
             protocol::Request request;
             request.target = seen.target;
-            if (model_.answers(request)) {
+            if (!request.target.starts_with("/v1/kv/")) {  // A diagnosis tries other protocols.
+                protocol::Response refusal;
+                refusal.status = 400;
+                responder.reply(reply_of(refusal));
+            } else if (model_.answers(request)) {
                 responder.reply(reply_of(model_.answer(request)));
             } else {
                 waiting_.push_back(std::move(responder));
