@@ -8,7 +8,7 @@ import test_statement_errors as pools
 from conftest import wait_for
 from test_statement_errors import LOGIN, Client, error_of, psycopg
 
-from libpatroni import Monitor, is_retryable
+from libpatroni import Monitor, PatroniError, is_retryable
 from libpatroni.psycopg_pool import AsyncConnectionPool, ConnectionPool
 
 NAME = "SELECT current_setting('cluster_name')"
@@ -102,6 +102,16 @@ def test_only_new_pools_continue_after_forget_cluster(client):
     assert name_of(client.open()) == "demo"
     error = error_of(old, NAME)
     assert "was forgotten" in str(error) and not is_retryable(error)
+
+
+def test_a_new_thread_of_django_does_not_continue_after_forget_cluster(simulator, patctl):
+    with contextlib.closing(Client(pools.Django, simulator.source, patctl)) as client:
+        old_thread, new_thread = client.open().idle
+        old_thread.select_member()
+        client.monitor.forget_cluster("demo")
+        for connection in (old_thread, new_thread):
+            with pytest.raises(PatroniError, match="was forgotten"):
+                connection.select_member()
 
 
 def test_no_pool_uses_another_cluster_at_the_same_port(primary, patctl):

@@ -5,6 +5,7 @@ import concurrent.futures
 import contextlib
 import sys
 import time
+import uuid
 
 import pytest
 from conftest import REPOSITORY, wait_for
@@ -178,7 +179,8 @@ class Django:
             django.setup()
         options = dict(login)
         database = {"ENGINE": "libpatroni.django", "NAME": options.pop("dbname"), "OPTIONS": options, "CONN_MAX_AGE": None, "PATRONI": {}}
-        self.idle = [ConnectionHandler({"default": dict(database)})["default"] for _ in range(2)]
+        alias = str(uuid.uuid4())  # Each alias is one pool.
+        self.idle = [ConnectionHandler({"default": {}, alias: dict(database)})[alias] for _ in range(2)]
         for connection in self.idle:
             connection.monitor = monitor
 

@@ -25,6 +25,8 @@ from ..statement_errors import handle_error, is_in_transaction
 
 #: By their arguments. Django has one DatabaseWrapper for each thread and database.
 _monitors: dict[str, Monitor] = {}
+#: By Monitor, alias and arguments. All threads are one pool, so a new thread must not use the successor of a forgotten cluster.
+_pool_selectors: dict[tuple[Monitor, str, str], PoolSelector] = {}
 
 
 def _shared_monitor(arguments: dict[str, Any]) -> Monitor:
@@ -120,7 +122,8 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     @cached_property
     def _pool_selector(self) -> PoolSelector:
-        return PoolSelector(self.monitor, self._selector)
+        key = (self.monitor, self.alias, repr(sorted(self._selector.items())))
+        return _pool_selectors.setdefault(key, PoolSelector(self.monitor, self._selector))
 
     @property
     def _selector(self) -> dict[str, Any]:
