@@ -89,7 +89,7 @@ class Pool(asyncpg.Pool):
                 guard = Guard(self._monitor, await self._selector.select_async(wait))
                 with guard.connecting():
                     connection = await self._own_connect(*args, **{**kwargs, "host": guard.selection.host, "port": guard.selection.port})
-                await self._selector.admit_async(guard, connection)
+                await self._selector.admit_async(guard, connection, deadline - time.monotonic())
             except Exception as error:
                 self._last_error = error
                 if self.is_closing():

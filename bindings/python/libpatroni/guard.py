@@ -55,6 +55,8 @@ class Guard:
         """Reports a failed connection attempt, unless the server has rejected the login or the parameters are wrong."""
         try:
             yield
+        except UnconfirmedServer:
+            raise
         except Exception as error:
             sqlstate = sqlstate_of_login(error)
             if is_parameter_error(error):
@@ -121,7 +123,7 @@ def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async
 
 
 def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection], wait: float, connect: Callable[[Selection], T],
-                      admit: Callable[[Guard, T], None], operational_error: type[Exception],
+                      admit: Callable[[Guard, T, float], None], operational_error: type[Exception],
                       sleep: Callable[[float], None] = time.sleep) -> tuple[Guard, T]:
     """Opens a connection for a framework. `select` gets the seconds that are left of `wait`. Its errors become an `operational_error`.
     `admit` is that of the PoolSelector."""
@@ -135,7 +137,7 @@ def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection]
         try:
             with guard.connecting():
                 connection = connect(guard.selection)
-            admit(guard, connection)
+            admit(guard, connection, deadline - time.monotonic())
             return guard, connection
         except UnconfirmedServer as error:
             if time.monotonic() >= deadline:

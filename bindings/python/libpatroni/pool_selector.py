@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import contextlib
+import threading
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
 from .errors import PatroniError
+from .greenlets import ProcessEvent
 from .identity import read_async_identifier, read_identifier
 from .model import Selection
 
@@ -15,6 +17,8 @@ if TYPE_CHECKING:
 
 #: Seconds to wait for patctl, which needs up to 3.
 CHECK_LIMIT = 5.0
+#: Seconds that a server has for its system identifier, even at the end of a wait.
+MIN_TIME_FOR_IDENTIFIER = 2.0
 #: Seconds before the next selection after an UnconfirmedServer.
 RETRY_DELAY = 0.1
 
@@ -45,19 +49,20 @@ class PoolSelector:
             selection = await self.monitor.select(**{**self._arguments, "wait": wait})
         return self._bind(selection)
 
-    def admit(self, guard: Guard, connection: Any) -> None:
-        """Watches a new connection, and checks its server. Otherwise closes it, and raises UnconfirmedServer or an error of the driver."""
+    def admit(self, guard: Guard, connection: Any, wait: float) -> None:
+        """Watches a new connection, and checks its server. Otherwise closes it, and raises UnconfirmedServer or an error of the driver.
+        `wait` is the seconds that are left."""
         with contextlib.ExitStack() as on_error:
             on_error.callback(connection.close)
             guard.watch(connection.fileno())
             if guard.selection._checks_identity:
-                with guard.connecting():
+                with guard.connecting(), self._limiting(guard, wait):
                     identifier = read_identifier(connection)
                 with self._confirming():
                     self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
             on_error.pop_all()
 
-    async def admit_async(self, guard: Guard, connection: Any) -> None:
+    async def admit_async(self, guard: Guard, connection: Any, wait: float) -> None:
         """Like `admit`, for psycopg and asyncpg."""
         with contextlib.ExitStack() as on_error:
             if hasattr(connection, "pgconn"):
@@ -67,7 +72,7 @@ class PoolSelector:
                 on_error.callback(connection.terminate)
                 guard.watch(connection._transport.get_extra_info("socket").fileno())
             if guard.selection._checks_identity:
-                with guard.connecting():
+                with guard.connecting(), self._limiting(guard, wait):
                     identifier = await read_async_identifier(connection)
                 with self._confirming():
                     await self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
@@ -87,6 +92,32 @@ class PoolSelector:
         self._refuse_if_forgotten()
 
     @contextlib.contextmanager
+    def _limiting(self, guard: Guard, wait: float) -> Iterator[None]:
+        """Cuts the socket when the time is over, which wakes every driver. A cancel request would wait for the same server."""
+        selection, done = guard.selection, ProcessEvent()
+        limit = min(max(wait, MIN_TIME_FOR_IDENTIFIER), threading.TIMEOUT_MAX)
+        reason = (f"{selection.host}:{selection.port} has accepted the login, but has not sent its system identifier within {limit:.0f} s. "
+                  "Check whether the server is hung, or its PgBouncer is paused")
+
+        def cut_when_late() -> None:
+            if not done.wait(limit) and guard._watched:
+                guard._watched.cut(reason)
+
+        timer = threading.Thread(target=cut_when_late, name="libpatroni identity", daemon=True)
+        timer.start()
+        try:
+            yield
+        except Exception:
+            if not _was_cut_for(guard, reason):
+                raise
+        finally:
+            done.set()
+            timer.join()
+        if _was_cut_for(guard, reason):
+            self._rejection = reason
+            raise UnconfirmedServer(reason, "timeout")
+
+    @contextlib.contextmanager
     def _confirming(self) -> Iterator[None]:
         try:
             yield
@@ -102,3 +133,7 @@ class PoolSelector:
     def _refuse_if_forgotten(self) -> None:
         if scope := self._lifetime.forgotten_scope:
             raise PatroniError(f'the cluster "{scope}" of this pool was forgotten. Create a new pool', "not_found")
+
+
+def _was_cut_for(guard: Guard, reason: str) -> bool:
+    return guard._watched is not None and guard._watched.why_cut == reason

@@ -82,6 +82,12 @@ class Route:
         """Whether the pool was opened before a fork. Its threads do not exist here, and its connections belong to the parent."""
         return self.process not in (None, os.getpid())
 
+    @property
+    def wait(self) -> float:
+        """The seconds that a client of the pool waits by default."""
+        pool = self.pool()
+        return 0.0 if pool is None else float(pool.timeout)
+
     def check_process(self) -> None:
         """Raises ConfigurationError if the pool is inherited."""
         if self.is_inherited:
@@ -150,7 +156,7 @@ class Connection(psycopg.Connection[Any]):
                 guard = Guard(route.monitor, route.selector.select(SELECT_WAIT))
                 with guard.connecting():
                     made = super().connect(conninfo, **route.parameters(guard, conninfo, kwargs))
-                route.selector.admit(guard, made)
+                route.selector.admit(guard, made, route.wait)
                 break
             except Exception as error:
                 route.fail(error)
@@ -184,7 +190,7 @@ class AsyncConnection(psycopg.AsyncConnection[Any]):
                 guard = Guard(route.monitor, await route.selector.select_async(SELECT_WAIT))
                 with guard.connecting():
                     made = await super().connect(conninfo, **route.parameters(guard, conninfo, kwargs))
-                await route.selector.admit_async(guard, made)
+                await route.selector.admit_async(guard, made, route.wait)
                 break
             except Exception as error:
                 route.fail(error)

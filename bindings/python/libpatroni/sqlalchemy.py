@@ -62,11 +62,11 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
     def select_member(seconds: float) -> Selection:
         return await_only(selector.select_async(seconds)) if engine.dialect.is_async else selector.select(seconds)
 
-    def admit(guard: Guard, connection: Any) -> None:
+    def admit(guard: Guard, connection: Any, seconds: float) -> None:
         if engine.dialect.is_async:
-            await_only(selector.admit_async(guard, connection.driver_connection))
+            await_only(selector.admit_async(guard, connection.driver_connection, seconds))
         else:
-            selector.admit(guard, connection)
+            selector.admit(guard, connection, seconds)
 
     def sleep(seconds: float) -> None:
         if engine.dialect.is_async:

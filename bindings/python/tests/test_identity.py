@@ -2,10 +2,12 @@
 
 import concurrent.futures
 import contextlib
+import functools
 
 import pytest
 import test_statement_errors as pools
 from conftest import wait_for
+from postgres import Postgres
 from test_statement_errors import LOGIN, Client, error_of, psycopg
 
 from libpatroni import Monitor, PatroniError, is_retryable
@@ -79,6 +81,22 @@ def test_a_server_may_refuse_the_query(client):
     identifiers = record_identifiers(client.monitor)
     assert name_of(client.open(user="refused")) == "demo"
     assert (identifiers, client.reports) == ({""}, [])
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_query_has_a_time_limit(kind, simulator, patctl, monkeypatch):
+    monkeypatch.setattr("libpatroni.sqlalchemy.WAIT", 1)
+    monkeypatch.setattr("libpatroni.django.base.WAIT", 1)
+    for pool in (ConnectionPool, AsyncConnectionPool):
+        monkeypatch.setattr(pool, "__init__", functools.partialmethod(pool.__init__, timeout=1))
+    with contextlib.closing(Postgres()) as hung, \
+            contextlib.closing(Client(kind, simulator.source, patctl, addresses={"pg1": f"127.0.0.1:{hung.port}"})) as client:
+        selecting = client.monitor.select()  # The short waits must not include the start of the Monitor.
+        if kind.is_async:
+            client.loop.run_until_complete(selecting)
+        error = error_of(client.open(), NAME)
+        assert "has not sent its system identifier" in str(error) and is_retryable(error)
+        assert not client.reports
 
 
 def test_the_factories_of_the_program_do_not_matter(primary, patctl):

@@ -207,9 +207,9 @@ class Django:
 class Client:
     """A Monitor with pools of one kind. `reports` has the errors that would make other connections stale or withdraw the member."""
 
-    def __init__(self, kind, source, patctl):
+    def __init__(self, kind, source, patctl, **arguments):
         self.loop = asyncio.new_event_loop()
-        self.monitor = (libpatroni.AsyncMonitor if kind.is_async else libpatroni.Monitor)(source, "demo", program=patctl)
+        self.monitor = (libpatroni.AsyncMonitor if kind.is_async else libpatroni.Monitor)(source, "demo", program=patctl, **arguments)
         self.kind = kind
         self.pools = []
         self.reports = []
