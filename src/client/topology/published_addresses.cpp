@@ -27,12 +27,11 @@ bool is_reached_as_published(const MemberHealth& member) {
 }
 
 /// A responsive primary shows which replicas are running.
-bool may_be_running(const MemberHealth& member, const ClusterStatus& cluster) {
+bool may_be_running(const MemberHealth& member, const MemberHealth* primary) {
     if (member.role_source == FactSource::none || member.role == Role::gone) {
         return false;
     }
-    const auto primary = std::ranges::find_if(cluster.members, is_live_primary);
-    if (primary == cluster.members.end()) {
+    if (primary == nullptr) {
         return true;
     }
     return std::ranges::any_of(primary->replication, [&](const ReplicationConnection& standby) {
@@ -48,6 +47,7 @@ bool is_unreached(const Error& error) {
 }
 
 std::string address_advice(const ClusterStatus& cluster) {
+    const MemberHealth* primary = cluster.primary ? cluster.find(*cluster.primary) : nullptr;
     std::vector<const MemberHealth*> unreached;
     for (const MemberHealth& member : cluster.members) {
         if (!uses_published_api(member) || member.pod) {
@@ -56,14 +56,14 @@ std::string address_advice(const ClusterStatus& cluster) {
         if (is_reached_as_published(member)) {
             return {};
         }
-        if (member.error && may_be_running(member, cluster)) {
+        if (unreached.size() < 2 && member.error && may_be_running(member, primary)) {
             unreached.push_back(&member);
         }
     }
     if (unreached.empty()) {
         return {};
     }
-    const bool is_one_dead_member = unreached.size() == 1 && !cluster.primary &&
+    const bool is_one_dead_member = unreached.size() == 1 && primary == nullptr &&
                                     unreached.front()->error->kind != ErrorKind::resolve;
     return is_one_dead_member ? std::string() : address_advice();
 }

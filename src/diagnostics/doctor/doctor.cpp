@@ -18,7 +18,6 @@
 #include "topology/container_problems.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_notes.hpp"
-#include "topology/published_addresses.hpp"
 
 #include <patroni/client.hpp>
 
@@ -94,10 +93,6 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
         checked.message = to_line(error);
         checked.error = to_string(error.kind);
         checked.advice = member_advice(member, request.seeds);
-        if (topology::is_unreached(error) && !topology::address_advice(cluster).empty()) {
-            checked.advice += " If it has another address for this host, use " +
-                              std::string(topology::k_address_option) + ".";
-        }
     } else if (!member.healthy) {
         checked.message = described(member) + ": " + reasons_text(cluster, member);
         checked.error = member.reasons.front();
@@ -114,6 +109,9 @@ void check_clusters(const StatusReport& status, const Request& request, DoctorRe
     auto& scope = report.scope;
     std::vector<std::string> faults;
     for (const auto& problem : status.problems) {
+        if (problem.kind == "addresses_unreachable") {
+            faults.push_back(problem.where + ": " + problem.message);
+        }
         const bool is_of_checked_cluster =
             std::ranges::count(status.clusters, problem.where, &ClusterStatus::scope) > 0;
         if ((problem.kind == problem_kind::two_system_identifiers && is_of_checked_cluster) ||
