@@ -35,7 +35,8 @@ struct MaintenanceOptions {
     std::string postgres_user = {};
     Secret postgres_password = {};  ///< Only with `postgres_user`. Empty: libpq looks for one.
     /// For a program that stores the members between its runs. It returns those of one cluster; if
-    /// there are none, `known` applies. It is called on the thread of the task.
+    /// there are none, `known` applies. It is called on the thread of the task, also during a wait.
+    /// Without it, the object remembers the members from one WaitFor to the next.
     std::function<Discovery(const Seeds&)> load_known = {};
     /// Called on the thread of the task with each status that it has read.
     std::function<void(const Seeds&, const StatusReport&)> on_status = {};
@@ -135,6 +136,10 @@ public:
     template <class Task>
     Operation start(Task task, RunOptions options,
                     Callback<void(Result<typename Task::Report>)> done);
+
+    /// Reads a status, and then works like `Client::forget`, so that a removed member does not
+    /// delay later waits. It blocks, also on a Runtime. Throws Failure.
+    bool forget(std::string_view member, std::string_view scope = {});
 
 private:
     class Impl;

@@ -98,8 +98,9 @@ public:
     /// created with this scope counts as a new one. Only new pools and guards can use that one.
     /// Those that exist lose their connections, and such a pool throws Failure (not_found).
     ///
-    /// It does not block, and applies to every later call. A cluster that the source still lists
-    /// is found again.
+    /// Waiting selections of that cluster fail in the same way. A cluster that the source still
+    /// lists is found again. On a Runtime or in a callback, it takes effect on the loop, before any
+    /// later selection. Otherwise it waits for that.
     void forget(std::string_view scope);
 
     /// Waits for a suitable member and returns it. If there are several, it returns one of the

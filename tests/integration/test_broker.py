@@ -1,5 +1,6 @@
 """Real clusters come and go, and new members get the ports of stopped ones, as containers do."""
 
+import os
 import subprocess
 
 from lab import cluster, http_client, parts, processes, psql, registrator
@@ -43,6 +44,9 @@ class LifeCycle:
         print(command, file=self.broker.stdin, flush=True)
         return self.broker.stdout.readline().strip()
 
+    def descriptors(self):
+        return len(os.listdir(f"/proc/{self.broker.pid}/fd"))
+
     def run_container(self, member):
         self.containers[member] = registrator.Registration(len(self.containers), member)
         self.containers[member].write(self.etcd)
@@ -85,10 +89,12 @@ class LifeCycle:
         self.assertTrue(replacement.is_replica())
         self.assertEqual(self.ask("write billing beside"), "billing")
 
+        with_shop = self.descriptors()
         self.remove_container(replacement)
         self.remove_container(replica)
         self.delete_keys("/service/shop")
         self.assertEqual(self.ask("forget shop"), "done")
+        wait_until("the broker has closed its sockets", lambda: self.descriptors() <= with_shop - 2, 60)
         second = self.new_cluster("shop", 2)
         take_ports(second.members[0], replica)
         self.create(second, "second")

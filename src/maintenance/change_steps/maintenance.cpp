@@ -212,6 +212,15 @@ public:
                                      std::move(options));
     }
 
+    bool forget(std::string_view member, std::string_view scope) {
+        refuse_if_inherited(owner_);
+        Seeds seeds = seeds_;
+        if (!scope.empty()) {
+            seeds.scope = scope;
+        }
+        return maintenance::forget_member(seeds, memory_.attach(options_, seeds.scope), member);
+    }
+
     template <class Task, class Report = typename Task::Report>
     Operation start(Task task, RunOptions options, Callback<void(Result<Report>)> done) {
         refuse_if_inherited(owner_);
@@ -259,6 +268,10 @@ Maintenance& Maintenance::operator=(Maintenance&& other) noexcept {
     abandon_if_inherited(impl_);
     impl_ = std::move(other.impl_);
     return *this;
+}
+
+bool Maintenance::forget(std::string_view member, std::string_view scope) {
+    return impl_->forget(member, scope);
 }
 
 template <class Task>

@@ -157,9 +157,7 @@ std::optional<std::string> missing_health(const ClusterStatus& cluster, Session&
     // Such a program does not read the cache of patctl.
     if (missing && !session.options().load_known &&
         change::may_have_removed_member(cluster, report)) {
-        *missing +=
-            ". To forget it in C++, call Client::forget, and pass Client::known through "
-            "MaintenanceOptions::load_known";
+        *missing += ". In C++, call Maintenance::forget";
     }
     return missing;
 }

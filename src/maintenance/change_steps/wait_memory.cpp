@@ -1,8 +1,11 @@
 #include "change_steps/wait_memory.hpp"
 
 #include "base/cluster_name.hpp"
+#include "base/logging.hpp"
 #include "codec/public_members.hpp"
 #include "roster/merge.hpp"
+
+#include <patroni/client.hpp>
 
 #include <chrono>
 #include <utility>
@@ -41,6 +44,21 @@ void WaitMemory::remember(const std::string& scope, RosterState found) {
     });
     RosterState& known = by_scope_[scope];
     known = roster::merge(std::move(found), std::move(known));
+}
+
+bool forget_member(const Seeds& seeds, const MaintenanceOptions& options, std::string_view member) {
+    Client client(
+        seeds,
+        {.member_tls = options.member.tls, .known = options.known, .log = log_of(options.member)});
+    if (options.load_known) {
+        client.remember(options.load_known(seeds));
+    }
+    client.status();
+    const bool is_forgotten = client.forget(member, seeds.scope);
+    if (options.save_known) {
+        options.save_known(seeds, client.known());
+    }
+    return is_forgotten;
 }
 
 }  // namespace patroni::maintenance

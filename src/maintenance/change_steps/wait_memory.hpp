@@ -7,6 +7,7 @@
 #include <map>
 #include <mutex>
 #include <string>
+#include <string_view>
 
 namespace patroni::maintenance {
 
@@ -27,5 +28,8 @@ private:
     /// Only a DCS is read by scope. For any other source, the key is empty.
     std::map<std::string, RosterState> by_scope_;
 };
+
+/// See `Maintenance::forget`.
+bool forget_member(const Seeds& seeds, const MaintenanceOptions& options, std::string_view member);
 
 }  // namespace patroni::maintenance

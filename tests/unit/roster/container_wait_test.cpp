@@ -60,7 +60,7 @@ TEST_F(WaitForContainers, AnUnplacedContainerDelaysOnlyHealthy) {
     const std::string address = sim_.api("a3").text();
     EXPECT_EQ(missing(State::primary, 2), "");
     EXPECT_THAT(missing(State::healthy),
-                AllOf(HasSubstr("--forget " + address), HasSubstr("Client::forget")));
+                AllOf(HasSubstr("--forget " + address), HasSubstr("Maintenance::forget")));
     run({"status", "--forget", address});
     EXPECT_EQ(run({"wait", "b", "--for=ok"}).code, 0);
 }
@@ -85,6 +85,16 @@ TEST_F(WaitForContainers, NoticesAMemberThatIsForgottenInTheMeantime) {
                                  .on_status = [&](auto&, auto&) { client.forget("b2"); }});
     EXPECT_NO_THROW(
         shared.run(WaitFor{.state = State::healthy, .cluster = "b"}, {.timeout = k_limit}));
+}
+
+TEST_F(WaitForContainers, ForgetsARemovedMember) {
+    ASSERT_EQ(missing(State::healthy), "");
+    sim_.kill("b2");
+    sim_.expire();
+    unlist("b2");
+    EXPECT_FALSE(maintenance_.forget("b3", "b"));
+    EXPECT_TRUE(maintenance_.forget("b2", "b"));
+    EXPECT_EQ(missing(State::healthy), "");
 }
 
 TEST_F(WaitForContainers, FollowsAScopeThatIsCreatedAgain) {
