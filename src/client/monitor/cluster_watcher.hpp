@@ -99,6 +99,9 @@ public:
     /// The Dispatcher calls it for the requests of a cluster.
     void on_answer(const monitoring::Name& name, const monitoring::Request& request,
                    const monitoring::Answer& answer);
+    bool has_cluster_with(const std::string& system_identifier) const {
+        return clusters_.has_system_identifier(system_identifier);
+    }
     /// Returns nullptr if the cluster is not known yet.
     Result<monitoring::WatchedCluster*> find_cluster(const Selector& selector);
 

@@ -71,14 +71,18 @@ std::optional<Result<void>> IdentityChecks::judge(Check& check) {
         return wrong_server(server.postgres, "the server has left the cluster. Run patctl status");
     }
     cluster->identities.keep_only_members(*now);
-    const auto [kind, reason] =
-        cluster->identities.judge({.scope = now->scope,
-                                   .cluster_identifier = cluster->system_identifier(),
-                                   .server_identifier = server.system_identifier,
-                                   .member = *member,
-                                   .contact = watcher_->dispatcher().contacts().at(member->api),
-                                   .connected_at = check.connected_at},
-                                  steady_now());
+    const std::string identifier = cluster->system_identifier();
+    const bool differs =
+        !server.system_identifier.empty() && server.system_identifier != identifier;
+    const auto [kind, reason] = cluster->identities.judge(
+        {.scope = now->scope,
+         .cluster_identifier = identifier,
+         .server_identifier = server.system_identifier,
+         .member = *member,
+         .contact = watcher_->dispatcher().contacts().at(member->api),
+         .connected_at = check.connected_at,
+         .is_of_neighbour = differs && watcher_->has_cluster_with(server.system_identifier)},
+        steady_now());
     using enum IdentityRules::Verdict::Kind;
     if (kind == accepted) {
         return Result<void>();

@@ -8,9 +8,9 @@ namespace patroni::monitoring {
 namespace {
 
 /// Limits the requests while a server keeps ending sessions, for example after wrong passwords.
-constexpr std::chrono::seconds k_trust_after_response{1};
+constexpr std::chrono::seconds k_trust_after_result{1};
 /// Behind a firewall, each request delays the connections in vain.
-constexpr std::chrono::minutes k_trust_without_response{1};
+constexpr std::chrono::minutes k_trust_after_timeout{1};
 
 bool has_fresh_result(const IdentityRules::Facts& facts) {
     return facts.contact.has_result() && facts.contact.sent_at >= facts.connected_at;
@@ -18,6 +18,11 @@ bool has_fresh_result(const IdentityRules::Facts& facts) {
 
 bool has_fresh_response(const IdentityRules::Facts& facts) {
     return has_fresh_result(facts) && facts.contact.response() != nullptr;
+}
+
+bool has_timed_out(const IdentityRules::Facts& facts) {
+    const auto& result = facts.contact.seen.answer;
+    return !has_fresh_result(facts) || (!result && result.error().kind == ErrorKind::timeout);
 }
 
 bool awaits_rest_api(const IdentityRules::Facts& facts, Time now) {
@@ -52,7 +57,7 @@ IdentityRules::Verdict IdentityRules::judge_other_identifier(const Facts& facts,
     const std::string difference = "its system identifier is " +
                                    shown_word(facts.server_identifier) + ", not " +
                                    shown_word(facts.cluster_identifier);
-    if (has_matched_) {
+    if (has_matched_ || facts.is_of_neighbour) {
         return {Verdict::Kind::refused, difference};
     }
     if (tolerated_.contains(facts.server_identifier)) {
@@ -84,7 +89,7 @@ IdentityRules::Verdict IdentityRules::judge_by_rest_api(const Facts& facts, Time
         address.failed_at.reset();
     }
     address.trusted_until =
-        now + (has_fresh_response(facts) ? k_trust_after_response : k_trust_without_response);
+        now + (has_timed_out(facts) ? k_trust_after_timeout : k_trust_after_result);
     return {Verdict::Kind::accepted};
 }
 

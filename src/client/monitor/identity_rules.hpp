@@ -24,6 +24,7 @@ public:
         const TopologyMember& member;           ///< The one with the address of the connection.
         const topology::Contact& contact;       ///< Of its REST API.
         Time connected_at;
+        bool is_of_neighbour = false;  ///< Another cluster of the Monitor has its identifier.
     };
 
     struct Verdict {

@@ -1,5 +1,6 @@
 #include "monitor/member_list.hpp"
 
+#include "base/redirect.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/member_decoder.hpp"
@@ -140,7 +141,9 @@ void MemberList::forget(const std::string& scope) {
     if (overview_of_seeds_) {
         overview_of_seeds_ = std::make_shared<OverviewNeeds>();
     }
-    for (const auto& member : roster_.members_of(scope)) {
+    roster::Members members = roster_.members_of(scope);
+    rest::map_addresses(*seeds_, members);
+    for (const RosterEntry& member : members) {
         const auto& response = contacts_.at(member.api).last_response;
         if (!member.api ||
             (response && !codec::identity_mismatch(*response, scope, "", "").empty())) {
@@ -149,8 +152,9 @@ void MemberList::forget(const std::string& scope) {
         contacts_.forget(*member.api);
         containers_.erase({member.registrator_id, *member.api});
         if (listing_ && *listing_) {
-            std::erase_if((*listing_)->members,
-                          [&](const auto& listed) { return listed.api == member.api; });
+            std::erase_if((*listing_)->members, [&](const auto& listed) {
+                return listed.api == published_api(member.api);
+            });
         }
     }
 }

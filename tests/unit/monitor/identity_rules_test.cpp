@@ -77,6 +77,15 @@ TEST_F(IdentityRulesTest, WithoutAnIdentifierRefusesAStrangerUntilTheMemberRespo
     EXPECT_EQ(verdict(), accepted);
 }
 
+TEST_F(IdentityRulesTest, ARestApiThatRefusesIsSoonQueriedAgain) {
+    rules_.on_dropped(postgres_, now_);
+    EXPECT_EQ(connect(""), undecided);
+    contacts_.on_result(*member_.api, {Error{.kind = ErrorKind::connect_refused}}, {}, now_);
+    EXPECT_EQ(verdict(), accepted);
+    rules_.on_dropped(postgres_, now_ += 1s);
+    EXPECT_EQ(connect(""), undecided);
+}
+
 TEST_F(IdentityRulesTest, AFirewallDelaysOnlyOneOfManyDroppedConnections) {
     rules_.on_dropped(postgres_, now_);
     EXPECT_EQ(connect(""), undecided);

@@ -40,6 +40,14 @@ TEST_F(PoolIdentityTest, WarnsOnceOfALocalServerBehindAFakeCluster) {
     EXPECT_THAT(warnings, ::testing::Contains(HasSubstr("8002, not 7001. It is used")).Times(1));
 }
 
+TEST_F(PoolIdentityTest, NeverToleratesAServerOfANeighbour) {
+    sim_.add_cluster({.scope = "robin", .members = {"r1"}, .system_identifier = "8002"});
+    Monitor monitor("etcd3://" + sim_.etcd().text());
+    Pool pool(monitor, driver_with({"8002", k_own_identifier}), {.selector = {.scope = "batman"}});
+    pool.acquire();
+    EXPECT_EQ(identified_, 2U);
+}
+
 TEST_F(PoolIdentityTest, UsesAServerThatRefusesTheQuery) {
     Pool pool(*monitor_,
               QueryDriver{{&database_}, {}, [](auto&) -> std::string { throw SqlError("42883"); }});
