@@ -4,6 +4,7 @@
 #include "client_config/config_file.hpp"
 #include "client_config/environment.hpp"
 #include "client_config/own_member.hpp"
+#include "client_config/store_sections.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -52,6 +53,12 @@ std::optional<Error> use_patroni_settings(Result<config::Settings> settings,
         cluster.seeds = std::move(settings->store->seeds);
         if (auto own = config::own_member(settings->configuration)) {
             cluster.monitor.known.members = {*std::move(own)};
+        }
+    } else {
+        config::Section ctl(settings->configuration, "ctl");
+        config::read_addresses(ctl, cluster.seeds);
+        if (ctl.has("addresses") && ctl.error()) {
+            return ctl.error();
         }
     }
     if (cluster.seeds.scope.empty()) {

@@ -201,6 +201,7 @@ private:
         if (!members) {
             return configuration_.error_at(section.path("api"), members.error().message);
         }
+        members->addresses = std::move(cluster.seeds.addresses);
         cluster.seeds = *std::move(members);
         for (const std::string_view store : stores) {
             if (section.has(store)) {

@@ -56,4 +56,4 @@ class FirstMistakes(LabTestCase):
                 (f"http://127.0.0.1:{free_port()}", "Check the port"),
                 (f"etcd3://{self.etcd.address}/other demo", "default namespace"),
                 (f"etcd3://{self.etcd.address} dmeo", '"demo"')):
-            self.assertGreaterEqual(self.assert_advice(source, advice, wait=3).seconds, 3)
+            self.assertGreaterEqual(self.assert_advice(source, advice, wait=10).seconds, 10)

@@ -1,7 +1,7 @@
 #include "patctl/source/partner_source.hpp"
 
-#include "base/text.hpp"
 #include "client_config/kubernetes_login.hpp"
+#include "codec/seeds_url.hpp"
 #include "patctl/reporter.hpp"
 #include "rest/address_map.hpp"
 
@@ -17,7 +17,7 @@ Result<std::optional<Seeds>> partner_source(const Options& options, const Resolv
     if (!options.partner) {
         return std::optional<Seeds>();
     }
-    if (!patroni::contains(*options.partner, "://")) {
+    if (!patroni::looks_like_source(*options.partner)) {
         Seeds same = own.seeds;
         same.scope = *options.partner;
         patroni::rest::drop_addresses_without_scope(same);

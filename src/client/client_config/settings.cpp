@@ -274,12 +274,11 @@ Settings::Settings(Configuration read, const Environment& environment)
       members(member_settings(configuration)) {}
 
 void read_addresses(Section& section, Seeds& seeds) {
-    constexpr std::uint16_t k_postgres_port = 5432;
     for (const auto& [member, text] : section.map("addresses")) {
-        if (const auto postgres = parse_host_port(text, k_postgres_port)) {
-            seeds.addresses[member] = {.postgres = *postgres};
-        } else if (const auto address = parse_member_address(text)) {
-            seeds.addresses[member] = *address;
+        const bool has_port = contains(text, ":") && !text.ends_with(']');
+        const bool needs_scope = !seeds.scope.empty() && !contains(member, "/");
+        if (const auto address = parse_member_address(has_port ? text : text + ":5432")) {
+            seeds.addresses[needs_scope ? seeds.scope + "/" + member : member] = *address;
         } else {
             section.fail("addresses", address.error().message);
         }

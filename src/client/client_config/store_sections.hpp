@@ -17,7 +17,8 @@ void read_kubernetes(Section& section, StoreSettings& settings);
 /// Adds the API server and credentials, which the section does not have.
 void read_kubernetes_login(Section& section, const Environment& environment, Seeds& seeds);
 
-/// Adds the map `addresses` of a section to `Seeds::addresses`. PostgreSQL's port is optional.
+/// Adds the map `addresses` of a section to `Seeds::addresses`. PostgreSQL's port is optional. The
+/// names get the present scope, so that they do not apply if the file is used for another cluster.
 void read_addresses(Section& section, Seeds& seeds);
 
 }  // namespace patroni::config

@@ -34,6 +34,20 @@ drivers:
     EXPECT_THAT(read->drivers.at(0).mark, ::testing::EndsWith("paused-5657386607005866042"));
 }
 
+TEST(RouterFile, ReadsAddressesForItsOwnClusterOnly) {
+    const auto addresses = [](const std::string& cluster) {
+        return read_text("clusters: {demo: {" + cluster + "}}")
+            .value()
+            .clusters.at(0)
+            .seeds.addresses;
+    };
+    const std::string ctl = ", ctl: {addresses: {pg1: localhost}}";
+    EXPECT_EQ(addresses("scope: a, etcd3: {host: localhost}" + ctl).at("a/pg1").postgres,
+              (HostPort{"localhost", 5432}));
+    EXPECT_EQ(addresses("api: [localhost]" + ctl).size(), 1U);
+    EXPECT_THROW(addresses("api: [localhost], addresses: {pg1: '5433:5432'}"), Failure);
+}
+
 TEST(RouterFile, ConfiguresPorts) {
     const auto read = read_text(std::string(k_cluster) + R"(
     backend_port: 6432
