@@ -1,5 +1,6 @@
 #pragma once
 
+#include <patroni/discovery.hpp>
 #include <patroni/member.hpp>
 #include <patroni/seeds.hpp>
 #include <patroni/sql_options.hpp>
@@ -19,6 +20,9 @@ struct PatroniFile {
     Seeds seeds;            ///< The DCS with the namespace and scope of the file.
     MemberOptions members;  ///< TLS and credentials of the members' REST API.
     SqlOptions sql = {};    ///< From `ctl.sql` and `ctl.test_write`, for `ClientOptions::sql`.
+    /// The member that the file configures, for `ClientOptions::known` or `MonitorOptions::known`.
+    /// It lists the others if the file's node of the DCS is down.
+    Discovery known = {};
 
     /// Reads a `patroni.yml` or `patronictl.yaml`, or a directory of them. As in Patroni,
     /// `PATRONI_*` environment variables override the file. Without a name, it searches the same

@@ -1,4 +1,5 @@
 #include "client_config/load.hpp"
+#include "client_config/own_member.hpp"
 
 #include <patroni/patroni_file.hpp>
 
@@ -26,6 +27,9 @@ Result<PatroniFile> PatroniFile::read(std::string_view file) {
     if (auto& auth = settings->members->auth) {
         read.members.user = std::move(auth->user);
         read.members.password = std::move(auth->password);
+    }
+    if (auto own = config::own_member(settings->configuration)) {
+        read.known.members = {*std::move(own)};
     }
     return read;
 }

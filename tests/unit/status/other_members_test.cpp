@@ -1,10 +1,14 @@
 #include "support/scripted_server.hpp"
+#include "support/test_with_folder.hpp"
 
 #include <patroni/client.hpp>
 #include <patroni/monitor.hpp>
+#include <patroni/patroni_file.hpp>
 #include <patroni/simulator.hpp>
 
 #include <gtest/gtest.h>
+
+#include <fstream>
 
 namespace patroni::testing {
 namespace {
@@ -42,6 +46,16 @@ TEST_F(LocalDcsNodeIsDown, AMonitorFindsThePrimary) {
         EXPECT_EQ(Monitor(seeds, {.known = only(own)}).select({}, 15s).postgres,
                   sim.postgres("pg1"));
     }
+}
+
+using OwnMemberOfAFile = TestWithFolder;
+
+TEST_F(OwnMemberOfAFile, IsKnownFromTheStart) {
+    const std::string path = std::string(root_) + "/patroni.yml";
+    std::ofstream(path)
+        << "scope: demo\nname: pg2\netcd3: {host: localhost}\n"
+           "restapi: {listen: '127.0.0.1:8009', connect_address: '127.0.0.1:8009'}\n";
+    EXPECT_EQ(PatroniFile::read(path).value().known.members.at(0).api->address.port, 8009);
 }
 
 TEST_F(LocalDcsNodeIsDown, AMemberWithoutItsDcsGetsNoSecondRequest) {
