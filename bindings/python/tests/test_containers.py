@@ -43,6 +43,8 @@ def test_wait_for_members(monitor):
     monitor.wait_for_members(3)
     with pytest.raises(PatroniTimeout):
         monitor.wait_for_members(4, wait=2)
+    with pytest.raises(PatroniTimeout):
+        monitor.wait_for_members(1, scope="never", wait=2)
 
 
 def test_async(simulator, patctl):

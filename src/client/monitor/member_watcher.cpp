@@ -410,8 +410,7 @@ std::string MemberWatcher::why_missing(const StatusReport& report) const {
                                         : seeds_.system_identifier;
     if (!identifier.empty()) {
         return "the source has no cluster with the system identifier " + shown_word(identifier) +
-               ". If that cluster was replaced, call forget on the Monitor, or start this program "
-               "again";
+               ". If that cluster was replaced, " + topology::k_replaced_cluster_remedy;
     }
     if (seeds_.scope.empty()) {
         return {};

@@ -98,6 +98,10 @@ bool SourceCheck::has_diagnosis_for(const std::string& scope) const {
     if (!diagnosis_ || !host || host->has_found_cluster()) {
         return false;
     }
+    // The next check would drop it, for example because the directory has just appeared.
+    if (const auto error = host->why_awaited(""); error && symptom_of(*error).kind != symptom_) {
+        return false;
+    }
     const std::set<std::string>& scopes = diagnosis_->advice.scopes;
     return scope.empty() || scopes.empty() || scopes.contains(scope);
 }

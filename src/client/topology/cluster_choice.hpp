@@ -14,6 +14,11 @@ namespace patroni::topology {
 /// The clusters of one report that have the same scope.
 using Namesakes = std::vector<const ClusterStatus*>;
 
+/// For a Monitor whose cluster was deleted and created again.
+inline constexpr const char* k_replaced_cluster_remedy =
+    "restart this program. Or create a new pool after Monitor::forget (forget_cluster in Python, "
+    "ForgetCluster in Go)";
+
 bool has_no_response(const ClusterStatus& cluster);
 
 /// Returns the cluster that a user has named; see `selects_cluster`. The Error is `not_found`

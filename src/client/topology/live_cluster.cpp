@@ -6,6 +6,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
 #include "codec/member_decoder.hpp"
+#include "topology/cluster_choice.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/possible_successor.hpp"
@@ -484,7 +485,8 @@ Topology LiveCluster::build() const {
     if (is_outlived_ && !route.writable) {
         topology.why_not_writable =
             "no member responds, and the other cluster of this name has another system identifier. "
-            "If it has replaced this one, call forget on the Monitor, or restart this program";
+            "If it has replaced this one, ";
+        topology.why_not_writable += k_replaced_cluster_remedy;
     }
     topology.scheduled_switchover = scheduled_switchover_;
     topology.members = members_;
