@@ -63,7 +63,7 @@ TEST_F(ContainerCommands, NeedTheIdentifierOfARepeatedScope) {
     EXPECT_EQ(run({"status", "--check"}).code, 0);
     EXPECT_THAT(run({"pause", "a", "--dry-run", "-fjson"}).out, HasSubstr(twin_.api("a1").text()));
     url_ += "x";
-    EXPECT_THAT(run({"status"}).err, HasSubstr("only ?system_identifier=NUMBER"));
+    EXPECT_THAT(run({"status"}).err, HasSubstr("?system_identifier=NUMBER can follow"));
 }
 
 TEST_F(ContainerCommands, DoNotTakeTheTwinOfAStoppedClusterSilently) {
