@@ -14,7 +14,8 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// Options of `run_doctor`.
 struct DoctorOptions {
-    ClientOptions client = {};  ///< TLS of the members, known members, and the log.
+    /// For the status with which it begins: TLS, known members, the log, the login and test write.
+    ClientOptions client = {};
     /// For the DCS and the REST APIs. The whole call takes about twice as long at most.
     std::chrono::milliseconds timeout{2500};
     /// A file for `PatroniFile::read`. That of a member lets `run_doctor` examine this host.

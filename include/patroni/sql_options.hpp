@@ -8,13 +8,13 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 /// Lets `Client::status` log in to each primary, to see faults that Patroni does not report. It
-/// needs libpq at run time, and PostgreSQL 10 or later. The client keeps one connection for each
-/// cluster. docs/operations/write-checks.md describes the checks.
+/// needs libpq at run time, and PostgreSQL 10 or later. The client logs in again every few seconds.
+/// docs/operations/write-checks.md describes the checks.
 ///
 ///     patroni::Client client{"etcd3://10.0.0.1", {.sql = {.logs_in = true, .user = "monitor"}}};
 struct SqlOptions {
     bool logs_in = false;  ///< Variables such as PGUSER never imply it.
-    /// Also commits an empty message to the WAL. That needs no table and no grant. Implies
+    /// Also commits an empty transaction. That needs no table and no grant. Implies
     /// `logs_in`.
     bool tests_writes = false;
     std::string user = {};      ///< Empty: as for psql, for example from PGUSER.
