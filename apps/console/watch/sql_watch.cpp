@@ -7,6 +7,8 @@ namespace {
 
 constexpr std::chrono::seconds k_test_interval{1};
 constexpr std::chrono::seconds k_statistics_interval{5};
+/// CREATE DATABASE waits 5 s for the sessions in its template.
+constexpr std::chrono::seconds k_sql_session_lifetime{3};
 
 }  // namespace
 
@@ -35,7 +37,7 @@ void SqlWatch::check(const Name& name, const patroni::ClusterStatus& status) {
     if (!watch.worker) {
         watch.worker = std::make_shared<patroni::SqlWorker>(
             loop_, options_,
-            options_.tests_writes ? k_statistics_interval : std::chrono::seconds(0));
+            options_.tests_writes ? k_sql_session_lifetime : std::chrono::seconds(0));
     }
     const auto now = std::chrono::steady_clock::now();
     if (now < watch.due || watch.worker->is_busy()) {

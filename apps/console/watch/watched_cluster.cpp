@@ -69,9 +69,11 @@ bool has_fresh_commit(const ClusterStatus& status) {
 }
 
 Writes writes_in(const patroni::sql::Evidence& evidence) {
+    using patroni::sql::LoginResult;
     using patroni::sql::TestResult;
-    if (evidence.login == patroni::sql::LoginResult::server_down || evidence.is_read_only == true ||
-        evidence.test == TestResult::waited || evidence.test == TestResult::failed) {
+    if (evidence.login == LoginResult::server_down || evidence.login == LoginResult::not_ready ||
+        evidence.is_read_only == true || evidence.test == TestResult::waited ||
+        evidence.test == TestResult::failed) {
         return Writes::refused;
     }
     return evidence.test == TestResult::committed ? Writes::accepted : Writes::unknown;

@@ -119,8 +119,15 @@ bool is_primary_replaced(const ClusterStatus& cluster) {
            primary->has_reason(problem_kind::gone);
 }
 
+bool is_primary_not_ready(const ClusterStatus& cluster) {
+    return std::ranges::any_of(cluster.problems, [&](const ClusterProblem& problem) {
+        return problem.kind == problem_kind::lock_without_primary &&
+               problem.member == cluster.primary;
+    });
+}
+
 bool fails_writers(const ClusterStatus& cluster) {
-    return topology::commit_path(cluster).is_blocked() ||
+    return is_primary_not_ready(cluster) || topology::commit_path(cluster).is_blocked() ||
            cluster.has_problem(problem_kind::read_only) ||
            cluster.has_problem(problem_kind::connections_hang) ||
            cluster.has_problem(problem_kind::connections_used_up) ||
@@ -149,7 +156,7 @@ bool stops_writes(const ClusterStatus& cluster, const ClusterProblem& problem) {
     }
     return problem.kind == problem_kind::writes_wait || problem.kind == problem_kind::read_only ||
            problem.kind == problem_kind::test_write_failed ||
-           (cluster.verdict == Verdict::no_leader &&
+           ((cluster.verdict == Verdict::no_leader || is_primary_not_ready(cluster)) &&
             topology::ProblemAges::identity(problem).first == problem_kind::no_leader);
 }
 

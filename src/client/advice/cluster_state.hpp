@@ -47,6 +47,8 @@ bool is_primary_misaddressed(const ClusterStatus& cluster);
 bool is_primary_unresponsive(const ClusterStatus& cluster);
 /// True if the primary's member key has expired, and another member holds the leader lock.
 bool is_primary_replaced(const ClusterStatus& cluster);
+/// Patroni reports it as running, but a login has found it starting or shutting down.
+bool is_primary_not_ready(const ClusterStatus& cluster);
 
 /// True if the primary is running, but a client that connects now is known to be unable to write.
 bool fails_writers(const ClusterStatus& cluster);

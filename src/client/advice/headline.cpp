@@ -19,6 +19,9 @@ std::string writes_part(const ClusterStatus& cluster) {
     if (advice::is_primary_replaced(cluster)) {
         return ", but " + escape_untrusted(*cluster.lock_holder) + " has the leader lock";
     }
+    if (advice::is_primary_not_ready(cluster)) {
+        return ", but it refuses connections";
+    }
     if (cluster.has_problem(problem_kind::read_only)) {
         return ", but it is read-only";
     }

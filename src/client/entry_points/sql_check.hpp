@@ -16,8 +16,8 @@ namespace patroni {
 class SqlWorker : public std::enable_shared_from_this<SqlWorker> {
 public:
     /// `loop` must outlive this object.
-    SqlWorker(CallLoop& loop, const SqlOptions& options, std::chrono::seconds statistics_interval)
-        : loop_(loop), timeout_(options.timeout), session_(options, statistics_interval) {}
+    SqlWorker(CallLoop& loop, const SqlOptions& options, std::chrono::seconds session_lifetime)
+        : loop_(loop), timeout_(options.timeout), session_(options, session_lifetime) {}
     /// Cancels a test write, and waits for the session, at most until its timeout.
     ~SqlWorker();
     SqlWorker(const SqlWorker&) = delete;

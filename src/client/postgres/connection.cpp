@@ -28,6 +28,7 @@ enum ResultStatus {
     copy_in = 4,
 };
 enum PollingStatus { polling_reading = 1, polling_writing = 2 };
+enum Verbosity { errors_default = 1, errors_verbose = 2 };
 constexpr int field_sqlstate = 'C';
 
 std::string text_of(const char* text) {
@@ -176,7 +177,9 @@ void Connection::connect(const Parameters& parameters) {
         libpq_->set_notice_processor(handle_.get(), &note_notice, has_notice_.get());
     }
     if (handle_ && deadline_) {
+        libpq_->set_error_verbosity(handle_.get(), errors_verbose);
         wait_for_connection();
+        libpq_->set_error_verbosity(handle_.get(), errors_default);
     }
     if (!within_limits([this] { return prepare(); })) {
         handle_.reset();
@@ -209,10 +212,14 @@ bool Connection::prepare() {
         failure_ = {{}, "out of memory"};
         return false;
     }
-    if (!abort_reason_.empty() || libpq_->status(handle_.get()) != connection_ok) {
-        failure_ = {
-            {},
-            !abort_reason_.empty() ? abort_reason_ : text_of(libpq_->error_message(handle_.get()))};
+    if (!abort_reason_.empty()) {
+        failure_ = {{}, abort_reason_};
+        return false;
+    }
+    if (libpq_->status(handle_.get()) != connection_ok) {
+        const std::string message = text_of(libpq_->error_message(handle_.get()));
+        login_error_ = login_error_of(message);
+        failure_ = {{}, deadline_ ? plain_login_message(message) : message};
         return false;
     }
     const std::string style = text_of(libpq_->parameter_status(handle_.get(), "DateStyle"));

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "postgres/libpq.hpp"
+#include "postgres/login_error.hpp"
 
 #include <patroni/result.hpp>
 
@@ -64,6 +65,8 @@ public:
 
     bool is_open() const noexcept { return handle_ != nullptr; }
     const QueryFailure& failure() const noexcept { return failure_; }
+    /// The kind of that failure. Only a connection with a limit knows it.
+    LoginError login_error() const noexcept { return login_error_; }
 
     /// Replaces the time limit. Both limits start now.
     void set_limit(std::chrono::milliseconds limit);
@@ -99,6 +102,7 @@ private:
     std::unique_ptr<bool> has_notice_ = std::make_unique<bool>();  ///< libpq has its address.
     std::unique_ptr<Libpq::Handle, Closer> handle_;
     QueryFailure failure_;
+    LoginError login_error_ = LoginError::other;
     std::optional<std::chrono::steady_clock::time_point> deadline_;
     std::uint64_t bytes_before_limit_ = 0;
     std::string abort_reason_;  ///< Set when a limit has closed the connection.

@@ -50,6 +50,7 @@ std::string find_all(void* library, Libpq& libpq) {
     lookup.find(libpq.status, "PQstatus");
     lookup.find(libpq.error_message, "PQerrorMessage");
     lookup.find(libpq.parameter_status, "PQparameterStatus");
+    lookup.find(libpq.set_error_verbosity, "PQsetErrorVerbosity");
     lookup.find(libpq.socket, "PQsocket");
     lookup.find(libpq.set_client_encoding, "PQsetClientEncoding");
     lookup.find(libpq.set_notice_processor, "PQsetNoticeProcessor");

@@ -20,6 +20,7 @@ struct Libpq {
     int (*status)(const Handle* connection);
     char* (*error_message)(const Handle* connection);
     const char* (*parameter_status)(const Handle* connection, const char* name);
+    int (*set_error_verbosity)(Handle* connection, int verbosity);
     int (*socket)(const Handle* connection);
     int (*set_client_encoding)(Handle* connection, const char* encoding);
     void (*(*set_notice_processor)(Handle* connection, void (*processor)(void*, const char*),

@@ -71,6 +71,8 @@ void add_commits(const Evidence& evidence, ClusterStatus& cluster) {
     const postgres::CommitWait& wait = evidence.statistics.commit_wait;
     if (evidence.test != TestResult::unknown) {
         cluster.write_evidence = WriteEvidence::test_write;
+    }
+    if (evidence.test != TestResult::unknown && !evidence.skips_standbys) {
         std::erase(cluster.unchecked, problem_kind::writes_wait);
     }
     if (evidence.test == TestResult::failed) {
@@ -84,7 +86,7 @@ void add_commits(const Evidence& evidence, ClusterStatus& cluster) {
         add_blocked_commits(cluster, "has not confirmed a test write within " +
                                          duration_text(k_max_commit_time) +
                                          ". Check its synchronous standbys and its disk");
-    } else if (evidence.test == TestResult::committed) {
+    } else if (evidence.test == TestResult::committed && !evidence.skips_standbys) {
         end_doubt_about_commits(cluster);
         refute(cluster, problem_kind::writes_wait);
         refute(cluster, problem_kind::standby_unseen);
@@ -160,6 +162,11 @@ void add_evidence(const Evidence& evidence, ClusterStatus& cluster) {
                            "was not checked with SQL: " + evidence.error);
     }
     cluster.write_evidence = WriteEvidence::login;
+    if (evidence.login == LoginResult::not_ready) {
+        return add_problem(cluster, problem_kind::lock_without_primary,
+                           "refuses new connections, because PostgreSQL is shutting down or "
+                           "starting. If that lasts, read its log");
+    }
     if (evidence.login == LoginResult::no_free_connection) {
         return add_exhausted_connections(cluster);
     }

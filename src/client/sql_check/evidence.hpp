@@ -35,7 +35,8 @@ enum class LoginResult {
     unknown,  ///< It has failed, but other clients may succeed.
     accepted,
     no_free_connection,
-    server_down,  ///< It was accepted before. Now the server is stopped, starting or a standby.
+    not_ready,    ///< The server reports that it is starting or shutting down.
+    server_down,  ///< It was accepted before. Now the server is stopped or a standby.
 };
 
 enum class TestResult {
@@ -70,7 +71,8 @@ struct Evidence {
     std::string error = {};                 ///< Of the login or the test. Not escaped.
     std::optional<bool> is_read_only = {};  ///< nullopt if the role overrides the setting.
     TestResult test = TestResult::unknown;
-    WallTime began = {};  ///< Of the login and the test.
+    bool skips_standbys = false;  ///< Only commits in the database of the test do not wait.
+    WallTime began = {};          ///< Of the login and the test.
     WallTime ended = {};
     Statistics statistics = {};
 };

@@ -15,18 +15,21 @@ using std::chrono::milliseconds;
 
 /// An object of a user must not replace a function of the server. Only a warning shows that the
 /// wait of a commit was cancelled.
-constexpr const char* k_login_options =
-    "-c search_path=pg_catalog -c client_min_messages=warning -c statement_timeout=3000 -c "
-    "lock_timeout=0";
+///
+/// They precede each query. PgBouncer refuses them as options of the login, and would pass the
+/// settings of a session to other clients.
+constexpr std::string_view k_local_settings =
+    "SET LOCAL search_path = pg_catalog; SET LOCAL client_min_messages = warning; "
+    "SET LOCAL statement_timeout = 3000; SET LOCAL lock_timeout = 3000; ";
 
 /// The session of a killed client keeps waiting for its standby, and keeps the lock. Later tests
-/// wait for that lock instead, which statement_timeout ends. So tests cannot use up the
+/// wait for that lock instead, which lock_timeout ends. So tests cannot use up the
 /// connections. The number is "patctl" in ASCII.
 ///
 /// The message is rolled back, so that no logical consumer receives it. The transaction has still
 /// written WAL, so its commit waits for a synchronous standby.
 constexpr const char* k_test_write =
-    "BEGIN; SELECT pg_advisory_xact_lock(123563866813548); SAVEPOINT test; "
+    "SELECT pg_advisory_xact_lock(123563866813548); SAVEPOINT test; "
     "SELECT pg_logical_emit_message(true, 'patctl', ''); ROLLBACK TO test; COMMIT";
 
 milliseconds time_until(PrimarySession::Time deadline) {
@@ -50,8 +53,7 @@ postgres::Parameters login_to(const Target& target, const SqlOptions& options) {
             {"password", options.password.reveal()},
             {"dbname", has_database ? options.database : "postgres"},
             {"target_session_attrs", "any"},
-            {"application_name", "patctl status"},
-            {"options", k_login_options}};
+            {"application_name", "patctl status"}};
 }
 
 /// Too few resources, a limit such as wraparound, or an I/O error.
@@ -66,9 +68,9 @@ struct PrimarySession::Identity {
     bool is_standby = false;
     bool can_monitor = false;
     std::optional<bool> is_read_only = {};
-    bool skips_standbys = false;  ///< Unlike those of other roles, its commits do not wait.
-    std::string login_settings =
-        {};  ///< A hash of all that ALTER DATABASE and ALTER ROLE have set.
+    // Unlike other commits, its own do not wait for a standby.
+    bool role_skips_standbys = false;
+    bool database_skips_standbys = false;
     bool is_new_login = false;
 };
 
@@ -84,13 +86,15 @@ Evidence PrimarySession::examine(const Target& target, Time deadline) {
         connection_.reset();
         return evidence;
     }
-    // The end of blocked commits must be seen immediately.
-    if (identity->is_new_login || steady_now() >= statistics_due_ ||
-        statistics_.commit_wait.is_blocked()) {
-        statistics_due_ = steady_now() + statistics_interval_;
+    if (identity->is_new_login) {
         statistics_ = read_statistics(*identity, target, deadline);
     }
     evidence.statistics = statistics_;
+    // The end of blocked commits or of a read-only database must be seen immediately.
+    if (steady_now() - logged_in_at_ >= lifetime_ || statistics_.commit_wait.is_blocked() ||
+        identity->is_read_only == true) {
+        connection_.reset();
+    }
     return evidence;
 }
 
@@ -102,8 +106,7 @@ std::optional<PrimarySession::Identity> PrimarySession::log_in(const Target& tar
         connection_->set_limit(time_until(deadline) / 3);
         identity = read_identity();
     }
-    // Those settings apply only to a new session.
-    const bool is_new_login = !identity || identity->login_settings != login_settings_;
+    const bool is_new_login = !identity;
     if (is_new_login) {
         if (!connect(target, deadline, evidence)) {
             return std::nullopt;
@@ -127,11 +130,13 @@ std::optional<PrimarySession::Identity> PrimarySession::log_in(const Target& tar
             "the server at " + target.address->text() + " is a standby. Repeat the command";
         return std::nullopt;
     }
-    address_ = target.address;
-    login_settings_ = identity->login_settings;
+    if (std::exchange(address_, target.address) != target.address) {
+        stalls_ = {};
+    }
     connection_->set_limit(time_until(deadline));
     evidence.login = LoginResult::accepted;
     evidence.is_read_only = identity->is_read_only;
+    evidence.skips_standbys = identity->database_skips_standbys;
     identity->is_new_login = is_new_login;
     return *std::move(identity);
 }
@@ -139,7 +144,6 @@ std::optional<PrimarySession::Identity> PrimarySession::log_in(const Target& tar
 bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evidence) {
     constexpr std::chrono::seconds k_password_pause{60};  // Many failures can lock an account.
     connection_.reset();
-    stalls_ = {};
     if (steady_now() < next_login_at_) {
         evidence.error = password_error_;
         return false;
@@ -152,37 +156,48 @@ bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evid
     }
     if (opened->is_open()) {
         connection_ = *std::move(opened);
+        logged_in_at_ = steady_now();
         return true;
     }
-    // libpq has no SQLSTATE for a failed login.
-    const std::string& text = opened->failure().text;
-    const bool is_down =
-        contains(text, "Connection refused") || contains(text, "the database system is");
-    if (postgres::lacks_free_connection(text)) {
-        evidence.login = LoginResult::no_free_connection;
-    } else if (is_down && address_ == target.address) {
-        evidence.login = LoginResult::server_down;
-    }
-    evidence.error = first_line(text) + ". Check that psql can log in to " +
+    evidence.error = first_line(opened->failure().text) + ". Check that psql can log in to " +
                      target.address->text() + " from this host, with PGUSER and ~/.pgpass";
-    if (contains(text, "authentication failed")) {
-        next_login_at_ = steady_now() + k_password_pause;
-        password_error_ = evidence.error;
+    switch (opened->login_error()) {
+        case postgres::LoginError::port_closed:
+            if (address_ == target.address) {  // Otherwise it may be a firewall.
+                evidence.login = LoginResult::server_down;
+            }
+            break;
+        case postgres::LoginError::not_ready:
+            evidence.login = LoginResult::not_ready;
+            break;
+        case postgres::LoginError::no_free_connection:
+            evidence.login = LoginResult::no_free_connection;
+            break;
+        case postgres::LoginError::wrong_password:
+            next_login_at_ = steady_now() + k_password_pause;
+            password_error_ = evidence.error;
+            break;
+        case postgres::LoginError::other:
+            break;
     }
     return false;
 }
 
-/// A setting of this role hides the one that applications get.
+postgres::QueryAnswer PrimarySession::query(const std::string& statement) {
+    return connection_->query(std::string(k_local_settings) + statement);
+}
+
+/// A setting of this role or of PGOPTIONS hides the one that applications get.
 Result<PrimarySession::Identity> PrimarySession::read_identity() {
-    const postgres::QueryAnswer answer = connection_->query(
-        "WITH own AS (SELECT split_part(unnest(setconfig), '=', 1) AS name FROM pg_db_role_setting "
-        "WHERE pg_get_userbyid(setrole) = session_user) "
+    const postgres::QueryAnswer answer = query(
+        "WITH s AS (SELECT name, setting IN ('off', 'local') AS is_off, source, "
+        "source IN ('user', 'database user', 'client', 'session') AS is_own FROM pg_settings) "
         "SELECT system_identifier, pg_is_in_recovery(), pg_has_role('pg_read_all_stats', 'USAGE'), "
-        "CASE WHEN 'default_transaction_read_only' NOT IN (TABLE own) THEN "
-        "current_setting('transaction_read_only')::bool END, "
-        "'synchronous_commit' IN (TABLE own) AND "
-        "current_setting('synchronous_commit') IN ('off', 'local'), "
-        "(SELECT sum(hashtext(s::text)) FROM pg_db_role_setting s) FROM pg_control_system()");
+        "CASE WHEN NOT read_only.is_own THEN NOT read_only.is_off END, "
+        "sync.is_off AND sync.is_own, sync.is_off AND sync.source = 'database' "
+        "FROM pg_control_system(), s read_only, s sync "
+        "WHERE read_only.name = 'default_transaction_read_only' "
+        "AND sync.name = 'synchronous_commit'");
     if (answer.failure && answer.failure->sqlstate == "42704") {  // The role does not exist.
         return Error{.kind = ErrorKind::unsupported,
                      .message = "that needs PostgreSQL 10 or later"};
@@ -198,8 +213,8 @@ Result<PrimarySession::Identity> PrimarySession::read_identity() {
                           std::to_string(static_cast<std::uint64_t>(postgres::integer_of(row[0]))),
                       .is_standby = postgres::is_true(row[1]),
                       .can_monitor = postgres::is_true(row[2]),
-                      .skips_standbys = postgres::is_true(row[4]),
-                      .login_settings = postgres::text_of(row[5])};
+                      .role_skips_standbys = postgres::is_true(row[4]),
+                      .database_skips_standbys = postgres::is_true(row[5])};
     if (row[3]) {
         identity.is_read_only = postgres::is_true(row[3]);
     }
@@ -208,7 +223,7 @@ Result<PrimarySession::Identity> PrimarySession::read_identity() {
 
 void PrimarySession::test_write(const Identity& identity, Time deadline, Evidence& evidence) {
     constexpr milliseconds k_cancel_time{500};
-    if (identity.skips_standbys) {
+    if (identity.role_skips_standbys) {
         evidence.error =
             "this role turns synchronous_commit off, so it would prove nothing. Use another role";
         return;
@@ -220,7 +235,7 @@ void PrimarySession::test_write(const Identity& identity, Time deadline, Evidenc
         return;
     }
     const postgres::QueryAnswer answer = connection_->query_or_cancel(
-        k_test_write,
+        "BEGIN; " + std::string(k_local_settings) + k_test_write,
         [cancel_at, is_stopped = is_stopped_] { return *is_stopped || steady_now() >= cancel_at; });
     const bool is_cancelled =
         answer.failure ? answer.failure->sqlstate == "57014" : answer.has_notice;
@@ -247,8 +262,7 @@ void PrimarySession::test_write(const Identity& identity, Time deadline, Evidenc
 Statistics PrimarySession::read_statistics(const Identity& identity, const Target& target,
                                            Time deadline) {
     Statistics found;
-    postgres::RowReader reader(std::bind_front(&postgres::Connection::query, &*connection_),
-                               found.gaps);
+    postgres::RowReader reader(std::bind_front(&PrimarySession::query, this), found.gaps);
     found.archiver = postgres::read_archiver(reader);
     if (const auto slots = postgres::read_slots(reader); slots.seen() != nullptr) {
         found.slots = *slots.seen();
@@ -256,9 +270,6 @@ Statistics PrimarySession::read_statistics(const Identity& identity, const Targe
     if (identity.can_monitor) {
         found.commit_wait = postgres::read_commit_wait(reader);
         found.connections = postgres::read_connections(reader);
-        if (!identity.is_new_login) {
-            ++found.connections.used;  // No other client can get this one.
-        }
         if (auto stalls = stalls_.check(reader, target.standbys, deadline)) {
             found.stalls = *std::move(stalls);
         } else {
@@ -267,9 +278,6 @@ Statistics PrimarySession::read_statistics(const Identity& identity, const Targe
     } else {
         found.unchecked = {problem_kind::writes_wait, problem_kind::not_streaming,
                            problem_kind::replay_lag};
-        if (!identity.is_new_login) {
-            found.unchecked.emplace_back(problem_kind::connections_used_up);
-        }
         if (found.archiver && !found.archiver->is_failing) {
             found.unchecked.emplace_back(problem_kind::archiving_fails);  // It may be hung.
         }

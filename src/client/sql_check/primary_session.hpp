@@ -15,14 +15,16 @@
 
 namespace patroni::sql {
 
-/// The one connection to the primary of a cluster. Its calls block, and need one thread at a time.
+/// Examines the primary of a cluster as a new client. Its calls block, and need one thread at a
+/// time.
 class PrimarySession {
 public:
     using Time = std::chrono::steady_clock::time_point;
 
-    /// The statistics of the server are read again only after `statistics_interval`.
-    PrimarySession(SqlOptions options, std::chrono::seconds statistics_interval)
-        : options_(std::move(options)), statistics_interval_(statistics_interval) {}
+    /// For frequent calls: the first one after `lifetime` closes the session. The statistics of the
+    /// server are read once for each login.
+    PrimarySession(SqlOptions options, std::chrono::seconds lifetime)
+        : options_(std::move(options)), lifetime_(lifetime) {}
 
     /// `target` has an address and its `ips`. A test write has ended or is cancelled on return.
     Evidence examine(const Target& target, Time deadline);
@@ -34,22 +36,22 @@ private:
 
     std::optional<Identity> log_in(const Target& target, Time deadline, Evidence& evidence);
     bool connect(const Target& target, Time deadline, Evidence& evidence);
+    postgres::QueryAnswer query(const std::string& statement);
     Result<Identity> read_identity();
     void test_write(const Identity& identity, Time deadline, Evidence& evidence);
     Statistics read_statistics(const Identity& identity, const Target& target, Time deadline);
 
     SqlOptions options_;
-    std::chrono::seconds statistics_interval_;
+    std::chrono::seconds lifetime_;
     std::shared_ptr<std::atomic<bool>> is_stopped_ = std::make_shared<std::atomic<bool>>();
 
     std::optional<postgres::Connection> connection_;
     std::optional<HostPort> address_;  ///< Of the last accepted login.
-    std::string login_settings_;       ///< At that login.
+    Time logged_in_at_{};
     Time next_login_at_{};
     std::string password_error_;  ///< Why there is no login until then.
     StallWatch stalls_;
     Statistics statistics_;
-    Time statistics_due_{};
 };
 
 }  // namespace patroni::sql

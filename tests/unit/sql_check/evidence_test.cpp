@@ -39,6 +39,12 @@ TEST(SqlEvidence, OfAFormerPrimaryIsIgnored) {
     EXPECT_EQ(with(old).write_evidence, WriteEvidence::patroni);
 }
 
+TEST(SqlEvidence, AServerThatIsShuttingDownRefusesWrites) {
+    const ClusterStatus cluster = with({.member = "p", .login = sql::LoginResult::not_ready});
+    EXPECT_FALSE(cluster.accepts_writes());
+    EXPECT_EQ(advice::writes_of(cluster), advice::Writes::refused);
+}
+
 TEST(SqlEvidence, ATestThatWaitsOrFailsStopsWrites) {
     for (const TestResult test : {TestResult::waited, TestResult::failed}) {
         const ClusterStatus cluster = with(login(test));
