@@ -56,12 +56,12 @@ TEST_F(AddressMap, ServesTheSelectionsOfEachSource) {
     for (const Seeds& seeds : sources()) {
         SCOPED_TRACE(to_string(seeds.kind));
         EXPECT_EQ(Monitor(seeds).select({}, 30s).postgres, sim.postgres("pg1"));
-        }
+    }
 }
 
 TEST_F(AddressMap, NeedsNoRestPortForASelection) {
-for (Seeds seeds : {etcd(), all_seeds()}) {
-seeds.addresses["pg1"].postgres = sim.postgres("pg1");
+    for (Seeds seeds : {etcd(), all_seeds()}) {
+        seeds.addresses["pg1"].postgres = sim.postgres("pg1");
         EXPECT_EQ(Monitor(seeds).select({}, 30s).postgres, sim.postgres("pg1"));
     }
 }
