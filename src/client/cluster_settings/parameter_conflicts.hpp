@@ -15,8 +15,8 @@ namespace patroni::settings {
 /// Values as in postgresql.conf, by name in lower case.
 using Parameters = std::map<std::string, std::string, std::less<>>;
 
-/// A later Patroni also has sections for one role, such as `parameters_primary`.
-inline constexpr Version k_last_without_roles{4, 1, 5};
+/// Sections for one role, such as `parameters_primary`, are planned for it. 4.1.6 ignores them.
+inline constexpr Version k_first_with_roles{4, 2, 0};
 
 /// The scalars below `postgresql.parameters`, or a similar section, of a dynamic configuration.
 Parameters parameters_of(const Value& config, std::string_view section_name = "parameters");

@@ -129,9 +129,8 @@ StandbyNames awaited_standbys(const Value& config, std::string_view patroni_vers
         is_standby_cluster(config) || !commits_wait_for_standby(config)) {
         return {};
     }
-    Parameters parameters = *version > k_last_without_roles
-                                ? parameters_of(config, "parameters_primary")
-                                : Parameters();
+    Parameters parameters =
+        *version >= k_first_with_roles ? parameters_of(config, "parameters_primary") : Parameters();
     parameters.merge(parameters_of(config));
     return parse_standby_names(parameters["synchronous_standby_names"], k_with_keywords)
         .value_or(StandbyNames());

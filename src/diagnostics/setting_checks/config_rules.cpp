@@ -20,7 +20,7 @@
 namespace patroni::settings {
 namespace {
 
-/// A Patroni after 4.1.5 has these sections also for one role, such as `parameters_replica`.
+/// A Patroni after 4.1 has these sections also for one role, such as `parameters_replica`.
 constexpr std::array<std::string_view, 3> k_sections_with_roles{
     "postgresql.parameters", "postgresql.pg_hba", "postgresql.pg_ident"};
 constexpr std::array<std::string_view, 3> k_role_suffixes{"_primary", "_replica",
@@ -292,7 +292,7 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
             parse_bool(change.now) == false) {
             faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
         }
-        if (*versions.begin() <= k_last_without_roles && !change.now.is_null() &&
+        if (*versions.begin() < k_first_with_roles && !change.now.is_null() &&
             name_for_all_roles(change.setting)) {
             faults.push_back({change.setting,
                               "has no effect on Patroni " + to_string(*versions.begin()) +

@@ -70,7 +70,7 @@ TEST_F(StandbyNamesOfAnEdit, HaveAnEffectThatDependsOnTheVersionOfPatroni) {
     EXPECT_EQ(settings::awaited_standbys(names("pg2"), "3.3.2").needed, 1U);
     const auto for_primary = Value::parse(
         R"({"postgresql":{"parameters_primary":{"synchronous_standby_names":"pg4"}}})");
-    EXPECT_EQ(settings::awaited_standbys(for_primary.value(), "4.1.5").needed, 0U);
+    EXPECT_EQ(settings::awaited_standbys(for_primary.value(), "4.1.6").needed, 0U);
     EXPECT_EQ(settings::awaited_standbys(for_primary.value(), "4.2.0").needed, 1U);
 }
 
