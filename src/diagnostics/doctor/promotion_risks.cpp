@@ -110,6 +110,14 @@ void add_rewind(const ClusterFacts& cluster, const ServerFacts& leader,
     }
 }
 
+const char* remedy_for_lost_slot(SlotOwner owner) {
+    if (owner == SlotOwner::postgres) {
+        return "Patroni does not copy a slot with the option failover. Turn on "
+               "sync_replication_slots and hot_standby_feedback";
+    }
+    return "List it under slots in the dynamic configuration, and not under ignore_slots";
+}
+
 /// Patroni or PostgreSQL copies each slot that survives.
 void add_lost_slots(const ClusterFacts& cluster, const ServerFacts& leader,
                     const ServerFacts& candidate, std::vector<Finding>& findings) {
@@ -117,7 +125,8 @@ void add_lost_slots(const ClusterFacts& cluster, const ServerFacts& leader,
         return;
     }
     for (const Slot& slot : *leader.slots.seen()) {
-        const bool has_own_finding = owner_of(slot, cluster) == SlotOwner::nobody;
+        const SlotOwner owner = owner_of(slot, cluster);
+        const bool has_own_finding = owner == SlotOwner::nobody;
         if (slot.is_logical && !slot.is_lost() && !has_own_finding &&
             std::ranges::count(*candidate.slots.whole(), slot.name, &Slot::name) == 0) {
             findings.push_back(as_risk(
@@ -127,8 +136,7 @@ void add_lost_slots(const ClusterFacts& cluster, const ServerFacts& leader,
                  .member = leader.member,
                  .evidence = escape_untrusted(candidate.member) + " has no slot with this name",
                  .effect = "Its consumer then misses changes, or must begin again",
-                 .remedy = "List it under slots in the dynamic configuration, and not under "
-                           "ignore_slots"}));
+                 .remedy = remedy_for_lost_slot(owner)}));
         }
     }
 }

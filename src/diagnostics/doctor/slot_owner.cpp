@@ -4,6 +4,8 @@
 #include "codec/fields.hpp"
 #include "topology/member_identity.hpp"
 
+#include <patroni/version.hpp>
+
 #include <algorithm>
 
 namespace patroni::doctor {
@@ -36,6 +38,15 @@ bool is_ignored(const Slot& slot, const Value& dynamic) {
                                [&](const Value& pattern) { return matches(pattern, slot); });
 }
 
+/// An earlier Patroni treats them like any other slot.
+bool ignores_failover_slots(const ClusterStatus& status) {
+    constexpr Version k_since{4, 1, 0};
+    return std::ranges::none_of(status.members, [&](const MemberHealth& member) {
+        const auto version = Version::parse(member.patroni_version);
+        return version && *version < k_since;
+    });
+}
+
 }  // namespace
 
 bool uses_slots(const ClusterFacts& cluster) {
@@ -47,11 +58,11 @@ SlotOwner owner_of(const Slot& slot, const ClusterFacts& cluster) {
     if (topology::is_slot_of_member(cluster.status, slot.name)) {
         return SlotOwner::member;
     }
+    if (slot.has_failover && ignores_failover_slots(cluster.status)) {
+        return SlotOwner::postgres;
+    }
     if (uses_slots(cluster) && is_permanent(slot, cluster.dynamic)) {
         return SlotOwner::permanent;
-    }
-    if (slot.has_failover) {
-        return SlotOwner::postgres;
     }
     if (is_ignored(slot, cluster.dynamic)) {
         return SlotOwner::user;

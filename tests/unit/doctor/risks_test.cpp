@@ -1,5 +1,6 @@
 #include "doctor/findings.hpp"
 #include "doctor/hba_rules.hpp"
+#include "doctor/slot_owner.hpp"
 #include "unit/patctl/reports.hpp"
 
 #include <gmock/gmock.h>
@@ -111,6 +112,14 @@ TEST_F(Risks, ALogicalSlotNeedsACopy) {
     EXPECT_THAT(risks(), ElementsAre("pg1 slot_not_copied"));
     candidate().slots = std::vector<Slot>{leader().slots.whole()->back()};
     EXPECT_THAT(risks(), IsEmpty());
+}
+
+TEST_F(Risks, OnlyPatroni41LeavesAFailoverSlotAlone) {
+    const Slot slot{.name = "debezium", .is_logical = true, .has_failover = true};
+    status_.members[0].patroni_version = "4.1.0";
+    EXPECT_EQ(owner_of(slot, {.status = status_}), SlotOwner::postgres);
+    status_.members[0].patroni_version = "4.0.11";
+    EXPECT_NE(owner_of(slot, {.status = status_}), SlotOwner::postgres);
 }
 
 TEST_F(Risks, LibrariesAndVersionsDiffer) {
