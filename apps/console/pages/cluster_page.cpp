@@ -1,3 +1,4 @@
+#include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
@@ -72,7 +73,7 @@ bool may_recover(const ClusterStatus& status, const TimedProblem& problem) {
     if (member != nullptr && patroni::topology::has_tls_error(*member)) {
         return false;
     }
-    return !problem.is_open() && status.paused != true &&
+    return !problem.is_open() && !patroni::advice::fails_writers(status) && status.paused != true &&
            problem.what.kind != patroni::problem_kind::unfenced_leader &&
            !patroni::topology::is_problem_of_partners(problem.what) &&
            status.verdict != patroni::Verdict::split;
