@@ -66,14 +66,14 @@ ReadCommands::~ReadCommands() {
 Operation ReadCommands::start(const Discover& discover, Done done) {
     auto task = task_for("discover", discover.scope, std::nullopt);
     task.options.format = patctl::Format::json;
-    return run(std::move(task), discover_answer, std::move(done));
+    return run(task, discover_answer, std::move(done));
 }
 
 Operation ReadCommands::start(const Get& get, Done done) {
     auto task = task_for("api", get.scope, get.group);
     task.options.words = {"GET", get.path};
     task.options.members_named = {get.member};
-    return run(std::move(task), get_answer, std::move(done));
+    return run(task, get_answer, std::move(done));
 }
 
 Operation ReadCommands::start(const Wait& wait, Done done) {
@@ -81,7 +81,7 @@ Operation ReadCommands::start(const Wait& wait, Done done) {
     task.options.min_members = wait.min_members;
     task.options.timeout = wait.wait;
     task.options.has_timeout = true;
-    return run(std::move(task), wait_answer, std::move(done));
+    return run(task, wait_answer, std::move(done));
 }
 
 patctl::CommandTask ReadCommands::task_for(std::string_view command, const std::string& scope,
@@ -95,7 +95,7 @@ patctl::CommandTask ReadCommands::task_for(std::string_view command, const std::
     return task;
 }
 
-Operation ReadCommands::run(patctl::CommandTask task, ReadAnswer read_answer, Done done) {
+Operation ReadCommands::run(const patctl::CommandTask& task, ReadAnswer read_answer, Done done) {
     if (running_.size() >= k_max_commands) {
         throw patroni::Failure(
             Error{.kind = ErrorKind::limit,
@@ -106,7 +106,7 @@ Operation ReadCommands::run(patctl::CommandTask task, ReadAnswer read_answer, Do
         running_.erase(number);
         done(read_answer(result));
     };
-    running_.try_emplace(number, runtime_, std::move(task), environment_,
+    running_.try_emplace(number, runtime_, task, environment_,
                          patctl::BackgroundCommand::Callbacks{nullptr, std::move(on_end)});
     return Operation([this, number] {
         if (const auto found = running_.find(number); found != running_.end()) {

@@ -36,7 +36,7 @@ private:
 
     patctl::CommandTask task_for(std::string_view command, const std::string& scope,
                                  std::optional<int> group) const;
-    patroni::Operation run(patctl::CommandTask task, ReadAnswer read_answer, Done done);
+    patroni::Operation run(const patctl::CommandTask& task, ReadAnswer read_answer, Done done);
 
     patroni::Runtime& runtime_;
     patctl::Options program_;

@@ -4,6 +4,7 @@
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
 #include "codec/member_decoder.hpp"
+#include "codec/public_members.hpp"
 #include "codec/yaml.hpp"
 #include "parts.hpp"
 #include "patctl/render/command_output.hpp"
@@ -138,13 +139,16 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     check_document(shown(Format::json, false), shown(Format::yaml, false),
                    advice::status_document(report));
 
+    Discovery discovery = to_public(static_cast<const RosterState&>(seen.discovery));
+    discovery.source = seen.discovery.source;
+    discovery.problems = seen.discovery.problems;
+    discovery.clusters = seen.discovery.clusters;
     const auto listed = [&](Format format) {
-        return patctl::render::discovery_text(seen.discovery, format);
+        return patctl::render::discovery_text(discovery, format);
     };
     fuzz::check(fuzz::is_printable(listed(Format::pretty), true),
                 "a list that a person sees has no control or bidi characters");
     check_table(listed(Format::tsv));
-    check_document(listed(Format::json), listed(Format::yaml),
-                   codec::discover_document(seen.discovery));
+    check_document(listed(Format::json), listed(Format::yaml), codec::discover_document(discovery));
     return 0;
 }

@@ -1,5 +1,6 @@
 #include "client_config/settings.hpp"
 
+#include "base/text.hpp"
 #include "client_config/section.hpp"
 #include "client_config/store_sections.hpp"
 #include "cluster_settings/setting_value.hpp"

@@ -252,6 +252,7 @@ private:
         const auto diagnosis = std::make_shared<Operation>();
         Operation read = start_request(request, [this, request, diagnosis,
                                                  done = std::move(done)](Result<T> result) mutable {
+            // NOLINTNEXTLINE(performance-unnecessary-copy-initialization)
             const auto kept = diagnosis;  // `done` may destroy the Client, and so this callback.
             *kept = adviser_.complete(loop_.http(), request, std::move(result), std::move(done));
         });

@@ -88,7 +88,7 @@ bool fails_at(long n, Call call) {
     } catch (const std::bad_alloc&) {
         thrown = true;
     } catch (const Failure&) {
-        // The library converted it to an Error.
+        thrown = false;  // The library converted it to an Error.
     }
     const bool was_reached = t_allocations_left == -1;
     t_allocations_left = -1;
