@@ -162,19 +162,28 @@ void add_archiver(const ClusterFacts& cluster, const ServerFacts& server,
                     .effect = "Backups are incomplete. " + disk_text(cluster, server),
                     .remedy = "Correct archive_command or its target"};
     if (archiver.is_failing) {
-        finding.cause += " fails";
         finding.evidence =
             escape_untrusted(archiver.failed_file + " failed at " + archiver.failed_at + ", ");
-    } else {
-        finding.cause += " hangs or fails";
     }
     finding.evidence += std::to_string(archiver.waiting_files) + " files wait";
     const LogSummary* log = cluster.postgres_log(server.member);
-    if (log != nullptr && !log->command_output.empty()) {
+    const bool has_output = log != nullptr && !log->command_output.empty();
+    if (has_output) {
         add_evidence_line(log->command_output, finding);
+    }
+    const std::string host = "the host of " + escape_untrusted(server.member);
+    if (archiver.is_failing || is_logged) {
+        finding.cause += " fails";
+        if (!has_output) {
+            finding.remedy += ". The PostgreSQL log on " + host + " has the error of the command";
+        }
+    } else if (archiver.command.empty()) {
+        finding.cause += " is hung, or neither it nor archive_command is set";
     } else {
-        finding.remedy += ". The PostgreSQL log on the host of " + escape_untrusted(server.member) +
-                          " has the error of the command";
+        finding.cause += log != nullptr ? " is hung" : " is hung, or cannot be started";
+        finding.remedy = "On " + host +
+                         ", end the process of that command, which runs below the archiver. "
+                         "PostgreSQL then tries again. Check its target, and give it a timeout";
     }
     findings.push_back(std::move(finding));
 }

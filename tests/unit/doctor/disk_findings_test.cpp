@@ -16,6 +16,14 @@ protected:
     }
 };
 
+TEST_F(Findings, AHungArchiveCommandMustBeEnded) {
+    primary().archiver =
+        Archiver{.waiting_files = 2, .longest_wait = std::chrono::hours(1), .command = "scp %p a:"};
+    const std::string remedy = disk_findings(cluster).at(0).remedy;
+    EXPECT_THAT(remedy, ::testing::HasSubstr("end the process"));
+    EXPECT_THAT(remedy, ::testing::Not(::testing::HasSubstr("log")));
+}
+
 TEST_F(Disks, HaveLimitsThatFitTheirSize) {
     EXPECT_THAT(findings_with({.bytes = 10 * k_gb, .free_bytes = 2 * k_gb}), IsEmpty());
     EXPECT_THAT(findings_with({.bytes = 10'000 * k_gb, .free_bytes = 400 * k_gb}), IsEmpty());
