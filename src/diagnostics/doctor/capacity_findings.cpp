@@ -41,9 +41,9 @@ void add_lock_waits(const ClusterFacts& cluster, const ServerFacts& leader,
                     std::vector<Finding>& findings) {
     for (const LockWait& wait : leader.lock_waits) {
         // A working transaction ends on its own, a prepared or an idle one may not.
-        const bool is_prepared = wait.holder.pid == 0;
         const std::chrono::seconds limit(wait.holder.state == "active" ? 60 : 3);
-        if ((is_prepared ? wait.holder.age : wait.longest) < limit) {
+        // Timeouts keep each wait short. An advisory lock can be older than the transaction.
+        if (std::max(wait.holder.age, wait.longest) < limit) {
             continue;
         }
         const std::string sessions = wait.sessions == 0 ? "every session that uses a table"

@@ -108,6 +108,14 @@ TEST_F(Findings, AHostileNameStaysInsideItsQuotes) {
     EXPECT_THAT(capacity_findings(cluster).at(0).remedy, HasSubstr("'a''; DROP TABLE b; --'"));
 }
 
+TEST_F(Findings, ALockIsJudgedByTheAgeOfItsHolder) {
+    primary().lock_waits = {
+        {.holder = {.pid = 7, .state = "active", .age = std::chrono::seconds(20)}, .sessions = 4}};
+    EXPECT_THAT(capacity_findings(cluster), IsEmpty());
+    primary().lock_waits[0].holder.age = std::chrono::seconds(66);
+    EXPECT_EQ(capacity_findings(cluster).at(0).kind, "old_transaction");
+}
+
 TEST_F(Findings, AnInactiveSlotIsAProblemWhenItRetainsMuch) {
     primary().slots = std::vector<Slot>{{.name = "backup", .retained_bytes = 16 * k_mb},
                                         {.name = "pg2", .retained_bytes = 900 * k_mb},
