@@ -105,6 +105,24 @@ class too_many_clients(Breakdown):
             session.connection.close()
 
 
+class revoked_privilege(Breakdown):
+    """the application has lost the privilege to insert rows"""
+
+    outage = None
+    cause = ("permission denied for table ledger",)
+    action = ("{db1}|primary|leader", "grant")
+    message = "db1 refuses writes: permission denied for table ledger. GRANT that privilege."
+
+    def break_it(self):
+        self.lab.sql("db1", "REVOKE INSERT ON ledger FROM app", "app")
+        for _ in range(10):
+            Session("db1", "app").row("INSERT INTO ledger VALUES (0) RETURNING id")
+        wait_until("the ledger is refused", lambda: not self.ledger.commits())
+
+    def act(self):
+        self.lab.sql(self.lab.primary(), "GRANT INSERT ON ledger TO app", "app")
+
+
 class prepared_transaction(Breakdown):
     """a forgotten prepared transaction locks the table to which the application writes"""
 

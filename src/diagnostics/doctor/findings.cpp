@@ -186,11 +186,11 @@ void ClusterFacts::add_psql(const ServerFacts& server, const std::string& statem
 }
 
 bool is_cause(const Finding& finding) {
-    constexpr std::array<std::string_view, 14> k_others = {
+    constexpr std::array<std::string_view, 15> k_others = {
         "archiving_fails",  "certificate_expires", "checksum_failures",    "clock_differs",
         "invalid_setting",  "old_transaction",     "prepared_transaction", "process_killed",
         "slot_keeps_wal",   "wraparound",          "login_refused",        "certificate_expired",
-        "failsafe_refused", "disk_almost_full"};
+        "failsafe_refused", "disk_almost_full",    "statement_refused"};
     return finding.severity && std::ranges::count(k_others, finding.kind) == 0;
 }
 
@@ -324,8 +324,8 @@ std::vector<Finding> findings_of(const ClusterFacts& cluster) {
     constexpr std::array k_groups = {&pod_findings,         &startup_findings, &patroni_findings,
                                      &replication_findings, &replay_findings,  &client_findings,
                                      &login_findings,       &tls_findings,     &disk_findings,
-                                     &capacity_findings,    &setting_findings, &bootstrap_findings,
-                                     &risk_findings};
+                                     &capacity_findings,    &refusal_findings, &setting_findings,
+                                     &bootstrap_findings,   &risk_findings};
     std::vector<Finding> findings;
     for (const auto group : k_groups) {
         std::ranges::move(group(cluster), std::back_inserter(findings));

@@ -6,8 +6,6 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
-#include <iterator>
 #include <optional>
 #include <string>
 #include <utility>
@@ -23,8 +21,6 @@ constexpr std::string_view k_copy_diverged =
     "Save its data directory. Then delete its data and copy {size} from {upstream}";
 constexpr std::string_view k_ahead =
     "has WAL that {upstream} does not have: it diverged, although both are on the same timeline";
-constexpr std::string_view k_refused_application =
-    "refuses logins of user {2} from {1} again and again, because of its pg_hba.conf";
 constexpr std::string_view k_failsafe_refused =
     "cannot use failsafe_mode: {1} refuses its request for lack of the right login";
 constexpr std::string_view k_same_login =
@@ -243,12 +239,6 @@ constexpr std::array k_errors = {
                "number of requested standby connections exceeds \"max_wal_senders\"",
                k_no_wal_sender, k_free_wal_sender},
 
-    KnownError{"login_refused", login, "no pg_hba.conf entry for host \"{}\", user \"{}\"",
-               k_refused_application, ""},
-    KnownError{"login_refused", login,
-               "pg_hba.conf rejects connection for host \"{}\", user \"{}\"", k_refused_application,
-               ""},
-
     KnownError{"checksum_failures", damage, "checksum verification failed in file \"{}\"", "", ""},
     KnownError{"checksum_failures", damage, "page verification failed, calculated checksum ", "",
                ""},
@@ -304,7 +294,6 @@ struct Recovery {
 constexpr std::array k_recoveries = {
     Recovery{replication, "started streaming WAL from primary"},
     Recovery{startup, "database system is ready to accept"},
-    Recovery{login, "received SIGHUP, reloading configuration files"},
     Recovery{startup, "redirecting log output"},
     Recovery{startup, "starting PostgreSQL "},  // Each start logs its own errors.
 };
@@ -340,7 +329,7 @@ std::optional<std::vector<std::string>> match(std::string_view text, std::string
 /// A client can put any text into a later part of a message.
 std::optional<std::vector<std::string>> match(const LogRecord& record, const KnownError& known) {
     const bool is_of_server = known.area == startup || known.area == disk || known.area == crash ||
-                              known.area == archive || known.area == damage || known.area == login;
+                              known.area == archive || known.area == damage;
     const bool is_error = record.severity == "ERROR";
     const bool is_warning = record.severity == "WARNING";
     if (is_of_patroni(known.area) || (is_of_server && is_error) ||
@@ -368,25 +357,12 @@ void end_errors(LogArea area, std::vector<LogError>& errors) {
 }
 
 bool is_same(const LogError& one, const LogError& other) {
-    return one.known->kind == other.known->kind && one.known->area == other.known->area &&
-           (one.known->area != login || one.values.back() == other.values.back());
+    return one.known->kind == other.known->kind && one.known->area == other.known->area;
 }
 
 void add_error(LogError added, std::vector<LogError>& errors) {
-    constexpr std::chrono::minutes k_max_pause{5};
-    constexpr std::ptrdiff_t k_max_users = 20;
-    const auto earlier =
-        std::ranges::find_if(errors, [&](const LogError& one) { return is_same(one, added); });
-    if (earlier != errors.end()) {
-        const auto pause = time_between(earlier->time, added.time);
-        added.count += pause && *pause < k_max_pause ? earlier->count : 0;
-        errors.erase(earlier);
-    }
+    std::erase_if(errors, [&](const LogError& one) { return is_same(one, added); });
     errors.insert(errors.begin(), std::move(added));
-    const auto is_login = [](const LogError& one) { return one.known->area == login; };
-    if (std::ranges::count_if(errors, is_login) > k_max_users) {
-        errors.erase(std::next(std::find_if(errors.rbegin(), errors.rend(), is_login)).base());
-    }
 }
 
 /// The postmaster logs why it cannot use a file, and then only that it gives up.

@@ -14,7 +14,6 @@ enum class LogArea {
     replication,  ///< A standby receives no WAL.
     client,       ///< A server has refused a connection, perhaps that of a standby.
     sender,       ///< Any other error of a WAL sender. Its standby or backup is unknown.
-    login,        ///< pg_hba.conf has refused an application.
     damage,       ///< A page has a wrong checksum.
     startup,      ///< PostgreSQL does not start.
     disk,         ///< No message shows that this is over.
@@ -51,8 +50,8 @@ inline constexpr std::size_t k_log_bytes = std::size_t{256} * 1024;
 /// The same for the journal and for a pod.
 inline constexpr std::ptrdiff_t k_log_lines = 1000;
 
-/// Finds the known errors in the log of PostgreSQL, the newest first, each kind once (a refused
-/// login once for each user). Errors that a later message shows to be over are left out.
+/// Finds the known errors in the log of PostgreSQL, the newest first, each kind once. Errors that
+/// a later message shows to be over are left out.
 std::vector<LogError> find_errors(std::string_view log);
 /// The same for the log of Patroni.
 std::vector<LogError> find_patroni_errors(std::string_view log);

@@ -70,6 +70,22 @@ bool is_replication_command(std::string_view statement) {
            statement.starts_with("CREATE_REPLICATION_SLOT ");
 }
 
+/// Prefixes have "app@shop", or "user=app,db=shop".
+void read_client(std::string_view prefix, LogRecord& record) {
+    std::string words(prefix);
+    std::ranges::replace_if(words, [](char c) { return c == ',' || c == ':'; }, ' ');
+    for (const std::string_view word : split(words, ' ')) {
+        if (word.starts_with("user=")) {
+            record.user = word.substr(word.find('=') + 1);
+        } else if (word.starts_with("db=")) {
+            record.database = word.substr(word.find('=') + 1);
+        } else if (contains(word, "@") && word.find_first_of("=[") == std::string_view::npos) {
+            record.user = word.substr(0, word.rfind('@'));
+            record.database = word.substr(word.rfind('@') + 1);
+        }
+    }
+}
+
 /// The first label counts, because a client can put a later one into its statement.
 std::optional<LogRecord> plain_record(std::string_view line) {
     constexpr std::string_view k_after_label = ":  ";
@@ -80,11 +96,13 @@ std::optional<LogRecord> plain_record(std::string_view line) {
             k_labels, [&](std::string_view one) { return prefix.ends_with(one); });
         if (label != k_labels.end()) {
             const auto message = without_sqlstate(line.substr(end + k_after_label.size()));
-            return LogRecord{.severity = std::string(*label),
+            LogRecord record{.severity = std::string(*label),
                              .message = std::string(message),
                              .time = time_of(line),
                              .pid = pid_in(prefix),
                              .zone = zone_of(line)};
+            read_client(prefix.substr(0, end - label->size()), record);
+            return record;
         }
     }
     return std::nullopt;
@@ -108,11 +126,15 @@ std::vector<std::string> csv_fields(std::string_view line) {
 
 std::optional<LogRecord> csv_record(std::string_view line) {
     enum Column : std::size_t {
+        user = 1,
+        database = 2,
         pid = 3,
         severity = 11,
         message = 13,
         detail = 14,
         hint = 15,
+        context = 18,
+        statement = 19,
         process = 23
     };
     auto fields = csv_fields(line);
@@ -128,7 +150,11 @@ std::optional<LogRecord> csv_record(std::string_view line) {
                      .process = fields[process],
                      .detail = fields[detail],
                      .hint = fields[hint],
-                     .zone = zone_of(line)};
+                     .zone = zone_of(line),
+                     .user = fields[user],
+                     .database = fields[database],
+                     .statement = fields[statement],
+                     .context = fields[context]};
 }
 
 std::string text_at(const Value& document, std::string_view key) {
@@ -150,7 +176,11 @@ std::optional<LogRecord> json_record(std::string_view line) {
                      .process = text("backend_type"),
                      .detail = text("detail"),
                      .hint = text("hint"),
-                     .zone = zone_of(text("timestamp"))};
+                     .zone = zone_of(text("timestamp")),
+                     .user = text("user"),
+                     .database = text("dbname"),
+                     .statement = text("statement"),
+                     .context = text("context")};
 }
 
 /// Returns the message to which a DETAIL or another part belongs. Its lines are written together.
@@ -182,6 +212,21 @@ std::string* add(LogRecord record, std::vector<LogRecord>& records) {
     return &records.emplace_back(std::move(record)).further_lines;
 }
 
+/// In a plain log, the CONTEXT and the STATEMENT of a message are records that follow it.
+void attach_statements(std::vector<LogRecord>& records) {
+    LogRecord* owner = nullptr;
+    for (LogRecord& record : records) {
+        const bool is_of_owner = owner != nullptr && owner->pid == record.pid;
+        if (is_of_owner && record.severity == "STATEMENT") {
+            owner->statement = record.message + " " + record.further_lines;
+        } else if (is_of_owner && record.severity == "CONTEXT") {
+            owner->context = record.message + " " + record.further_lines;
+        } else if (record.severity != "QUERY") {
+            owner = &record;
+        }
+    }
+}
+
 }  // namespace
 
 std::vector<LogRecord> read_records(std::string_view log) {
@@ -207,6 +252,7 @@ std::vector<LogRecord> read_records(std::string_view log) {
         }
         continued = record ? add(*std::move(record), records) : nullptr;
     }
+    attach_statements(records);
     return records;
 }
 

@@ -21,6 +21,10 @@ struct LogRecord {
     std::string further_lines = {};  ///< Of the message.
     std::string zone = {};           ///< Of `time`: "UTC", "-03"; can be empty.
     bool is_of_wal_sender = false;   ///< Known by its process, or by its statement.
+    std::string user = {};           ///< Empty if `log_line_prefix` lacks it, as is `database`.
+    std::string database = {};
+    std::string statement = {};  ///< Has data of customers, as has `context`. Never show them.
+    std::string context = {};
 };
 
 /// Reads stderr with any `log_line_prefix`, csvlog and jsonlog. Other lines are left out.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/read.hpp"
+#include "doctor/log_refusals.hpp"
 
 #include <string>
 #include <string_view>
@@ -19,7 +20,6 @@ struct LogError {
     std::string time = {};  ///< As in the log; empty if the line does not begin with one.
     std::string zone = {};
     std::string text = {};  ///< The whole record, escaped and without secrets.
-    int count = 1;          ///< How often it was logged without a pause of five minutes.
 };
 
 /// The texts are escaped; see log_evidence.hpp.
@@ -30,6 +30,7 @@ struct LogSummary {
     std::string command_output = {};        ///< Of `archive_command` or `restore_command`.
     std::string repeated_error = {};        ///< Patroni has logged it in each of its last HA loops.
     std::string paused_since = {};
+    std::vector<Refusals> refusals = {};
 };
 
 /// The last `k_log_bytes` of a log.

@@ -1,44 +1,14 @@
-// Logins that are refused again and again: those of applications, and those for failsafe_mode.
+// The logins with which members send each other the requests of failsafe_mode.
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
 
-#include <algorithm>
 #include <optional>
 #include <utility>
 
 namespace patroni::doctor {
 namespace {
-
-/// One attempt is logged twice, with and without TLS. A person who mistypes tries a few times.
-constexpr int k_min_refusals = 10;
-constexpr std::chrono::minutes k_recent_refusal{5};
-
-/// The test logins of this program have their own findings.
-bool is_test_user(const std::string& user, const ServerFacts& server, const ClusterFacts& cluster) {
-    const HostFacts* host = cluster.any_configured_host();
-    return user == "patctl_probe" || user == server.user ||
-           (host != nullptr && (user == host->user("superuser") || user == host->user("rewind")));
-}
-
-void add_refused_application(const ClusterFacts& cluster, const ServerFacts& server,
-                             std::vector<Finding>& findings) {
-    for (const LogError& error : cluster.log_of(server.member)) {
-        if (error.known->area != LogArea::login || error.count < k_min_refusals ||
-            !is_recent(error, server, k_recent_refusal) ||
-            is_test_user(error.values.back(), server, cluster)) {
-            continue;
-        }
-        Finding finding = finding_of(error, server.member, cluster);
-        finding.effect = "It has logged " + std::to_string(error.count) + " such refusals";
-        finding.remedy =
-            "If that client should connect, add a line for it to postgresql.pg_hba. If there is no "
-            "such list yet, first copy all lines of pg_hba.conf into it";
-        findings.push_back(std::move(finding));
-        return;
-    }
-}
 
 /// Returns the user and the password of a section; nullopt if it has none.
 std::optional<std::pair<std::string, std::string>> login_in(const MemberConfig& config,
@@ -83,30 +53,22 @@ std::optional<Finding> different_logins(const ClusterFacts& cluster) {
     return std::nullopt;
 }
 
-void add_failsafe_logins(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+}  // namespace
+
+std::vector<Finding> login_findings(const ClusterFacts& cluster) {
     for (const HostFacts& host : cluster.hosts) {
         for (const LogError& error : cluster.log_of(host.member)) {
             if (error.known->area == LogArea::failsafe) {
-                Finding& finding = findings.emplace_back(finding_of(error, host.member, cluster));
+                Finding finding = finding_of(error, host.member, cluster);
                 finding.effect = "So the primary is demoted while the DCS is down";
-                return;
+                return {std::move(finding)};
             }
         }
     }
     if (auto risk = different_logins(cluster)) {
-        findings.push_back(*std::move(risk));
+        return {*std::move(risk)};
     }
-}
-
-}  // namespace
-
-std::vector<Finding> login_findings(const ClusterFacts& cluster) {
-    std::vector<Finding> findings;
-    for (const ServerFacts& server : cluster.servers) {
-        add_refused_application(cluster, server, findings);
-    }
-    add_failsafe_logins(cluster, findings);
-    return findings;
+    return {};
 }
 
 }  // namespace patroni::doctor

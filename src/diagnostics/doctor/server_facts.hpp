@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -99,6 +100,8 @@ struct ServerFacts {
     std::int64_t oldest_xid_age = 0;
     std::int64_t oldest_multixact_age = 0;
     std::vector<LockWait> lock_waits = {};
+    /// The oldest transaction that has locked a table against writes, even if no session waits.
+    std::optional<Transaction> table_locker = {};
     postgres::CommitWait commit_wait = {};
     std::int64_t checksum_failures = 0;
     postgres::ConnectionUse connections = {};
@@ -107,6 +110,7 @@ struct ServerFacts {
 
     std::optional<Replay> replay = {};
     std::vector<Login> logins = {};  ///< Of the present connections, without those of tools.
+    std::optional<std::set<std::string>> roles = {};  ///< nullopt unless all of them were read.
 
     // Only for a superuser.
     postgres::ServerFiles files = {};

@@ -50,6 +50,7 @@ public:
         }
         facts_.connections = postgres::read_connections(reader_);
         read_restrictions();
+        read_roles();
         read_kept_wal();
         facts_.is_standby ? read_replay() : read_primary();
         read_log();
@@ -101,13 +102,15 @@ private:
 
     /// The holder that does not wait itself, with the most waiting sessions. If there is only one,
     /// all sessions wait for it, directly or not. `waitstart` exists since PostgreSQL 14; before
-    /// that, the time is that of the whole statement.
+    /// that, the time is that of the whole statement. Even an old transaction holds the lock for
+    /// extending a table only for a moment.
     void read_lock_waits() {
         add_lock_waits(
             "WITH waiting AS (SELECT pid, unnest(pg_blocking_pids(pid)) AS holder, now() - "
             "coalesce((SELECT min((to_jsonb(l) ->> 'waitstart')::timestamptz) FROM pg_locks l "
             "WHERE l.pid = a.pid AND NOT granted), query_start) AS time FROM pg_stat_activity a "
-            "WHERE wait_event_type = 'Lock'), blocking AS (SELECT holder, CASE count(*) OVER () "
+            "WHERE wait_event_type = 'Lock' AND wait_event <> 'extend'), "
+            "blocking AS (SELECT holder, CASE count(*) OVER () "
             "WHEN 1 THEN (SELECT count(DISTINCT pid) FROM waiting) ELSE count(*) END AS sessions, "
             "max(time) AS longest FROM waiting WHERE NOT EXISTS (SELECT FROM pg_locks WHERE pid = "
             "holder AND NOT granted) GROUP BY 1) SELECT pid, usename, datname, application_name, "
@@ -129,6 +132,29 @@ private:
         for (const auto& row : rows(query, 9)) {
             facts_.lock_waits.push_back({transaction_of(row), integer_of(row[7]),
                                          std::chrono::seconds(integer_of(row[8]))});
+        }
+    }
+
+    void read_table_locker() {
+        for (const auto& row :
+             rows("SELECT pid, usename, datname, application_name, state, '', "
+                  "trunc(extract(epoch FROM now() - xact_start)) FROM pg_stat_activity WHERE pid "
+                  "IN (SELECT pid FROM pg_locks WHERE locktype = 'relation' AND granted AND mode "
+                  "IN ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', "
+                  "'AccessExclusiveLock')) ORDER BY xact_start LIMIT 1",
+                  7)) {
+            facts_.table_locker = transaction_of(row);
+        }
+    }
+
+    void read_roles() {
+        constexpr std::size_t k_max_roles = 2000;
+        const auto roles = reader_.read_all<std::set<std::string>>(
+            "SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_' LIMIT " +
+                std::to_string(k_max_roles),
+            1, [](const auto& row) { return text_of(row[0]); });
+        if (roles.whole() != nullptr && roles.whole()->size() < k_max_roles) {
+            facts_.roles = *roles.whole();
         }
     }
 
@@ -235,6 +261,7 @@ private:
 
     void read_primary() {
         read_lock_waits();
+        read_table_locker();
         for (const auto& row : rows("SELECT pg_wal_lsn_diff(pg_current_wal_lsn(), redo_lsn) / "
                                     "greatest(extract(epoch FROM now() - checkpoint_time), 1) "
                                     "FROM pg_control_checkpoint()",

@@ -66,28 +66,6 @@ TEST_F(Findings, AMemberLooksForItsClusterElsewhere) {
     }
 }
 
-TEST_F(Findings, RepeatedRefusalsOfAnApplicationAreAFailure) {
-    const auto refusals = [](const std::string& user, int count) {
-        std::string text;
-        for (int i = 0; i < count; ++i) {
-            text +=
-                "2026-12-23 05:17:16 UTC [8] FATAL:  no pg_hba.conf entry for host \"10.0.0.7\", "
-                "user \"" +
-                user + "\", database \"shop\"\n";
-        }
-        return text;
-    };
-    primary().log_read_at = "2026-12-23 05:17:20";
-    primary().log = log_with(refusals("app", 20) + refusals("other", 1));
-    EXPECT_THAT(login_findings(cluster).at(0).cause, HasSubstr("user app from 10.0.0.7"));
-    for (const std::string& text :
-         {refusals("app", 2), refusals("patctl_probe", 20),
-          refusals("app", 20) + "LOG:  received SIGHUP, reloading configuration files\n"}) {
-        primary().log = log_with(text);
-        EXPECT_THAT(login_findings(cluster), IsEmpty()) << text;
-    }
-}
-
 TEST_F(Findings, DifferentLoginsDefeatFailsafeMode) {
     const auto host = [](const char* member, const std::string& password) {
         return HostFacts{.member = member,
