@@ -69,16 +69,16 @@ int exit_code(const patroni::Outcome& outcome) {
                                                          : exit_failed;
 }
 
-int check_code(patroni::Verdict verdict) {
-    switch (verdict) {
-        case patroni::Verdict::ok:
+int check_code(patroni::advice::CheckResult result) {
+    using enum patroni::advice::CheckResult;
+    switch (result) {
+        case ok:
             return check_ok;
-        case patroni::Verdict::degraded:
+        case degraded:
             return check_degraded;
-        case patroni::Verdict::no_leader:
-        case patroni::Verdict::split:
+        case critical:
             return check_no_leader;
-        case patroni::Verdict::unknown:
+        case unknown:
             break;
     }
     return check_unknown;

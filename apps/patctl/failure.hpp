@@ -1,5 +1,6 @@
 #pragma once
 
+#include "advice/check_result.hpp"
 #include "base/refused.hpp"
 #include "patctl/terminal.hpp"
 
@@ -44,6 +45,6 @@ int exit_code(const patroni::Error& error);
 /// Returns 0 only if the write was done, or is scheduled, as requested.
 int exit_code(const patroni::Outcome& outcome);
 
-int check_code(patroni::Verdict verdict);
+int check_code(patroni::advice::CheckResult result);
 
 }  // namespace patctl

@@ -45,7 +45,8 @@ int run_fleet(const Options& options, Terminal& terminal) {
             return check_no_leader;
         }
         // The worst cluster is first.
-        return options.check ? check_code(fleet.clusters.front().verdict) : int{exit_done};
+        const auto worst = patroni::advice::check_result(fleet.clusters.front().verdict);
+        return options.check ? check_code(worst) : int{exit_done};
     } catch (const patroni::Failure& failure) {
         return report_read_failure(failure.error(), options, terminal, source->advice());
     }

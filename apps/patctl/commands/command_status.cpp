@@ -1,4 +1,4 @@
-#include "advice/cluster_state.hpp"
+#include "advice/check_result.hpp"
 #include "base/start_thread.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
@@ -11,7 +11,6 @@
 #include "patctl/render/words.hpp"
 #include "patctl/source/partner_source.hpp"
 #include "patctl/source/source.hpp"
-#include "topology/analysis/partner_problems.hpp"
 #include "topology/container_problems.hpp"
 
 #include <patroni/client.hpp>
@@ -33,43 +32,6 @@ namespace {
 using patroni::StatusReport;
 
 constexpr std::chrono::seconds k_repeat{2};
-
-/// True if the cluster has a leader, but two servers may accept writes, or none does.
-bool has_no_single_primary(const patroni::ClusterStatus& cluster) {
-    return cluster.verdict == patroni::Verdict::degraded &&
-           (cluster.has_problem(problem_kind::unfenced_leader) ||
-            std::ranges::any_of(cluster.problems, patroni::topology::is_problem_of_partners));
-}
-
-int code_of(const patroni::ClusterStatus& cluster) {
-    if (has_no_single_primary(cluster) || patroni::advice::fails_writers(cluster)) {
-        return check_no_leader;
-    }
-    if (cluster.has_problem(problem_kind::sql_unread)) {
-        return check_unknown;
-    }
-    return check_code(cluster.verdict);
-}
-
-/// A missing leader (2) is worse than an unknown state (3).
-int worst_code(const StatusReport& report) {
-    if (report.clusters.empty()) {
-        return check_unknown;
-    }
-    const bool lacks_partner =
-        std::ranges::count(report.problems, "partner_unread", &patroni::Problem::kind) > 0;
-    const bool lacks_container =
-        std::ranges::any_of(report.problems, patroni::topology::hides_container);
-    int worst = lacks_partner || lacks_container ? check_unknown : check_ok;
-    for (const auto& cluster : report.clusters) {
-        const int code = code_of(cluster);
-        if (code == check_no_leader) {
-            return code;
-        }
-        worst = std::max(worst, code);
-    }
-    return worst;
-}
 
 /// Depends on how many members responded, not on their health.
 int exit_code(const StatusReport& report) {
@@ -282,7 +244,8 @@ private:
             print_problems(report, terminal_);
         }
         screen.show(render::status_text(report, style_), style_.format);
-        return options_.check ? worst_code(report) : exit_code(report);
+        return options_.check ? check_code(patroni::advice::check_result(report))
+                              : exit_code(report);
     }
 
     /// Another run can have forgotten one of the others.
