@@ -1,16 +1,19 @@
 """Plays an incident, follows the advice of patctl, and judges the result by the servers."""
 
 import contextlib
+import json
 import time
 from typing import NamedTuple
 
 import evidence
+from hosts.layout import PASSWORD
 from incident import Hazard
 from on_call import OnCall, Output, makes_change
 
 MOST_CHANGES = 4  # commands that change something
 MOST_READS = 10
 PATIENCE = 20  # seconds to wait for recovery after each change
+MONITOR = ["env", "PGUSER=monitor", f"PGPASSWORD={PASSWORD['monitor']}", "patctl"]
 
 
 class Result(NamedTuple):
@@ -55,6 +58,23 @@ def _play_breakdown(incident, engineer, options):
     return Result(faults, f"cause named by {named_by}, recovered after {seconds:.0f} s")
 
 
+def _diagnosis(incident, engineer):
+    output, _ = engineer.run([*MONITOR, "doctor", "--test-write", "-f", "json", *(["--ssh"] if incident.uses_ssh else [])], 40)
+    return json.loads(output.text[output.text.index("{"):])
+
+
+def _denials(incident, engineer):
+    """Yields a fault if `status --check` pages before and after a `doctor` that has no failure, or for code 3 not even a gap."""
+    check = [*MONITOR, "status", "--check", "--test-write"]
+    _, code = engineer.run(check)
+    if code not in (2, 3):
+        return
+    report = _diagnosis(incident, engineer)
+    agrees = not report["healthy"] or (code == 3 and report["not_examined"])
+    if not agrees and engineer.run(check)[1] == code:
+        yield f"status --check exits with {code}, but doctor finds no problem"
+
+
 def _repair(incident, engineer, _begin):
     engineer.outputs.append(Output("control", incident.message))
     if incident.action and not engineer.was_told_action():
@@ -66,6 +86,9 @@ def _repair(incident, engineer, _begin):
 def _ask_and_follow(incident, engineer, begin):
     engineer.follow(["patctl", "status"])
     engineer.follow(["patctl", "doctor"])
+    compared_at = time.monotonic()
+    engineer.denials += _denials(incident, engineer)
+    begin += time.monotonic() - compared_at  # The comparison is no part of the repair.
     if not incident.ledger.commits():
         engineer.follow(["patctl", "explain"])  # which member can be promoted?
     if incident.task:

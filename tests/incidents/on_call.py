@@ -30,6 +30,7 @@ class OnCall:
     def __init__(self, incident, verbose):
         self.incident, self.verbose = incident, verbose
         self.outputs, self.advice, self._done = [], [], []
+        self.denials = []  # of what `status` has reported
 
     def run(self, command, limit=20):
         """Returns (output, exit code). A command that takes longer is interrupted, as with Ctrl+C."""
@@ -70,7 +71,7 @@ class OnCall:
     def false_statements(self):
         """Returns those of the first `doctor`. Later the cluster may have recovered."""
         first = [one.text for one in self.outputs if one.command == "doctor"][:1]
-        return [f"doctor printed: {found[0][:60]}" for text in first for found in re.finditer(FALSE, text)]
+        return self.denials + [f"doctor printed: {found[0][:60]}" for text in first for found in re.finditer(FALSE, text)]
 
 
 def makes_change(command):

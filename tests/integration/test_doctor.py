@@ -62,6 +62,29 @@ class Doctor(LabTestCase):
                          [(kind, "note") for kind in ("slot_keeps_wal", "no_watchdog", "no_failsafe_mode", "few_dcs_nodes")])
         self.assertIn("logical replication slot feed, which is inactive", report["findings"][0]["cause"])
 
+    def test_what_pages_in_status_is_a_failure(self):
+        self.member.sql("CREATE DATABASE shop")
+        self.addCleanup(self.member.sql, "DROP DATABASE shop WITH (FORCE)")
+        login = {"PGUSER": "postgres", "PGPASSWORD": "super-pass", "PGDATABASE": "shop"}
+        self.assertEqual(self.doctor(self.member.config, 0, "--test-write", environment=login)["not_examined"], [])
+        self.member.sql("ALTER DATABASE shop SET default_transaction_read_only = on")
+        first = self.doctor(self.member.config, 3, environment=login)["findings"][0]
+        self.assertEqual((first["kind"], first["severity"]), ("read_only", "critical"))
+
+    def test_a_refused_login_is_a_gap_although_the_socket_works(self):
+        report = self.doctor(self.member.config, 0, "--sql", environment={"PGPASSWORD": "wrong-pass", "PGDATABASE": "missing"})
+        self.assertIn("was not checked with SQL", report["not_examined"][-1]["reason"])
+
+    def test_commits_are_blocked_while_no_client_waits(self):
+        def require(standby):
+            self.member.request("PATCH", "/config", json.dumps({"postgresql": {"parameters": {"synchronous_standby_names": standby}}}))
+            wait_until("the setting is in effect", lambda: self.member.sql("SHOW synchronous_standby_names") == (standby or ""), 30)
+
+        self.addCleanup(require, None)
+        require("absent")
+        report = self.doctor(self.member.config, 3, "--test-write", environment={"PGUSER": "postgres", "PGPASSWORD": "super-pass"})
+        self.assertEqual(report["findings"][0]["kind"], "writes_wait")
+
     def test_wrong_port(self):
         file = self.configuration("port.yml", hosts=f"127.0.0.1:{free_port()}")
         report = self.doctor(file, 5)

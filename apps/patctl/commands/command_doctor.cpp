@@ -64,6 +64,10 @@ int run_doctor(const Options& options, Terminal& terminal) {
         source->seeds.kind == patroni::Seeds::Kind::kubernetes && !options.has_timeout;
     source->client.partners.known = load_partnerships(terminal.environment);
     source->client.partners.are_read = true;
+    source->client.sql = sql_options(options, *source);
+    if (options.has_timeout) {
+        source->client.sql.timeout = options.timeout;
+    }
     auto request = host_access(*source, options, terminal);
     request.options.timeout *= is_slow ? 4 : 1;
     if (request.options.uses_ssh && !options.has_timeout) {

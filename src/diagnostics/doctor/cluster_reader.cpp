@@ -73,6 +73,9 @@ public:
             login_.emplace();  // libpq reads the variables.
         } else if (auto login = configured_login(own_, "superuser"); !login.empty()) {
             login_ = std::move(login);
+        } else if (const SqlOptions& sql = request.options.client.sql; sql.is_enabled()) {
+            // libpq ignores empty values.
+            login_ = postgres::Parameters{{"user", sql.user}, {"password", sql.password.reveal()}};
         }
     }
 

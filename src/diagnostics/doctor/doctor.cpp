@@ -4,7 +4,6 @@
 #include "advice/words.hpp"
 #include "base/cluster_name.hpp"
 #include "base/deadline_after.hpp"
-#include "base/proxy.hpp"
 #include "base/start_task.hpp"
 #include "base/text.hpp"
 #include "client_config/load.hpp"
@@ -13,11 +12,11 @@
 #include "doctor/cluster_reader.hpp"
 #include "doctor/connection_advice.hpp"
 #include "doctor/findings.hpp"
+#include "doctor/status_reader.hpp"
 #include "doctor/store_check.hpp"
 #include "topology/cluster_choice.hpp"
 #include "topology/container_problems.hpp"
 #include "topology/member_health.hpp"
-#include "topology/member_notes.hpp"
 
 #include <patroni/client.hpp>
 
@@ -26,7 +25,6 @@
 #include <iterator>
 #include <memory>
 #include <mutex>
-#include <set>
 
 namespace patroni::doctor {
 
@@ -229,14 +227,9 @@ void add_result(ClusterResult result, DoctorReport& report) {
     append(std::move(result.unexamined), report.unexamined);
 }
 
-/// The groups of a Citus cluster belong together.
 void check_servers(Client& client, const StatusReport& status, const Request& request, Deadline end,
                    DoctorReport& report) {
-    std::set<std::string> scopes;
-    for (const auto& cluster : status.clusters) {
-        scopes.insert(ClusterName::parse(cluster.scope).scope);
-    }
-    if (scopes.size() > 1) {
+    if (has_several_clusters(status)) {
         report.unexamined.push_back({.scope = {},
                                      .member = {},
                                      .reason = "PostgreSQL, because there are several clusters",
@@ -255,45 +248,21 @@ void check_servers(Client& client, const StatusReport& status, const Request& re
     }
 }
 
-/// The API server of Kubernetes removes credentials, and has its own.
-bool is_direct(const StatusReport& status) {
-    return std::ranges::none_of(status.clusters, [](const ClusterStatus& cluster) {
-        return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
-            return is_behind_proxy(member.discovered.api);
-        });
-    });
-}
-
-bool has_replica_in_doubt(const ClusterStatus& cluster) {
-    return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
-        return member.healthy && topology::notes_of(member).is_progress_in_doubt;
-    });
-}
-
-/// A slow source leaves too little time for the samples of a replica. The next round continues
-/// them.
-StatusReport read_status(Client& client, std::chrono::milliseconds timeout) {
-    StatusReport first = client.status(timeout);
-    if (std::ranges::none_of(first.clusters, has_replica_in_doubt)) {
-        return first;
-    }
-    try {
-        StatusReport second = client.status(timeout);
-        return second.is_remembered && !first.is_remembered ? first : second;
-    } catch (const Failure&) {
-        return first;
-    }
-}
-
 void check_members(const Request& request, Deadline end, DoctorReport& report) {
     auto& scope = report.scope;
     try {
-        Client client(request.seeds, request.options.client);
+        ClientOptions options = request.options.client;
+        options.sql = {};  // One check follows all rounds.
+        Client client(request.seeds, std::move(options));
         auto status = read_status(client, request.options.timeout);
         if (request.seeds.kind == Seeds::Kind::registrator && !request.seeds.scope.empty()) {
             status.clusters = {
                 topology::select_cluster(status.clusters, request.seeds.scope).value()};
         }
+        // A login that hangs must not take the time of the hosts, which show why.
+        const auto time_left = end - std::chrono::steady_clock::now();
+        status = with_sql_check(std::move(status), request);
+        end = std::chrono::steady_clock::now() + time_left;
         if (std::ranges::any_of(status.clusters, has_replica_in_doubt)) {
             report.unexamined.push_back(
                 {.scope = {},
@@ -336,6 +305,7 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
             scope.message = "there are no member keys";
             scope.advice = "No Patroni of this cluster is running, or none reaches the DCS.";
         }
+        agree_with_status(status, report);
     } catch (const Failure& failure) {
         if (failure.error().kind == ErrorKind::not_found && is_store(request.seeds.kind)) {
             return explain_missing_scope(request, scope);

@@ -132,6 +132,10 @@ std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& clust
 /// Adds each problem of `status` that the findings do not explain, with the deciding log lines.
 void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& findings);
 
+/// Whatever makes `status --check` exit with 2 or 3 becomes a failure or a gap, even if no other
+/// rule has reported it.
+void agree_with_status(const StatusReport& status, DoctorReport& report);
+
 /// Adds what the leader has logged about replication to the first cause of each replica.
 void add_other_side(const ClusterFacts& cluster, std::vector<Finding>& findings);
 /// Adds a line to its evidence, unless it has that one.

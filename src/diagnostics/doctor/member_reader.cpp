@@ -33,6 +33,12 @@ bool can_log_in(const HostFacts& host) {
            host.programs.whole() != nullptr;
 }
 
+/// A login that has failed from this host is no sign of an overloaded server.
+bool is_healthy(const ClusterStatus& status) {
+    return status.verdict == Verdict::ok ||
+           (status.problems.size() == 1 && status.has_problem(problem_kind::sql_unread));
+}
+
 }  // namespace
 
 void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHealth& member,
@@ -59,7 +65,7 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
         return;
     }
     // These logins cost a server something, so an unhealthy cluster gets none.
-    if (status.verdict == Verdict::ok) {
+    if (is_healthy(status)) {
         host.database_errors = test_databases(shell, host);
         host.refused_logins = test_logins(shell, host, future_upstreams(status, member),
                                           known.is_on(member.name, "use_pg_rewind") == true);

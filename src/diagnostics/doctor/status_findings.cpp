@@ -1,3 +1,4 @@
+#include "advice/check_result.hpp"
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "doctor/doctor.hpp"
@@ -225,17 +226,57 @@ bool is_refuted(const ClusterProblem& problem, const ClusterFacts& cluster) {
            host.data.whole() != nullptr && !host.data.whole()->version.empty();
 }
 
-bool is_explained(const ClusterProblem& problem, const std::vector<Finding>& findings) {
+bool is_explained(const ClusterProblem& problem, const ClusterStatus& status,
+                  const std::vector<Finding>& findings) {
+    // A mere warning about the primary does not explain why writes fail.
+    const Severity least = advice::stops_writes(status, problem) && status.is_led_by(problem.member)
+                               ? Severity::critical
+                               : Severity::warning;
     return std::ranges::any_of(findings, [&](const Finding& finding) {
-        const bool is_same_member = finding.member == problem.member;
-        return finding.severity &&
-               (finding.kind == problem.kind
-                    ? is_same_member || problem.member.empty()
-                    : is_same_member && !problem.member.empty() && is_cause(finding));
+        if (finding.severity < least) {
+            return false;
+        }
+        if (problem.member.empty()) {
+            return finding.kind == problem.kind;
+        }
+        return finding.member == problem.member &&
+               (finding.kind == problem.kind || is_cause(finding));
     });
 }
 
+void agree_with_cluster(const ClusterStatus& cluster, DoctorReport& report) {
+    const advice::CheckResult result = advice::check_result(cluster);
+    if (result == advice::CheckResult::critical && report.is_healthy()) {
+        report.findings.push_back({.kind = "status_fails",
+                                   .cause = "patctl status reports: " + to_line(cluster),
+                                   .severity = Severity::critical,
+                                   .scope = cluster.scope});
+    }
+    const auto login =
+        std::ranges::find(cluster.problems, problem_kind::sql_unread, &ClusterProblem::kind);
+    if (login != cluster.problems.end()) {
+        report.unexamined.push_back(
+            {cluster.scope, login->member, escape_untrusted(login->message),
+             "Clients can have the same problem. Try this login with psql"});
+    } else if (result == advice::CheckResult::unknown && report.is_healthy()) {
+        report.unexamined.push_back(
+            {cluster.scope, {}, "the state of the cluster: " + to_line(cluster), {}});
+    }
+}
+
 }  // namespace
+
+void agree_with_status(const StatusReport& status, DoctorReport& report) {
+    for (const ClusterStatus& cluster : status.clusters) {
+        agree_with_cluster(cluster, report);
+    }
+    for (const Problem& problem : status.problems) {
+        if (advice::check_result(problem) == advice::CheckResult::unknown && report.is_healthy()) {
+            report.unexamined.push_back(
+                {{}, {}, escape_untrusted(problem.where + ": " + problem.message), {}});
+        }
+    }
+}
 
 void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     std::vector<Finding> added;
@@ -247,7 +288,10 @@ void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& find
                              .cause = "There are more problems, which patctl status lists"});
             break;
         }
-        if (!is_refuted(problem, cluster) && !is_explained(problem, findings)) {
+        if (problem.kind == problem_kind::sql_unread) {
+            continue;  // It is a gap.
+        }
+        if (!is_refuted(problem, cluster) && !is_explained(problem, cluster.status, findings)) {
             Finding& finding = added.emplace_back(finding_of(problem, cluster));
             if (is_cause(finding) && with_evidence.insert(problem.member).second) {
                 add_evidence(cluster, finding);

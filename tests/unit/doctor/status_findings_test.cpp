@@ -1,0 +1,32 @@
+#include "unit/doctor/findings_fixture.hpp"
+
+namespace patroni::doctor {
+namespace {
+
+DoctorReport report_for(const ClusterStatus& cluster) {
+    StatusReport status;
+    status.clusters = {cluster};
+    DoctorReport report;
+    report.scope.found = true;
+    agree_with_status(status, report);
+    return report;
+}
+
+TEST_F(Findings, WhatPagesInStatusIsAFailureOrAGap) {
+    EXPECT_TRUE(report_for(status).is_healthy());
+    EXPECT_TRUE(report_for(status).unexamined.empty());
+    status.verdict = Verdict::unknown;
+    EXPECT_FALSE(report_for(status).unexamined.empty());
+    status.verdict = Verdict::split;
+    EXPECT_FALSE(report_for(status).is_healthy());
+}
+
+TEST_F(Findings, AWarningDoesNotHideThatWritesFail) {
+    status.problems = {{problem_kind::read_only, "pg1", "is read-only", Severity::critical}};
+    std::vector<Finding> findings = {{.kind = "other", .cause = "", .member = "pg1"}};
+    add_status_findings(cluster, findings);
+    EXPECT_EQ(findings.back().kind, problem_kind::read_only);
+}
+
+}  // namespace
+}  // namespace patroni::doctor
