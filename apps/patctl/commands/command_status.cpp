@@ -32,6 +32,7 @@ namespace {
 using patroni::StatusReport;
 
 constexpr std::chrono::seconds k_repeat{2};
+constexpr const char* k_unread_verdict = "UNKNOWN  the status could not be read\n";
 
 /// Depends on how many members responded, not on their health.
 int exit_code(const StatusReport& report) {
@@ -263,7 +264,8 @@ private:
             show(client, screen);
         } catch (const patroni::Failure& failure) {
             waiting_.clear();
-            screen.show("patctl: " + to_line(failure.error()) + "\n", style_.format);
+            const std::string verdict = style_.format == Format::pretty ? k_unread_verdict : "";
+            screen.show(verdict + "patctl: " + to_line(failure.error()) + "\n", style_.format);
         }
     }
 
@@ -294,6 +296,8 @@ private:
             report.observed_at = patroni::wall_now();
             report.problems.push_back(problem_of(error));
             terminal_.out(render::status_text(report, style_));
+        } else if (style_.format == Format::pretty) {
+            terminal_.out(k_unread_verdict);
         }
         return report_read_failure(error, options_, terminal_, source_.advice());
     }

@@ -247,16 +247,6 @@ std::string pretty(const StatusReport& report, const StatusStyle& style) {
     });
     const bool tables = clusters.size() == 1 || style.details;
     std::string text;
-    const auto add_problems = [&] {
-        for (const auto& problem : report.problems) {
-            text += "! " + safe(problem.where) + ": " + safe(problem.message) + "\n";
-        }
-    };
-    // The report may lack clusters.
-    const bool may_lack_clusters = report.is_remembered && !style.scope;
-    if (may_lack_clusters) {
-        add_problems();
-    }
     bool bad = false;
     for (const auto* cluster : clusters) {
         text += tables ? cluster_block(*cluster, style, patroni::advice::store_name(report.source))
@@ -265,10 +255,10 @@ std::string pretty(const StatusReport& report, const StatusStyle& style) {
         bad = bad || cluster->verdict != Verdict::ok;
     }
     if (clusters.empty()) {
-        text += "no cluster found\n";
+        text += "UNKNOWN  no cluster found\n";
     }
-    if (!may_lack_clusters) {
-        add_problems();
+    for (const auto& problem : report.problems) {
+        text += "! " + safe(problem.where) + ": " + safe(problem.message) + "\n";
     }
     if (clusters.size() == 1) {
         text += closing_lines(*clusters.front(), report, style);

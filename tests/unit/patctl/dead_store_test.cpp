@@ -56,13 +56,19 @@ TEST_F(DeadStore, KnownMembersAreQueried) {
     }
 }
 
+TEST_F(DeadStore, WithoutKnownMembersTheVerdictIsUnknown) {
+    sim_.fault_etcd(Fault::refuse());
+    EXPECT_THAT(patctl({"status", source_, "-fpretty"}).out, ::testing::StartsWith("UNKNOWN  "));
+}
+
 TEST_F(DeadStore, NewClustersCanBeMissing) {
     EXPECT_EQ(patctl({"status", source_}, around_).code, 0);
     sim_.add_cluster({.scope = "young"});
     sim_.fault_etcd(Fault::refuse());
     auto printed = patctl({"status", source_, "-fpretty"}, around_);
     EXPECT_EQ(printed.code, 3);
-    EXPECT_THAT(printed.out, ::testing::StartsWith("! http://" + sim_.etcd().text()));
+    EXPECT_THAT(printed.out, ::testing::StartsWith("DEGRADED  "));
+    EXPECT_THAT(printed.out, HasSubstr("\n! http://" + sim_.etcd().text()));
     printed = patctl({"status", source_, "-ftsv"}, around_);
     EXPECT_EQ(printed.code, 3);
     EXPECT_THAT(printed.err, HasSubstr(sim_.etcd().text()));

@@ -196,7 +196,8 @@ OK  batman  primary pg1 is running; no replica
 TEST(StatusScreen, NothingFoundAndProblemsOfTheSource) {
     StatusReport report = report_of({});
     report.problems = {{"not_host_port", "/d/h:cf:8008", "the value is not host:port"}};
-    EXPECT_EQ(pretty(report), "\nno cluster found\n! /d/h:cf:8008: the value is not host:port\n");
+    EXPECT_EQ(pretty(report),
+              "\nUNKNOWN  no cluster found\n! /d/h:cf:8008: the value is not host:port\n");
 }
 
 TEST(StatusScreen, ColourOnlyRepeatsTheVerdict) {
