@@ -8,7 +8,7 @@
 namespace patroni::dcs {
 namespace {
 
-/// Without a quorum, some servers do not respond. The others accept a request, wait for a leader
+/// Without a quorum, most servers do not respond. The others accept a request, wait for a leader
 /// and fail after some seconds; ZooKeeper closes each new connection.
 bool shows_lost_quorum(const std::vector<Refusal>& refusals) {
     const auto is_dead = [](const Refusal& refusal) {
@@ -26,7 +26,7 @@ bool shows_lost_quorum(const std::vector<Refusal>& refusals) {
     };
     const auto dead = std::ranges::count_if(refusals, is_dead);
     const auto leaderless = std::ranges::count_if(refusals, is_leaderless);
-    return dead > 0 && leaderless > 0 && dead + leaderless == std::ssize(refusals);
+    return dead > leaderless && leaderless > 0 && dead + leaderless == std::ssize(refusals);
 }
 
 Refusal refusal_of_endpoint(ErrorKind kind, const char* message) {

@@ -18,14 +18,15 @@
 namespace patroni::doctor {
 namespace {
 
-/// If some servers are down and the others refuse reads, the DCS has no quorum.
+/// If most servers are down and the others refuse reads, the DCS has no quorum. With fewer, the
+/// others may be slow, or electing a leader.
 void check_quorum(const Seeds& seeds, DoctorReport& report) {
     const auto& endpoints = report.endpoints;
     const auto unresponsive = std::ranges::count_if(
         endpoints, [](const DoctorReport::Endpoint& one) { return is_silent(one.diagnosis); });
     const auto others = std::ranges::count_if(
         endpoints, [](const DoctorReport::Endpoint& one) { return has_no_quorum(one.diagnosis); });
-    if (unresponsive > 0 && others > 0 && unresponsive + others == std::ssize(endpoints)) {
+    if (unresponsive > others && others > 0 && unresponsive + others == std::ssize(endpoints)) {
         report.store_message = advice::store_name(to_string(seeds.kind)) +
                                " has lost its quorum: " + std::to_string(unresponsive) + " of " +
                                std::to_string(endpoints.size()) +

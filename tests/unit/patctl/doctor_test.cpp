@@ -320,6 +320,21 @@ TEST_F(Doctor, ALostQuorumIsOneFailure) {
     }
 }
 
+TEST_F(Doctor, OneDeadServerOfThreeIsNoLostQuorum) {
+    const IdleClock idle_clock;
+    const auto waits = [this](const SeenRequest& request) {
+        return request.target == "/version" ? etcd(request) : std::nullopt;
+    };
+    ScriptedServer first(waits);
+    ScriptedServer second(waits);
+    const std::string hosts = closed_port().text() + "," + first.text() + "," + second.text();
+    for (const char* command : {"doctor", "status"}) {
+        const auto printed = patctl({command, "--etcd3", hosts, "batman", "--timeout", "1"});
+        EXPECT_EQ(printed.code, 5);
+        EXPECT_THAT(printed.out + printed.err, Not(HasSubstr("lost its quorum"))) << command;
+    }
+}
+
 TEST_F(Doctor, APortWithoutTlsNeedsNoCa) {
     member_url_.replace(0, 4, "https");
     for (const char* protocol : {"https", "http"}) {

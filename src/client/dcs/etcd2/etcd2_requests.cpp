@@ -84,11 +84,12 @@ Refusal explain(const protocol::Response& response, const std::string& path) {
                 false};
     }
     const bool lacks_leader = code == k_raft_internal || code == k_during_election;
-    return {answered_error(ErrorKind::http_status, response,
-                           "etcd v2 error " + std::to_string(*code) + " for " + path +
-                               (lacks_leader ? ": etcd has lost its quorum or is not ready" : ""),
-                           message),
-            lacks_leader};
+    return {
+        answered_error(ErrorKind::http_status, response,
+                       "etcd v2 error " + std::to_string(*code) + " for " + path +
+                           (lacks_leader ? ": etcd is electing a leader, or lacks a quorum" : ""),
+                       message),
+        lacks_leader};
 }
 
 // Without an error document the response may come from a proxy. Then only a status that blames the

@@ -157,7 +157,7 @@ Refusal explain(const protocol::Response& response, std::string_view what) {
         error.kind = ErrorKind::unauthorized;
         error.message = "this etcd user is not allowed to " + std::string(what);
     } else if (gateway.code == k_unavailable || gateway.code == k_deadline_exceeded) {
-        error.message = "this etcd node has no leader: etcd has lost its quorum or is not ready";
+        error.message = "this etcd node has no leader: etcd is electing one, or lacks a quorum";
         refusal.try_next = true;
     } else if (response.status == 401 && gateway.code < 0) {
         error.kind = ErrorKind::unauthorized;
