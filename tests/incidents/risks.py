@@ -104,7 +104,7 @@ class patroni_has_an_old_password(Warned):
 class candidates_lack_what_a_leader_needs(Warned):
     """db2 lacks the program that archives, and db3 cannot reach the REST API of db2"""
 
-    expected = frozenset({"command_cannot_run", "rest_api_unreachable"})
+    expected = frozenset({"command_cannot_run", "overridden_setting", "rest_api_unreachable"})
 
     def weaken(self):
         self.edit("db2", parameters(archive_command="absent-tool push %p"))

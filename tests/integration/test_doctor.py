@@ -85,6 +85,17 @@ class Doctor(LabTestCase):
         report = self.doctor(self.member.config, 3, "--test-write", environment={"PGUSER": "postgres", "PGPASSWORD": "super-pass"})
         self.assertEqual(report["findings"][0]["kind"], "writes_wait")
 
+    def test_a_pause_and_a_local_override_are_risks(self):
+        def configure(pause, fsync):
+            self.member.request("PATCH", "/config", json.dumps({"pause": pause, "postgresql": {"parameters": {"fsync": fsync}}}))
+            wait_until("Patroni has read the change", lambda: self.member.status().get("pause") == pause, 30)
+
+        self.addCleanup(configure, None, None)
+        configure(True, "on")
+        self.assertEqual(self.member.sql("SHOW fsync"), "off")
+        report = self.doctor(self.member.config, 0)
+        self.assertEqual({row["kind"] for row in report["findings"] if row["risk"]}, {"paused", "overridden_setting"})
+
     def test_wrong_port(self):
         file = self.configuration("port.yml", hosts=f"127.0.0.1:{free_port()}")
         report = self.doctor(file, 5)

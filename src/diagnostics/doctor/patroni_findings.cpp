@@ -42,7 +42,8 @@ void add_pause(const ClusterFacts& cluster, std::vector<Finding>& findings) {
          .effect = is_led ? "If the leader fails, the cluster accepts no writes"
                           : "The cluster accepts no writes",
          .remedy = "End the pause when the maintenance is over",
-         .command = cluster.command("resume", "--dry-run")});
+         .command = cluster.command("resume", "--dry-run"),
+         .is_risk = is_led});
 }
 
 void add_strict_mode(const ClusterFacts& cluster, std::vector<Finding>& findings) {

@@ -87,6 +87,30 @@ void add_ignored_parameters(const HostFacts& host, const ServerFacts& server,
     }
 }
 
+/// A value that only the local configuration has overrides nothing.
+void add_local_overrides(const ClusterFacts& cluster, const ServerFacts& server,
+                         std::vector<Finding>& findings) {
+    const HostFacts& host = cluster.host(server.member);
+    const Value* parameters = value_at(cluster.dynamic_for(host), "postgresql.parameters");
+    if (parameters == nullptr) {
+        return;
+    }
+    for (const auto& [name, running] : server.files.settings) {
+        const Value* local = host.parameter(name);
+        const Value* dynamic = parameters->find(name);
+        if (local == nullptr || dynamic == nullptr || is_dynamic_only(name) ||
+            running.is_same(*local, *dynamic)) {
+            continue;
+        }
+        findings.push_back(as_risk(
+            {.kind = "overridden_setting",
+             .cause = "overrides " + escape_untrusted(name) + " in " + host.config_file(),
+             .member = server.member,
+             .effect = "The value of patctl edit-config has no effect on this member",
+             .remedy = "If this is not intended, remove it from that file, and reload Patroni"}));
+    }
+}
+
 /// The rules are those with which `edit-config` refuses a value, or warns of it.
 void add_dynamic_faults(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     constexpr std::size_t k_max_faults = 5;
@@ -123,6 +147,7 @@ std::vector<Finding> setting_findings(const ClusterFacts& cluster) {
     for (const ServerFacts& server : cluster.servers) {
         add_start_faults(server, findings);
         add_overrides(server, findings);
+        add_local_overrides(cluster, server, findings);
         add_ignored_parameters(cluster.host(server.member), server, findings);
     }
     add_dynamic_faults(cluster, findings);

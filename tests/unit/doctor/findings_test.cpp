@@ -210,6 +210,7 @@ TEST_F(Findings, ACommandNamesAUserWithTheRights) {
 
 TEST_F(Findings, APauseIsCriticalWithoutALeader) {
     status.paused = true;
+    EXPECT_TRUE(patroni_findings(cluster).at(0).is_risk);
     EXPECT_FALSE(patroni_findings(cluster).at(0).severity);
     status.primary.reset();
     status.primaries_seen = {"pg1", "pg2"};
