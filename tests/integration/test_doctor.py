@@ -148,3 +148,23 @@ class Doctor(LabTestCase):
         result = self.patctl("doctor", "-c", file)
         self.assert_exit(result, 2)
         self.assertIn(f"{pathlib.Path(file).name}:4: etcd3.port", result.err)
+
+
+class DoctorDuringACopy(LabTestCase):
+
+    @classmethod
+    def prepare(cls):
+        cls.etcd = cls.started(Etcd(cls.workspace))
+        cls.cluster = cls.started_cluster(cluster.modern_cluster(cls.workspace, cls.etcd, size=2))
+
+    def test_a_copy_that_advances_is_no_failure(self):
+        primary, (replica,) = self.cluster.primary(), self.cluster.replicas()
+        file = pathlib.Path(replica.config)
+        file.write_text(file.read_text().replace("  - no-sync", "  - max-rate: 200k") + "tags: {slow: true}\n")
+        replica.request("POST", "/reload", "{}")
+        wait_until("the file is reloaded", lambda: replica.status().get("tags"), 30)
+        replica.request("POST", "/reinitialize", "{}")
+        wait_until("the copy has begun", lambda: primary.sql("SELECT backup_streamed > 0 FROM pg_stat_progress_basebackup") == "t", 60)
+        result = self.patctl("doctor", "-c", primary.config, "-f", "json", *TIMEOUT, limit=90)
+        self.assert_exit(result, 0)
+        self.assertIn("being_copied", [row["kind"] for row in result.json["findings"]])

@@ -121,6 +121,11 @@ public:
 private:
     using Route = std::optional<Result<HostRoute>>;
 
+    Depth depth() const {
+        return std::ranges::any_of(status_.members, is_being_copied) ? Depth::with_backups
+                                                                     : Depth::all;
+    }
+
     MemberFacts read_member(const MemberHealth& member, const Route& route) const {
         MemberFacts facts;
         if (route) {
@@ -155,7 +160,7 @@ private:
         const auto left =
             std::chrono::ceil<std::chrono::milliseconds>(end_ - std::chrono::steady_clock::now());
         return read_server(member, *login_, request_.environment,
-                           std::clamp(left, k_min_server_limit, k_server_limit));
+                           std::clamp(left, k_min_server_limit, k_server_limit), depth());
     }
 
     void read_through_host(const MemberHealth& member, const HostRoute& route,
@@ -178,7 +183,7 @@ private:
         host.invalid_file = std::move(found.invalid_file);
         examine_host(*shell, status_, member, dynamic_, output, host);
         if (!route.is_local || !has_libpq_user(request_.environment)) {
-            facts.server = read_server_on_host(*shell, host);
+            facts.server = read_server_on_host(*shell, host, depth());
         }
     }
 

@@ -295,6 +295,7 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
         });
         check_servers(client, status, request, end, report);
         append(risks.get(), report.findings);
+        excuse_copied_members(report);
         combine_advice(report);
         scope.found = !status.clusters.empty();
         check_clusters(status, request, report);

@@ -333,6 +333,7 @@ std::vector<Finding> findings_of(const ClusterFacts& cluster) {
     // The highest severity first. Causes stand before the problems that they may have caused.
     std::ranges::stable_sort(findings, std::greater(), &Finding::severity);
     add_status_findings(cluster, findings);
+    excuse_advancing_copies(cluster, findings);
     add_other_side(cluster, findings);
     for (Finding& finding : findings) {
         finding.scope = cluster.status.scope;

@@ -132,6 +132,13 @@ std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& clust
 /// Adds each problem of `status` that the findings do not explain, with the deciding log lines.
 void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& findings);
 
+/// True if its Patroni reports that it is creating the replica.
+bool is_being_copied(const MemberHealth& member);
+/// Replaces the failures of a replica with a note while its base backup is advancing.
+void excuse_advancing_copies(const ClusterFacts& cluster, std::vector<Finding>& findings);
+/// Lets each member with that note pass.
+void excuse_copied_members(DoctorReport& report);
+
 /// Whatever makes `status --check` exit with 2 or 3 becomes a failure or a gap, even if no other
 /// rule has reported it.
 void agree_with_status(const StatusReport& status, DoctorReport& report);

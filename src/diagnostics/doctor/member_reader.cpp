@@ -72,11 +72,12 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     }
 }
 
-std::optional<ServerFacts> read_server_on_host(HostShell& shell, const HostFacts& host) {
+std::optional<ServerFacts> read_server_on_host(HostShell& shell, const HostFacts& host,
+                                               Depth depth) {
     if (!can_log_in(host)) {
         return std::nullopt;
     }
-    return read_server(host.member, open_session(shell, host));
+    return read_server(host.member, open_session(shell, host), depth);
 }
 
 }  // namespace patroni::doctor

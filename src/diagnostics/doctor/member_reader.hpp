@@ -3,6 +3,7 @@
 #include "doctor/host_facts.hpp"
 #include "doctor/host_shell.hpp"
 #include "doctor/server_facts.hpp"
+#include "doctor/server_reader.hpp"
 
 #include <patroni/status.hpp>
 
@@ -18,6 +19,7 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
 
 /// Reads its PostgreSQL as the superuser of Patroni, who may be admitted only on this host. That
 /// ends the shell. Returns nullopt if no PostgreSQL is known to run.
-std::optional<ServerFacts> read_server_on_host(HostShell& shell, const HostFacts& host);
+std::optional<ServerFacts> read_server_on_host(HostShell& shell, const HostFacts& host,
+                                               Depth depth = Depth::all);
 
 }  // namespace patroni::doctor

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/read.hpp"
+#include "doctor/backup_reader.hpp"
 #include "doctor/log_summary.hpp"
 #include "postgres/connection.hpp"
 #include "postgres/primary_facts.hpp"
@@ -94,6 +95,7 @@ struct ServerFacts {
     /// How much WAL is written per second, since the last checkpoint.
     std::optional<double> wal_rate = {};
     WalSettings wal = {};
+    std::vector<BaseBackup> base_backups = {};
     Read<std::vector<Slot>> slots = {};
     std::optional<Archiver> archiver = {};
     std::vector<Transaction> old_transactions = {};  ///< Older than an hour, the oldest first.

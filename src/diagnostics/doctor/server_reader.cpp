@@ -55,6 +55,9 @@ public:
         facts_.is_standby ? read_replay() : read_primary();
         read_log();
         read_files();
+        if (depth == Depth::with_backups && facts_.version >= 130000) {
+            facts_.base_backups = read_base_backups(reader_);
+        }
         // This can take long with many tables.
         for (const auto& row : rows("SELECT sum(pg_database_size(oid)) FROM pg_database WHERE "
                                     "has_database_privilege(oid, 'CONNECT')",

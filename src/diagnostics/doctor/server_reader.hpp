@@ -20,6 +20,7 @@ inline constexpr const char* k_session_options =
 enum class Depth {
     risks,  ///< Only what shows whether a restart or a promotion would do harm.
     all,
+    with_backups,  ///< Also the progress of base backups, which takes time.
 };
 
 /// Reads what a PostgreSQL reports about itself.

@@ -28,5 +28,19 @@ TEST_F(Findings, AWarningDoesNotHideThatWritesFail) {
     EXPECT_EQ(findings.back().kind, problem_kind::read_only);
 }
 
+TEST_F(Findings, OnlyItsOwnAdvancingCopyExcusesAReplica) {
+    status.members[1].state = "creating replica";
+    status.members[1].postgres->host = "10.0.0.2";
+    const auto kind_with = [&](const BaseBackup& backup) {
+        primary().base_backups = {backup};
+        std::vector<Finding> findings = {{.kind = "wal_removed", .cause = "", .member = "pg2"}};
+        excuse_advancing_copies(cluster, findings);
+        return findings.at(0).kind;
+    };
+    EXPECT_EQ(kind_with({"10.0.0.2", true}), "being_copied");
+    EXPECT_EQ(kind_with({"10.0.0.2", false}), "wal_removed");
+    EXPECT_EQ(kind_with({"10.0.0.7", true}), "wal_removed");
+}
+
 }  // namespace
 }  // namespace patroni::doctor
