@@ -37,13 +37,23 @@ Finding harmful_transaction(const ClusterFacts& cluster, const ServerFacts& lead
     return finding;
 }
 
+/// A working transaction ends on its own, a prepared or an idle one may not. But a working one is
+/// also idle between its statements. Timeouts keep each wait short, so the holder's age counts too.
+bool has_blocked_too_long(const LockWait& wait) {
+    using namespace std::chrono_literals;
+    if (wait.holder.pid == 0) {  // It is prepared.
+        return wait.holder.age >= 3s;
+    }
+    if (wait.holder.state == "active") {
+        return wait.longest >= 60s || wait.holder.age >= 60s;
+    }
+    return wait.longest >= 3s || wait.holder.age >= 20s;
+}
+
 void add_lock_waits(const ClusterFacts& cluster, const ServerFacts& leader,
                     std::vector<Finding>& findings) {
     for (const LockWait& wait : leader.lock_waits) {
-        // A working transaction ends on its own, a prepared or an idle one may not.
-        const std::chrono::seconds limit(wait.holder.state == "active" ? 60 : 3);
-        // Timeouts keep each wait short. An advisory lock can be older than the transaction.
-        if (std::max(wait.holder.age, wait.longest) < limit) {
+        if (!has_blocked_too_long(wait)) {
             continue;
         }
         const std::string sessions = wait.sessions == 0 ? "every session that uses a table"

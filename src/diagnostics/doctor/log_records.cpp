@@ -237,6 +237,9 @@ std::vector<LogRecord> read_records(std::string_view log) {
         const bool has_open_quote = std::ranges::count(line, '"') % 2 == 1;
         if (is_in_field) {
             is_in_field = !has_open_quote;
+            if (!records.empty() && records.back().severity == "ERROR") {  // Its write can follow.
+                records.back().statement += " " + std::string(line);
+            }
             continue;
         }
         if (line.starts_with('\t')) {

@@ -109,7 +109,10 @@ Finding refusal_finding(const Refusals& refusals, const ServerFacts& server) {
             break;
     }
     finding.cause += refused_client(refusals);
-    if (refusals.reason == Refusals::Reason::wrong_password) {
+    // Health checks with pg_isready often name a database that does not exist.
+    const bool is_of_probe =
+        refusals.reason == Refusals::Reason::account && contains(refusals.text, "does not exist");
+    if (refusals.reason == Refusals::Reason::wrong_password || is_of_probe) {
         finding.severity.reset();
     }
     // With a short timeout, no session may be waiting at this moment.

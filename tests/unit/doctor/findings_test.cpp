@@ -114,6 +114,9 @@ TEST_F(Findings, ALockIsJudgedByTheAgeOfItsHolder) {
     EXPECT_THAT(capacity_findings(cluster), IsEmpty());
     primary().lock_waits[0].holder.age = std::chrono::seconds(66);
     EXPECT_EQ(capacity_findings(cluster).at(0).kind, "old_transaction");
+    primary().lock_waits[0].holder = {
+        .pid = 7, .state = "idle in transaction", .age = std::chrono::seconds(4)};
+    EXPECT_THAT(capacity_findings(cluster), IsEmpty());
 }
 
 TEST_F(Findings, AnInactiveSlotIsAProblemWhenItRetainsMuch) {

@@ -65,6 +65,19 @@ TEST_F(RepeatedRefusals, OfAWrongPasswordAreANote) {
     EXPECT_FALSE(found_in(logged({password, no_entry("app")})).at(0).severity);
 }
 
+TEST_F(RepeatedRefusals, OfAMissingDatabaseAreANote) {
+    EXPECT_FALSE(found_in(logged({R"(FATAL:  database "app" does not exist)"})).at(0).severity);
+}
+
+TEST_F(RepeatedRefusals, OfAWriteWithSeveralLinesAreFoundInCsv) {
+    std::string log;
+    for (int i = 0; i < 20; ++i) {
+        log += R"(2026-12-23 05:17:16.000 UTC,"app","shop",8,"",1.1,1,"",,3/4,0,ERROR,42501,)"
+               "\"permission denied for table orders\",,,,,,\"\n  INSERT INTO orders\n\",,,\"\"\n";
+    }
+    EXPECT_TRUE(found_in(log).at(0).severity);
+}
+
 TEST_F(RepeatedRefusals, HaveTheirReasonButNoLineOfPgHba) {
     const std::string detail =
         "DETAIL:  User \"app\" has an expired password.\n\tConnection matched pg_hba.conf: private";
