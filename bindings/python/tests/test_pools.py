@@ -366,6 +366,7 @@ def test_django(cluster, fake_cluster, monkeypatch):
 
     names = {}
     exec(example("DATABASES").replace("etcd3://10.0.0.1", fake_cluster.source), names)  # noqa: S102
+    monkeypatch.setattr(settings, "_wrapped", django.utils.functional.empty)  # Other tests configure Django too.
     settings.configure(DATABASES={**names["DATABASES"], "wrong": {"ENGINE": "libpatroni.django", "NAME": "app", "PATRONI": {"url": "x"}}})
     django.setup()
 
