@@ -53,7 +53,10 @@ public:
     }
 
     rest::AnyReply call(const rest::AnyRequest& request, CallOptions options) {
-        return loop_.block<rest::AnyReply>(positive_or(options.timeout, request.default_timeout()),
+        if (options.timeout.count() <= 0) {  // The default is costly for a large request.
+            options.timeout = request.default_timeout();
+        }
+        return loop_.block<rest::AnyReply>(options.timeout,
                                            [&](std::chrono::milliseconds left, Done done) {
                                                options.timeout = left;
                                                start(request, options, std::move(done));
