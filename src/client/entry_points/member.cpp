@@ -41,10 +41,7 @@ public:
     /// Only requests that change nothing are retried. The timeout starts now, not when the loop
     /// sends the request.
     Operation start(const rest::AnyRequest& request, CallOptions options, Done done) {
-        // Not `positive_or`, because `default_timeout` encodes the request.
-        const auto timeout =
-            options.timeout.count() > 0 ? options.timeout : request.default_timeout();
-        const auto deadline = deadline_after(timeout);
+        const auto deadline = deadline_after(request.timeout_or_default(options.timeout));
         const int more_attempts = request.may_change() ? 0 : options.attempts - 1;
         return loop_.begin<rest::AnyReply>(
             std::move(done), [this, request, deadline, more_attempts](Done next) {
@@ -53,10 +50,7 @@ public:
     }
 
     rest::AnyReply call(const rest::AnyRequest& request, CallOptions options) {
-        if (options.timeout.count() <= 0) {  // The default is costly for a large request.
-            options.timeout = request.default_timeout();
-        }
-        return loop_.block<rest::AnyReply>(options.timeout,
+        return loop_.block<rest::AnyReply>(request.timeout_or_default(options.timeout),
                                            [&](std::chrono::milliseconds left, Done done) {
                                                options.timeout = left;
                                                start(request, options, std::move(done));

@@ -56,8 +56,7 @@ public:
             throw Failure(Error{.kind = ErrorKind::config,
                                 .message = "a MemberGroup only reads: use Member::call to write"});
         }
-        const auto timeout =
-            options.timeout.count() > 0 ? options.timeout : request.default_timeout();
+        const auto timeout = request.timeout_or_default(options.timeout);
         const auto deadline = deadline_after(timeout);
         return loop_.begin<Hedge::Answer>(
             std::move(done),
@@ -76,7 +75,7 @@ public:
     }
 
     Hedge::Answer call(const rest::AnyRequest& request, GroupOptions options) {
-        return loop_.block<Hedge::Answer>(positive_or(options.timeout, request.default_timeout()),
+        return loop_.block<Hedge::Answer>(request.timeout_or_default(options.timeout),
                                           [&](std::chrono::milliseconds left, Done done) {
                                               options.timeout = left;
                                               start(request, options, std::move(done));

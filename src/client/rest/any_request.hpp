@@ -46,6 +46,10 @@ public:
     }
     /// From the table of calls; for a restart plus the time for PostgreSQL to start.
     std::chrono::milliseconds default_timeout() const;
+    /// Finds the default only if `timeout` is not positive, because that encodes the request.
+    std::chrono::milliseconds timeout_or_default(std::chrono::milliseconds timeout) const {
+        return timeout.count() > 0 ? timeout : default_timeout();
+    }
 
 private:
     struct Kept {
