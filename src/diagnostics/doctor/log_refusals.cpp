@@ -146,10 +146,18 @@ std::optional<Refusals> refusal_in(const LogRecord& record) {
     return std::nullopt;
 }
 
-bool may_end_refusals(const LogRecord& record) {
+bool is_server_start(const LogRecord& record) {
     return record.severity == "LOG" &&
-           (record.message.starts_with("received SIGHUP") ||
-            record.message.starts_with("database system is ready to accept"));
+           record.message.starts_with("database system is ready to accept");
+}
+
+bool is_reload(const LogRecord& record) {
+    return record.severity == "LOG" && record.message.starts_with("received SIGHUP");
+}
+
+bool can_end_with_reload(const Refusals& refusals) {
+    return refusals.reason == Refusals::Reason::pg_hba ||
+           refusals.reason == Refusals::Reason::read_only;
 }
 
 void add_earlier(Refusals earlier, std::vector<Refusals>& groups) {
@@ -171,10 +179,13 @@ void add_earlier(Refusals earlier, std::vector<Refusals>& groups) {
 
 std::vector<Refusals> count_refusals(std::string_view log) {
     const std::vector<LogRecord> records = read_records(log);
-    const auto end = std::find_if(records.rbegin(), records.rend(), may_end_refusals);
+    const auto end = std::find_if(records.rbegin(), records.rend(), is_server_start);
+    const auto last_reload = std::find_if(records.rbegin(), end, is_reload);
     std::vector<Refusals> groups;
     for (auto record = records.rbegin(); record != end; ++record) {
-        if (auto refused = refusal_in(*record)) {
+        auto refused = refusal_in(*record);
+        const bool is_after_reload = record < last_reload;
+        if (refused && (is_after_reload || !can_end_with_reload(*refused))) {
             refused->time = record->time;
             refused->zone = record->zone;
             add_earlier(*std::move(refused), groups);

@@ -115,7 +115,7 @@ Finding refusal_finding(const Refusals& refusals, const ServerFacts& server) {
     if (refusals.reason == Refusals::Reason::wrong_password || is_of_probe) {
         finding.severity.reset();
     }
-    // With a short timeout, no session may be waiting at this moment.
+    // Short timeouts can end each wait before this program sees it.
     if (refusals.reason == Refusals::Reason::timeout && server.table_locker) {
         add_evidence_line("pid " + std::to_string(server.table_locker->pid) +
                               " has locked a table: " + description_of(*server.table_locker),

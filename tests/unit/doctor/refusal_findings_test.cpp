@@ -53,7 +53,9 @@ TEST_F(RepeatedRefusals, OfAnExistingRoleAreAFailure) {
 
 TEST_F(RepeatedRefusals, EndWithAReloadOrAPromotionOrWithTime) {
     const std::string log = logged({no_entry("app"), denied, insert});
-    EXPECT_THAT(found_in(log + "LOG:  received SIGHUP, reloading\n"), IsEmpty());
+    const auto after_reload = found_in(log + "LOG:  received SIGHUP, reloading\n");
+    ASSERT_EQ(after_reload.size(), 1U) << "a reload can correct pg_hba.conf, but grants nothing";
+    EXPECT_EQ(after_reload[0].kind, "statement_refused");
     EXPECT_THAT(found_in(log + "LOG:  database system is ready to accept connections\n"),
                 IsEmpty());
     primary().log_read_at = "2026-12-23 05:23:00";
