@@ -16,7 +16,8 @@ namespace [[gnu::visibility("default")]] patroni {
 struct DoctorOptions {
     /// For the status with which it begins: TLS, known members, the log, the login and test write.
     ClientOptions client = {};
-    /// For the DCS and the REST APIs. The whole call takes about twice as long at most.
+    /// For the DCS and the REST APIs. The whole call takes about twice as long at most, plus the
+    /// SQL check of the status. PGUSER and PGSERVICE imply that check.
     std::chrono::milliseconds timeout{2500};
     /// A file for `PatroniFile::read`. That of a member lets `run_doctor` examine this host.
     std::optional<std::string> config_file = {};
@@ -31,7 +32,8 @@ struct DoctorOptions {
     std::function<std::optional<Secret>()> ask_sudo_password = {};
 };
 
-/// Finds out what is wrong with a cluster, as `patctl doctor` does. It changes nothing.
+/// Finds out what is wrong with a cluster, as `patctl doctor` does. It only reads, apart from the
+/// optional test write.
 ///
 /// It logs in to PostgreSQL with libpq's variables, such as PGUSER, or as the superuser of
 /// Patroni's configuration. A failure of a server is part of the report. Throws Failure (config) if

@@ -44,7 +44,7 @@ struct DoctorReport {
         std::string scope;
         std::string name;
         std::string api_url;  ///< Empty if it is unknown.
-        bool ok = false;      ///< It responds, is healthy, and accepts the credentials.
+        bool ok = false;      ///< It is healthy and accepts the credentials, or is being copied.
         std::string message;  ///< Role and state, or why there is no response.
         std::string error;    ///< The name of an ErrorKind, or a constant of `problem_kind`.
         std::string advice;   ///< The next step.

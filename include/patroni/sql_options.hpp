@@ -13,7 +13,7 @@ namespace [[gnu::visibility("default")]] patroni {
 ///
 ///     patroni::Client client{"etcd3://10.0.0.1", {.sql = {.logs_in = true, .user = "monitor"}}};
 struct SqlOptions {
-    bool logs_in = false;  ///< Variables such as PGUSER never imply it.
+    bool logs_in = false;  ///< Variables such as PGUSER imply it only in `run_doctor`.
     /// Also commits an empty transaction. That needs no table and no grant. Implies
     /// `logs_in`.
     bool tests_writes = false;

@@ -43,17 +43,17 @@ std::string stranger_at_rest_api(const IdentityRules::Facts& facts) {
 
 IdentityRules::Verdict IdentityRules::judge(const Facts& facts, Time now) {
     if (facts.server_identifier.empty() || facts.cluster_identifier.empty()) {
-        return judge_by_rest_api(facts, now);
+        return check_with_rest_api(facts, now);
     }
     if (facts.server_identifier != facts.cluster_identifier) {
-        return judge_other_identifier(facts, now);
+        return check_other_identifier(facts, now);
     }
     has_matched_ = true;
     return {Verdict::Kind::accepted};
 }
 
 /// In tests with a fake cluster and a local PostgreSQL, the identifiers never match.
-IdentityRules::Verdict IdentityRules::judge_other_identifier(const Facts& facts, Time now) {
+IdentityRules::Verdict IdentityRules::check_other_identifier(const Facts& facts, Time now) {
     const std::string difference = "its system identifier is " +
                                    shown_word(facts.server_identifier) + ", not " +
                                    shown_word(facts.cluster_identifier);
@@ -73,7 +73,7 @@ IdentityRules::Verdict IdentityRules::judge_other_identifier(const Facts& facts,
     return {Verdict::Kind::tolerated, difference};
 }
 
-IdentityRules::Verdict IdentityRules::judge_by_rest_api(const Facts& facts, Time now) {
+IdentityRules::Verdict IdentityRules::check_with_rest_api(const Facts& facts, Time now) {
     Address& address = addresses_[*facts.member.postgres];
     const std::string stranger = stranger_at_rest_api(facts);
     if (stranger.empty() && (!address.failed_at || now < address.trusted_until)) {

@@ -53,8 +53,8 @@ private:
         Time trusted_until{};           ///< Even if it drops more connections.
     };
 
-    Verdict judge_other_identifier(const Facts& facts, Time now);
-    Verdict judge_by_rest_api(const Facts& facts, Time now);
+    Verdict check_other_identifier(const Facts& facts, Time now);
+    Verdict check_with_rest_api(const Facts& facts, Time now);
 
     bool has_matched_ = false;
     std::set<std::string> tolerated_;  ///< System identifiers.

@@ -199,7 +199,7 @@ Result<Census> MemberList::list_addresses() const {
     if (!listed) {
         return std::move(listed).error();
     }
-    return roster::take_census(*std::move(listed), std::move(known), seeds_->kind, wall_now());
+    return roster::make_census(*std::move(listed), std::move(known), seeds_->kind, wall_now());
 }
 
 /// Only its own response proves that a container is in another cluster.

@@ -35,7 +35,7 @@ Census published_members(const OverviewNeeds& overview, RosterState known) {
     Discovery found =
         discovery::members_of_overview(overview.last()->member, overview.last()->overview);
     Census listed =
-        roster::take_census(std::move(found), std::move(known), Seeds::Kind::api, wall_now());
+        roster::make_census(std::move(found), std::move(known), Seeds::Kind::api, wall_now());
     if (!overview.is_current()) {
         drop_overview(listed);
     }

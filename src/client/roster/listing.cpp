@@ -145,7 +145,7 @@ void add_keys(Members& members, Seeds::Kind source) {
     }
 }
 
-Census take_census(Discovery found, RosterState known, Seeds::Kind source, WallTime now) {
+Census make_census(Discovery found, RosterState known, Seeds::Kind source, WallTime now) {
     Census listed = to_census(std::move(found));
     add_keys(listed.members, source);
     listed.found_at = now;

@@ -26,7 +26,7 @@ void add_keys(Members& members, Seeds::Kind source);
 
 /// Completes the members that the source has just listed, and adds the missing ones. Containers
 /// and former leaders become members to query. The others become `gone` members of their cluster.
-Census take_census(Discovery found, RosterState known, Seeds::Kind source, WallTime now);
+Census make_census(Discovery found, RosterState known, Seeds::Kind source, WallTime now);
 
 /// Turns a gone member into one to query.
 RosterEntry as_missing(const GoneMember& gone, const std::optional<std::string>& scope,

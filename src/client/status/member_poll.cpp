@@ -155,7 +155,7 @@ void MemberPoll::poll(Result<Discovery> listed) {
         if (request_.store != nullptr) {
             request_.store->find_nodes();
         }
-        discovery_ = roster::take_census(*std::move(listed), std::move(known), request_.seeds.kind,
+        discovery_ = roster::make_census(*std::move(listed), std::move(known), request_.seeds.kind,
                                          wall_now());
     } else {
         source_error_ = listed.error();
@@ -207,7 +207,7 @@ Result<Census> MemberPoll::fall_back_to(const RosterState& known, Error error) {
         // In Consul, a directory ends with its last key.
         Discovery empty = discovery::members_of_registrator(request_.seeds.directory, {}, {});
         empty.source = to_string(request_.seeds.kind);
-        return roster::take_census(std::move(empty), known, request_.seeds.kind, wall_now());
+        return roster::make_census(std::move(empty), known, request_.seeds.kind, wall_now());
     }
     if (!is_temporary(error.kind) || (!is_known && !may_report_itself(request_.seeds, error))) {
         return error;
