@@ -35,7 +35,7 @@ struct Refusals {
     std::string text = {};  ///< Escaped. It has names of objects, but no statement and no value.
 };
 
-/// Returns the groups since the last start, promotion or reload, the largest first. An
+/// Returns the groups that no start, promotion or reload has ended, the largest first. An
 /// application's own errors, such as duplicate keys, are no refusals.
 std::vector<Refusals> count_refusals(std::string_view log);
 
