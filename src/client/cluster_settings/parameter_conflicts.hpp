@@ -2,7 +2,6 @@
 #pragma once
 
 #include <patroni/value.hpp>
-#include <patroni/version.hpp>
 
 #include <cstdint>
 #include <map>
@@ -14,9 +13,6 @@ namespace patroni::settings {
 
 /// Values as in postgresql.conf, by name in lower case.
 using Parameters = std::map<std::string, std::string, std::less<>>;
-
-/// Sections for one role, such as `parameters_primary`, are planned for it. 4.1.6 ignores them.
-inline constexpr Version k_first_with_roles{4, 2, 0};
 
 /// The scalars below `postgresql.parameters`, or a similar section, of a dynamic configuration.
 Parameters parameters_of(const Value& config, std::string_view section_name = "parameters");

@@ -4,6 +4,8 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/setting_value.hpp"
 
+#include <patroni/version.hpp>
+
 #include <algorithm>
 #include <span>
 #include <string>
@@ -129,9 +131,7 @@ StandbyNames awaited_standbys(const Value& config, std::string_view patroni_vers
         is_standby_cluster(config) || !commits_wait_for_standby(config)) {
         return {};
     }
-    Parameters parameters =
-        *version >= k_first_with_roles ? parameters_of(config, "parameters_primary") : Parameters();
-    parameters.merge(parameters_of(config));
+    Parameters parameters = parameters_of(config);
     return parse_standby_names(parameters["synchronous_standby_names"], k_with_keywords)
         .value_or(StandbyNames());
 }

@@ -3,6 +3,7 @@
 #include "base/own_name.hpp"
 #include "base/text.hpp"
 #include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "topology/lag.hpp"
@@ -185,8 +186,10 @@ void CommitPath::read_config(const Value& config, std::string_view patroni_versi
         mode_ = required_.needed > 0 ? Mode::named : Mode::asynchronous;
     } else if (settings::is_truthy(config.find("synchronous_mode_strict")) &&
                settings::commits_wait_for_standby(config)) {
-        // Patroni sets this if it has no standby. It includes replicas with the `nosync` tag.
+        // Patroni sets this if it has no standby. It includes replicas with the `nosync` tag,
+        // but no longer in the development version that follows 4.1.
         required_ = {.needed = 1, .names = {"*"}};
+        accepts_nosync_ = !settings::is_newer_than_known(patroni_version);
         mode_ = Mode::strict;
     } else {
         mode_ = Mode::synchronous;
@@ -199,7 +202,8 @@ CommitPath::Replica& CommitPath::add_replica(const std::string& name,
     return replicas_.emplace_back(Replica{
         .name = name,
         .condition = settings::is_archive_replica(tags) ? Condition::absent : Condition::working,
-        .is_accepted = required_.includes(name_in_patroni),
+        .is_accepted = required_.includes(name_in_patroni) &&
+                       (accepts_nosync_ || settings::allows_synchronous(tags)),
         .is_delayed = settings::may_be_delayed(tags),
         .upstream = settings::replicates_from(tags)});
 }

@@ -85,7 +85,7 @@ private:
     struct Replica {
         std::string name;
         Condition condition = Condition::working;  ///< If it had to follow a primary.
-        bool is_accepted = false;                  ///< `required_` includes its name.
+        bool is_accepted = false;                  ///< It counts for `required_`.
         bool is_connected = false;                 ///< It streams from the present primary.
         bool is_delayed = false;
         std::string upstream = {};  ///< The existing member in its `replicatefrom` tag.
@@ -103,6 +103,7 @@ private:
 
     Mode mode_ = Mode::asynchronous;
     settings::StandbyNames required_;  ///< What commits need whatever Patroni does.
+    bool accepts_nosync_ = true;       ///< A replica with that tag can confirm commits.
     std::string present_primary_;
     std::string primary_;
     std::vector<Replica> replicas_;

@@ -4,6 +4,7 @@
 #include "base/postgres_version.hpp"
 #include "base/text.hpp"
 #include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/postgres_settings.hpp"
 #include "cluster_settings/setting_value.hpp"
@@ -273,6 +274,15 @@ std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
     return faults;
 }
 
+std::string problem_of_role_section(const Version& patroni) {
+    if (is_newer_than_known(patroni)) {
+        return "may have no effect. Look up whether Patroni " + to_string(patroni) +
+               " has settings for one role";
+    }
+    return "has no effect on Patroni " + to_string(patroni) +
+           ", which has no settings for one role";
+}
+
 std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes,
                                         const PatroniVersions& versions) {
     constexpr Version k_quorum{4, 0, 0};
@@ -292,12 +302,8 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
             parse_bool(change.now) == false) {
             faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
         }
-        if (*versions.begin() < k_first_with_roles && !change.now.is_null() &&
-            name_for_all_roles(change.setting)) {
-            faults.push_back({change.setting,
-                              "has no effect on Patroni " + to_string(*versions.begin()) +
-                                  ", which has no settings for one role",
-                              true});
+        if (!change.now.is_null() && name_for_all_roles(change.setting)) {
+            faults.push_back({change.setting, problem_of_role_section(*versions.begin()), true});
         }
         const auto* known = std::ranges::find(k_since, change.setting, &SettingOfVersion::name);
         if (known != k_since.end() && !change.now.is_null() && *versions.begin() < known->since) {

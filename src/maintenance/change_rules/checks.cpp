@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "change_rules/check_parts.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "rest/command_outcome.hpp"
 
 #include <algorithm>
@@ -185,6 +186,18 @@ void check_removal(CheckedChange& change) {
     }
 }
 
+void warn_of_unknown_patroni(const ClusterStatus& now, std::vector<Finding>& findings) {
+    const auto member = std::ranges::find_if(now.members, [](const MemberHealth& one) {
+        return settings::is_newer_than_known(one.patroni_version);
+    });
+    if (member != now.members.end()) {
+        findings.push_back({.kind = Finding::Kind::not_checked,
+                            .message = "Patroni " + shown_word(member->patroni_version) +
+                                       " is newer than the versions that these checks know, so "
+                                       "they can miss a risk. Update libpatroni"});
+    }
+}
+
 using Check = void (*)(CheckedChange&);
 
 /// Selects the check for an action; nullptr: it has none.
@@ -233,6 +246,7 @@ std::vector<Finding> check_change(const OperationPlan& plan, const ClusterStatus
                                   bool is_announced) {
     CheckedChange change{plan, now, is_announced};
     if (const Check check = check_for(plan)) {
+        warn_of_unknown_patroni(now, change.findings);
         check(change);
     }
     std::vector<Finding> findings;
@@ -287,6 +301,7 @@ std::vector<Finding> maintenance_risks(const ClusterStatus& now, bool has_dcs) {
                          .message = "the cluster is paused: there is no automatic failover, and "
                                     "Patroni does not start PostgreSQL after a reboot"});
     }
+    warn_of_unknown_patroni(now, risks);
     return risks;
 }
 

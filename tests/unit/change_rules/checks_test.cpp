@@ -74,6 +74,18 @@ TEST(RisksOfAChange, IncludeAMemberThatMayHaveBeenPromotedDuringAPause) {
     EXPECT_EQ(second_primary_beside(false), std::nullopt);
 }
 
+TEST(RisksOfAChange, IncludeAPatroniThatTheChecksDoNotKnow) {
+    const auto has_warning =
+        ::testing::Contains(::testing::Field(&Finding::message, HasSubstr("is newer than")));
+    ClusterStatus cluster = with_late_replay();
+    cluster.members[1].patroni_version = "4.1.99";
+    EXPECT_THAT(change::check_change(switchover_plan("pg3"), cluster, false),
+                ::testing::Not(has_warning));
+    cluster.members[1].patroni_version = "4.2.0";
+    EXPECT_THAT(change::check_change(switchover_plan("pg3"), cluster, false), has_warning);
+    EXPECT_THAT(change::maintenance_risks(cluster, true), has_warning);
+}
+
 TEST(RisksOfAChange, IncludeReplayLag) {
     const ClusterStatus cluster = with_late_replay();
     const auto late = ElementsAre(HasSubstr("pg2 must replay 64 MB"));

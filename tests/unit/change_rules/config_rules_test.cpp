@@ -331,6 +331,9 @@ TEST(ConfigFaults, DependOnThePatroniVersions) {
               "harmless: has no effect on Patroni 2.1.4, which does not have it");
     EXPECT_EQ(fault(R"({"failsafe_mode":true})", {{4, 1, 0}}), "");
     EXPECT_EQ(fault(R"({"failsafe_mode":true})", {}), "") << "no member says its version";
+    const char* for_primary = R"({"postgresql":{"parameters_primary":{"work_mem":"8MB"}}})";
+    EXPECT_THAT(fault(for_primary, {{4, 1, 6}}), ::testing::HasSubstr("has no effect"));
+    EXPECT_THAT(fault(for_primary, {{4, 2, 0}}), ::testing::HasSubstr("may have no effect"));
 }
 
 /// Patroni 4.1.5 creates slots this way. tests/oracle compares the results.

@@ -35,6 +35,14 @@ bool blocks_without_pg2(const ClusterStatus& cluster, const char* level = "on") 
     return !strict_path(cluster, level).without(is_pg2).is_open();
 }
 
+TEST(CommitsInStrictMode, DoNotCountOnANosyncReplicaWithAnUnknownPatroni) {
+    ClusterStatus cluster = strict_cluster(R"({"nosync": true})");
+    cluster.members[0].patroni_version = "4.1.6";
+    EXPECT_FALSE(blocks_without_pg2(cluster));
+    cluster.members[0].patroni_version = "4.2.0";
+    EXPECT_TRUE(blocks_without_pg2(cluster));
+}
+
 TEST(CommitsInStrictMode, NeedAReplicaThatStreamsFromThePrimary) {
     for (const char* tags : {"{}", R"({"nosync": true})", R"({"nofailover": true})",
                              R"({"replicatefrom": "pg1"})", R"({"replicatefrom": "removed"})"}) {
