@@ -206,13 +206,24 @@ void add_other_rewinds(const Course& course, Draft& draft) {
 
 }  // namespace
 
-void describe_data(const Course& course, Draft& draft) {
+bool uses_synchronous_mode(const Course& course, const ClusterPast& cluster) {
+    return cluster.has_synchronous_mode ||
+           course.evidence.first({Kind::uses_synchronous_mode}, {}) != nullptr;
+}
+
+void describe_data(const Course& course, const ClusterPast& cluster, Draft& draft) {
     if (course.standby_cluster != nullptr) {
         // A rewind can be due to a failover of that cluster, so it is an incident of its own.
         draft.incident.data = "Unknown. The cluster has followed another one.";
         return;
     }
     DataJudge(course, draft).judge();
+    if (draft.incident.wal_discarded == true && course.has_leader_changed == true &&
+        uses_synchronous_mode(course, cluster)) {
+        draft.incident.data +=
+            " The cluster uses synchronous_mode. If the new leader was the synchronous standby, "
+            "it has every commit that was confirmed after a wait for it.";
+    }
     add_other_rewinds(course, draft);
 }
 

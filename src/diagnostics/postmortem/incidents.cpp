@@ -132,7 +132,7 @@ Draft failure_of(const Course& course, const ClusterPast& cluster) {
         incident.new_leader = known_name(outage.takeover->member);
     }
     measure(course, diagnosis, draft);
-    describe_data(course, draft);
+    describe_data(course, cluster, draft);
     explain(course, diagnosis, cluster, draft);
     advise(course, diagnosis, cluster, draft);
     add_story(course, draft);

@@ -19,8 +19,7 @@ Measures measures_in_use(const Course& course, const ClusterPast& cluster) {
         .failsafe_mode =
             cluster.has_failsafe_mode || has_asked ||
             evidence.first({Kind::failsafe_holds, Kind::failsafe_accepted}, {}) != nullptr,
-        .synchronous_mode = cluster.has_synchronous_mode ||
-                            evidence.first({Kind::uses_synchronous_mode}, {}) != nullptr,
+        .synchronous_mode = uses_synchronous_mode(course, cluster),
         .watchdog = evidence.first({Kind::uses_watchdog}, {}, of(course.outage.leader)) != nullptr};
 }
 

@@ -26,8 +26,11 @@ std::string old_leader_of(const Outage& outage);
 /// Sets the beginning, the time without writes, and the time with two primaries.
 void measure(const Course& course, const Diagnosis& diagnosis, Draft& draft);
 
+/// True if the logs or the present configuration show it. It may have been off in the incident.
+bool uses_synchronous_mode(const Course& course, const ClusterPast& cluster);
+
 /// Tells what has happened to the WAL of the old leader.
-void describe_data(const Course& course, Draft& draft);
+void describe_data(const Course& course, const ClusterPast& cluster, Draft& draft);
 
 /// Sets the causes and their explanation.
 void explain(const Course& course, const Diagnosis& diagnosis, const ClusterPast& cluster,

@@ -95,6 +95,15 @@ TEST_F(ProofOfData, IsNotTheCopiedLogOfAReplica) {
     EXPECT_EQ(only_incident().wal_discarded, std::nullopt);
 }
 
+TEST_F(ProofOfData, MentionsSynchronousModeOnlyIfItIsUsed) {
+    postgres("a", 25, k_shutdown);
+    patroni("a", 70, "running pg_rewind from b");
+    patroni("a", 71, "pg_rewind exit code=0");
+    EXPECT_THAT(only_incident().data, ::testing::Not(::testing::HasSubstr("synchronous_mode")));
+    patroni("b", 305, "Assigning synchronous standby status to ['a']");
+    EXPECT_THAT(only_incident().data, ::testing::HasSubstr("uses synchronous_mode"));
+}
+
 TEST_F(ProofOfData, IsNotARewindThatWasNeedless) {
     postgres("a", 25, k_shutdown);
     patroni("a", 70, "running pg_rewind from b");
