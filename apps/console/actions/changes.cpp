@@ -9,6 +9,7 @@
 #include "console/actions/hidden_paths.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/source/source.hpp"
 #include "patctl/stop_signals.hpp"
 #include "transport/digest.hpp"
 
@@ -199,6 +200,9 @@ std::vector<std::string> Changes::Settings::command(std::string_view name,
         words.insert(words.end(), options.source_words.begin(), options.source_words.end());
         if (options.url) {
             words.push_back(*options.url);
+        }
+        if (const auto sql = patctl::sql_option_word(options); name == "doctor" && !sql.empty()) {
+            words.push_back(sql);
         }
     }
     // Only changes have a login for the REST API, and no visitor can start ssh.

@@ -205,6 +205,7 @@ public:
         style_.details = options.verbosity > 0;
         style_.source = source_.described;
         style_.scope = options.scope;
+        style_.sql_option = sql_option_word(options);
         if (terminal.err_is_terminal && options.verbosity < 2) {  // -vv traces every request.
             source_.client.on_waiting = [this](const auto& names) { waiting_.show(names); };
         }

@@ -18,7 +18,7 @@ constexpr OptionText k_option_texts[] = {
     {"demote-cluster", "anyway",
      "demote although the other site lacks WAL, has diverged, or is\n"
      "another database. Commits can be lost"},
-    {"doctor", "timeout", "limit for each of two steps (default: 2.5; Kubernetes: 10)"},
+    {"doctor", "timeout", "limit for each step (default: 2.5; Kubernetes: 10)"},
     {"drain", "anyway",
      "continue although etcd would lose its quorum, a server would not\n"
      "start again, or a leader may stay on the host"},

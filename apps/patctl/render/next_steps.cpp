@@ -20,6 +20,13 @@ std::string named_source(const StatusStyle& style) {
     return safe(style.source) + (style.scope ? " " + patroni::shell_word(*style.scope) : "");
 }
 
+/// Returns the command line for the words of an advice, such as "reinit pg2".
+std::string command_line(const std::string& words, const std::string& target,
+                         const StatusStyle& style) {
+    const bool takes_sql_option = words.starts_with("doctor") && !style.sql_option.empty();
+    return complete_command(takes_sql_option ? words + " " + style.sql_option : words, target);
+}
+
 bool has_own_commands(const ClusterStatus& worst, bool is_only) {
     return is_only && !worst.scope.empty() && !worst.problems.empty();
 }
@@ -80,7 +87,7 @@ std::vector<NextCommand> next_commands(const ClusterStatus& worst, bool is_only,
     // Without the DCS, the name of the cluster can be unknown.
     if (patroni::advice::has_dcs_problem(worst)) {
         NextCommand doctor = patroni::advice::find_cause();
-        doctor.words = complete_command(doctor.words, named_source(style));
+        doctor.words = command_line(doctor.words, named_source(style), style);
         return {doctor};
     }
     if (!has_own_commands(worst, is_only)) {
@@ -88,8 +95,8 @@ std::vector<NextCommand> next_commands(const ClusterStatus& worst, bool is_only,
     }
     auto commands = patroni::advice::next_commands(worst);
     for (NextCommand& command : commands) {
-        command.words = complete_command(
-            command.words, safe(style.source) + " " + patroni::shell_word(worst.scope));
+        command.words = command_line(
+            command.words, safe(style.source) + " " + patroni::shell_word(worst.scope), style);
     }
     return commands;
 }
@@ -102,7 +109,7 @@ std::string next_steps(const ClusterStatus& worst, bool is_only, const StatusSty
     if (!patroni::advice::has_dcs_problem(worst) && !has_own_commands(worst, is_only)) {
         // A list of members does not lead to other clusters.
         const bool is_list = style.source.starts_with(" --members ");
-        steps.push_back((is_list ? "patctl doctor" : "patctl discover") + named_source(style));
+        steps.push_back(command_line(is_list ? "doctor" : "discover", named_source(style), style));
     }
     std::string hints = removal_hints(worst, is_only, style);
     if (steps.empty()) {

@@ -16,6 +16,7 @@ struct StatusStyle {
     /// The options that select the source, and the requested cluster, for the hints.
     std::string source;
     std::optional<std::string> scope;
+    std::string sql_option = {};  ///< Without it, `doctor` would lack the evidence of this status.
 };
 
 /// The output of `patctl status`.

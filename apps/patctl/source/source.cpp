@@ -447,6 +447,13 @@ patroni::SqlOptions sql_options(const Options& options, const ResolvedSource& so
     return sql;
 }
 
+std::string sql_option_word(const Options& options) {
+    if (options.test_write) {
+        return "--test-write";
+    }
+    return options.sql ? "--sql" : "";
+}
+
 bool names_source(const SourceOptions& options) {
     return options != SourceOptions();
 }

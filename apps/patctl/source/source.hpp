@@ -40,6 +40,8 @@ patroni::Result<ResolvedSource> resolve_store(const Options& options, Terminal& 
 
 /// For the commands with `--sql`: from the options and the configuration.
 patroni::SqlOptions sql_options(const Options& options, const ResolvedSource& source);
+/// The option that gives another command the same SQL check; empty without one.
+std::string sql_option_word(const Options& options);
 
 bool names_source(const SourceOptions& options);
 Options without_source(Options options);

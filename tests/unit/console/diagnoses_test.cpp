@@ -57,11 +57,12 @@ protected:
     patroni::Simulator sim_;
     FleetMonitor fleet_{runtime_, [](const WatchedStore&, const WatchedCluster*) {}};
     std::string ended_;
-    Diagnoses diagnoses_{runtime_,
-                         {.program = program_,
-                          .sources = {{"eu1", serve_options({"--etcd3=HOST", "--api-user=anna"})}}},
-                         [this](const std::string& path) { ended_ += path + ";"; },
-                         std::chrono::seconds(1)};
+    Diagnoses diagnoses_{
+        runtime_,
+        {.program = program_,
+         .sources = {{"eu1", serve_options({"--etcd3=HOST", "--api-user=anna", "--test-write"})}}},
+        [this](const std::string& path) { ended_ += path + ";"; },
+        std::chrono::seconds(1)};
 };
 
 constexpr const char* k_report = R"sh(cat <<END
@@ -79,7 +80,7 @@ TEST_F(ConsoleDiagnoses, ShowFindingsAndHideEvidenceFromViewers) {
     write_program(k_report);
     EXPECT_EQ(diagnosed().error, "");
     EXPECT_EQ(ended_, "eu1/one;");
-    EXPECT_EQ(runs(), "doctor --etcd3=HOST --timeout=2 --format=json -- one\n");
+    EXPECT_EQ(runs(), "doctor --etcd3=HOST --test-write --timeout=2 --format=json -- one\n");
     EXPECT_THAT(page(true), AllOf(HasSubstr("a2 cannot log in to a1"), HasSubstr("log: password"),
                                   HasSubstr("Correct PATH. Then restart Patroni."),
                                   HasSubstr("<code>patctl reinit one a2 --dry-run</code>"),

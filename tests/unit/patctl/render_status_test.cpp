@@ -84,6 +84,15 @@ TEST(StatusScreen, TheDcsIsNamed) {
     }
 }
 
+TEST(StatusScreen, AdvisesDoctorWithTheSameEvidence) {
+    auto status = cluster(Verdict::degraded, {healthy("pg1", 1, Role::primary)});
+    status.problems = {{"test_write_failed", "pg1", "has refused the test write"}};
+    StatusStyle style;
+    style.sql_option = "--test-write";
+    EXPECT_THAT(pretty(report_of({status}), style),
+                HasSubstr("patctl doctor --etcd3 h:2379 batman --test-write"));
+}
+
 TEST(StatusScreen, Split) {
     auto status = cluster(Verdict::split,
                           {healthy("pg1", 1, Role::primary), healthy("pg2", 2, Role::primary)});
