@@ -15,7 +15,7 @@ def outages(lab):
     return json.loads(lab.from_console("/outages"))["outages"]
 
 
-def compare(lab, prepare):
+def compare(lab, prepare, observed_cause=None):
     """`prepare` returns the function that causes the fault."""
     for _ in range(RUNS):
         with lab.fault() as repair:
@@ -34,6 +34,7 @@ def compare(lab, prepare):
             limits = [(outage["at_least_seconds"], outage["at_most_seconds"]) for outage in outages(lab)]
             print(f"        writer {real:.1f} s, console {limits}", flush=True)
             assert len(limits) == 1 and limits[0][0] - ALLOWANCE <= real <= limits[0][1] + ALLOWANCE, outages(lab)
+            assert not observed_cause or outages(lab)[0]["cause"] == observed_cause, outages(lab)
 
 
 def switchover(lab):
@@ -49,7 +50,7 @@ def lost_standby(lab):
         _, standby = lab.set_synchronous()
         repair(lab.heal)
         return lambda: lab.isolate(standby)
-    compare(lab, prepare)
+    compare(lab, prepare, "commits_blocked")
 
 
 CASES = [switchover, crash, lost_standby]

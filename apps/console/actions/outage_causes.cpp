@@ -45,9 +45,6 @@ std::string explanation_of(const Value& incident) {
 
 const Value* find_incident(const Value& postmortem, const Event& outage) {
     const Outage& measured = *outage.facts.outage;
-    if (measured.has_kept_running) {
-        return nullptr;  // Each incident has a stop or another leader.
-    }
     for (const Value& incident : patroni::codec::list_field(postmortem, "incidents")) {
         const auto began = patroni::codec::time_field(incident, "began");
         const auto old_leader = patroni::codec::string_field(incident, "old_leader");

@@ -39,6 +39,11 @@ std::string leader_text(const LeaderChange& change) {
                                      : "; patctl serve did not observe it");
 }
 
+void add_cause(Event& outage, std::string cause) {
+    outage.text += "; cause: " + cause_in_words(cause);
+    outage.facts.cause = std::move(cause);
+}
+
 std::string work_note(const TimedProblem& problem) {
     return problem.work.empty() ? "" : " (silenced by " + problem.work + ")";
 }
@@ -153,6 +158,9 @@ void EventLog::on_leader_change(const std::string& store, const std::string& clu
     event.facts = {.is_switchover = has_moved && change.is_planned == true,
                    .is_failover = has_moved && change.is_planned == false,
                    .outage = change.outage};
+    if (change.outage && !change.outage->observed_cause.empty()) {
+        add_cause(event, change.outage->observed_cause);
+    }
     add(std::move(event));
     if (change.outage) {
         outages_.add(events_.back(), patroni::wall_now());
@@ -165,8 +173,7 @@ void EventLog::note(Event event) {
 }
 
 void EventLog::set_cause(Event outage, std::string cause, std::string explanation) {
-    outage.text += "; cause: " + cause_in_words(cause);
-    outage.facts.cause = std::move(cause);
+    add_cause(outage, std::move(cause));
     outage.facts.reason = std::move(explanation);
     if (Event* known = find(outage.id)) {
         *known = outage;

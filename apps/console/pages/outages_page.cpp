@@ -18,6 +18,24 @@ std::string total_text(const MonthTotal& total) {
            (total.unmeasured > 0 ? " without " + count_text(total.unmeasured) + " unmeasured" : "");
 }
 
+/// The explanation names the cause again, so it opens only on request.
+void add_cause(Html& html, const Event& event, bool is_operator) {
+    if (event.facts.cause.empty()) {
+        html << "<span class=dim>cause unknown</span>"_html;
+        return;
+    }
+    const std::string summary = cause_in_one_line(event.facts.cause);
+    const bool is_explained = is_operator && !event.facts.reason.empty();
+    const std::string details =
+        is_explained ? event.facts.reason : cause_in_words(event.facts.cause);
+    if (details == summary) {
+        html << summary;
+    } else {
+        html << "<details><summary>"_html << summary << "</summary>"_html << details
+             << "</details>"_html;
+    }
+}
+
 void add_outage(Html& html, const Event& event, bool is_operator) {
     const Outage& outage = *event.facts.outage;
     html << "<tr><td class=num>"_html << time_text(outage.began) << "<td class=r>"_html
@@ -30,12 +48,7 @@ void add_outage(Html& html, const Event& event, bool is_operator) {
              : *outage.is_planned ? "planned"
                                   : "unplanned")
          << "<td class=cause>"_html;
-    if (event.facts.cause.empty()) {
-        html << "<span class=dim>cause unknown</span>"_html;
-    } else {
-        html << "<strong>"_html << cause_in_words(event.facts.cause) << ".</strong> "_html
-             << (is_operator ? event.facts.reason : "");
-    }
+    add_cause(html, event, is_operator);
 }
 
 Html outage_table(std::span<const Event> outages, std::size_t max, bool is_operator) {

@@ -26,8 +26,9 @@ struct Outage {
     bool is_crash = false;     ///< PostgreSQL has stopped, and its member has kept the leader lock.
     bool is_estimate = false;  ///< It may have begun earlier. Only older releases estimated.
     OutageLimits limits = {};
-    /// The same PostgreSQL ran as the leader in each poll, so commits only waited. Not stored.
-    bool has_kept_running = false;
+    /// Set if the same PostgreSQL ran as the leader in each poll. Logs explain no such outage.
+    /// It is stored as the cause of the event.
+    std::string observed_cause = {};
 
     friend bool operator==(const Outage&, const Outage&) = default;
 };

@@ -1,5 +1,7 @@
 #include "console/watch/write_meter.hpp"
 
+#include <patroni/problem_kind.hpp>
+
 #include <algorithm>
 #include <utility>
 
@@ -137,6 +139,9 @@ void WriteMeter::note_signs(const ClusterStatus& status) {
     if (status.lock_holder != state_.primary) {
         signs_.has_lost_lock = true;
     }
+    if (status.has_problem(patroni::problem_kind::writes_wait)) {
+        signs_.has_blocked_commits = true;
+    }
     if (state_.is_planned != true) {
         state_.is_planned = state == "restarting";
     }
@@ -178,10 +183,17 @@ Outage WriteMeter::ended_outage(const Memory& next, WallTime end) const {
     }
     if (has_stopped(next)) {
         outage.is_crash = !signs_.had_pending_restart && state_.is_planned != true;
-    } else {
-        outage.has_kept_running = !signs_.was_unseen;
+    } else if (!signs_.was_unseen) {
+        outage.observed_cause = cause_on_running_primary();
     }
     return outage;
+}
+
+std::string WriteMeter::cause_on_running_primary() const {
+    if (signs_.has_blocked_commits) {
+        return "commits_blocked";
+    }
+    return state_.down_since ? "writes_refused" : "standby_replaced";
 }
 
 void WriteMeter::on_absence(WallTime since) {

@@ -66,6 +66,7 @@ private:
         bool had_pending_restart = false;
         bool has_lost_lock = false;
         bool has_stopped = false;
+        bool has_blocked_commits = false;
         bool was_unseen = false;  ///< A poll has not shown it running.
     };
 
@@ -75,6 +76,7 @@ private:
     bool was_down(const Memory& next) const;
     bool has_stopped(const Memory& next) const;
     Outage ended_outage(const Memory& next, patroni::WallTime end) const;
+    std::string cause_on_running_primary() const;
 
     Memory state_;
     Signs signs_;

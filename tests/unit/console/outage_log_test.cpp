@@ -1,6 +1,8 @@
 #include "console/history/outage_log.hpp"
 
 #include "console/actions/outage_causes.hpp"
+#include "console/history/cause_words.hpp"
+#include "console/history/events.hpp"
 #include "console/history/outage_text.hpp"
 
 #include <gmock/gmock.h>
@@ -57,13 +59,23 @@ TEST(MonthTotals, HaveAnOutageAcrossTheEndOfAMonthInThePreviousOne) {
     EXPECT_EQ(month_total(all, all.back().at, std::chrono::months(0)).length, seconds(3));
 }
 
-TEST(OutageCauses, AServerThatWasSeenRunningHasNotCrashed) {
-    using patroni::Value;
-    Event outage = outage_at("2030-02-01T01:00:00Z", seconds(10), false);
-    outage.facts.outage->has_kept_running = true;
-    const Value crash =
-        Value::object({{"began", "2030-02-01T01:00:01Z"}, {"cause", "postgres_crashed"}});
-    EXPECT_EQ(find_incident(Value::object({{"incidents", std::vector{crash}}}), outage), nullptr);
+TEST(OutageCauses, AnObservedOneIsNotSearchedInLogs) {
+    const auto now = std::chrono::floor<seconds>(std::chrono::system_clock::now());
+    EventLog events;
+    events.on_leader_change("eu1", "one",
+                            {.at = now,
+                             .from = "a1",
+                             .to = "a1",
+                             .outage = Outage{.began = now, .observed_cause = "commits_blocked"}});
+    EXPECT_EQ(events.outages().of("eu1", "one").front().facts.cause, "commits_blocked");
+    EXPECT_FALSE(events.outages().pop_unexplained(now));
+}
+
+TEST(OutageCauses, FitIntoOneLine) {
+    EXPECT_EQ(cause_in_one_line("host_lost or dcs_down"), "the host was lost or the DCS was down");
+    EXPECT_EQ(cause_in_one_line("host_lost or dcs_down or patroni_killed"), "3 possible causes");
+    EXPECT_EQ(cause_in_one_line("no_failover_paused after host_lost or dcs_down or patroni_killed"),
+              "a pause prevented the failover");
 }
 
 TEST(OutageCauses, TakesOnlyTheIncidentOfThisOutage) {
