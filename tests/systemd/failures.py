@@ -132,11 +132,15 @@ def exposed_data(lab, dba):
 def paused_replay(lab, dba):
     """The superuser of Debian can log in only on its host."""
     replica = dba.settle()[1][0]
-    lab.sql(replica, "select pg_wal_replay_pause()")
-    finding = dba.finding(replica, "replay_paused")
-    dba.record()
-    dba.follow(replica, finding["command"])
-    assert lab.sql(replica, "select pg_is_wal_replay_paused()") == "f"
+    assert dba.patctl(f"pause {SCOPE} --yes").returncode == 0  # Otherwise Patroni resumes the replay in its next HA loop.
+    try:
+        lab.sql(replica, "select pg_wal_replay_pause()")
+        finding = dba.finding(replica, "replay_paused")
+        dba.record()
+        dba.follow(replica, finding["command"])
+        assert lab.sql(replica, "select pg_is_wal_replay_paused()") == "f"
+    finally:
+        dba.patctl(f"resume {SCOPE} --yes")
 
 
 def locked_out_patroni(lab, dba):
