@@ -8,14 +8,15 @@
 namespace patroni::dcs {
 namespace {
 
-/// Without a quorum, most servers do not respond. The others accept a request, wait for a leader
-/// and fail after some seconds; ZooKeeper closes each new connection.
+/// Without a quorum, most servers are down. The others accept a request, wait for a leader and fail
+/// after some seconds; ZooKeeper closes each new connection. A timeout does not show that a server
+/// is down, because an earlier one can have used up the time.
 bool shows_lost_quorum(const std::vector<Refusal>& refusals) {
     const auto is_dead = [](const Refusal& refusal) {
         const Error& error = refusal.error;
         return error.delivery == Delivery::not_sent &&
                (error.kind == ErrorKind::resolve || error.kind == ErrorKind::connect_refused ||
-                error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timeout);
+                error.kind == ErrorKind::unreachable);
     };
     const auto is_leaderless = [](const Refusal& refusal) {
         const Error& error = refusal.error;
@@ -54,11 +55,6 @@ Refusal conclude(std::vector<Refusal> refusals) {
     Refusal last = refusals.back();
     if (shows_lost_quorum(refusals)) {
         last.error.message += "; the DCS seems to have lost its quorum";
-        if (std::ranges::all_of(refusals, [](const Refusal& refusal) {
-                return refusal.error.kind == ErrorKind::timeout;
-            })) {
-            last.error.message += ", or is too slow for the timeout";
-        }
     }
     refusals.pop_back();
     if (!refusals.empty()) {

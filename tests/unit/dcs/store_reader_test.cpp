@@ -1,6 +1,7 @@
 // Reads from several endpoints on loopback.
 #include "dcs/store_reader.hpp"
 
+#include "dcs/dialogues.hpp"
 #include "dcs/etcd2/etcd2_dialogues.hpp"
 #include "dcs/etcd3/etcd3_dialogues.hpp"
 #include "support/event_loop.hpp"
@@ -126,6 +127,15 @@ TEST(StoreReader, AServerThatWaitsForDeadOnesHasLostTheQuorum) {
     const auto unreachable = read_from({closed_port(), closed_port()}, milliseconds(400));
     ASSERT_FALSE(unreachable.result);
     EXPECT_THAT(unreachable.result.error().message, Not(HasSubstr("quorum")));
+}
+
+TEST(StoreReader, TimeoutsAloneShowNoLostQuorum) {
+    const auto timeout = [](Delivery delivery) {
+        return dcs::Refusal{Error{.kind = ErrorKind::timeout, .delivery = delivery}, true};
+    };
+    const auto slow = dcs::conclude({timeout(Delivery::may_have_been_sent),
+                                     timeout(Delivery::not_sent), timeout(Delivery::not_sent)});
+    EXPECT_THAT(slow.error.message, Not(HasSubstr("quorum")));
 }
 
 TEST(StoreReader, ARefusalOfTheStoreItselfIsFinal) {
