@@ -67,6 +67,8 @@ class SqlCheck(LabTestCase):
         self.assertEqual(self.status(), (2, ["connections_used_up"]))
         self.change("ALTER ROLE monitor CONNECTION LIMIT 0", "ALTER ROLE monitor CONNECTION LIMIT -1")
         self.assertEqual(self.status(PGDATABASE="postgres"), (3, ["sql_unread"]))
+        diagnosis = self.patctl("doctor", self.source, "--test-write", "--timeout=60", "-f", "pretty", environment=LOGIN | {"PGDATABASE": "postgres"}, limit=90)
+        self.assertIn("node1 could not be checked with SQL", diagnosis.out.partition("\n")[0])
 
     def test_4_only_a_setting_for_all_roles_is_read_only(self):
         self.assertEqual(self.status(PGOPTIONS="-c default_transaction_read_only=on"), (0, []))

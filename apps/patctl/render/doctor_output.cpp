@@ -5,6 +5,8 @@
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"
 
+#include <patroni/problem_kind.hpp>
+
 #include <algorithm>
 
 namespace patctl::render {
@@ -215,6 +217,11 @@ std::string first_failure(const DoctorReport& report) {
 std::string headline(const DoctorReport& report) {
     if (!report.is_healthy()) {
         return "FAIL  " + first_failure(report);
+    }
+    const auto login = std::ranges::find(report.findings, patroni::problem_kind::sql_unread,
+                                         &patroni::DoctorFinding::kind);
+    if (login != report.findings.end()) {
+        return "INCOMPLETE  " + cause_of(*login);
     }
     const auto risks = std::ranges::count_if(report.findings, &patroni::DoctorFinding::is_risk);
     const std::string but_risks =

@@ -52,7 +52,7 @@ Gap gap_of_login(const Error& error, bool is_pod) {
     if (error.kind == ErrorKind::unauthorized && !is_pod) {
         return {reason,
                 "Your account needs the right to run /bin/sh with sudo. A password for it needs a "
-                "terminal"};
+                "terminal. If you log in as root or postgres, omit --sudo"};
     }
     if (error.kind != ErrorKind::unreachable || contains(error.message, "No route to host")) {
         return {reason};

@@ -235,8 +235,9 @@ std::string silence_advice(const MemberHealth& member) {
         return "Check the disk of that host, and whether the processes of PostgreSQL are stopped.";
     }
     if (member.error->delivery != Delivery::not_sent) {
-        return "It accepts connections, but sends no answer: Patroni or its PostgreSQL is hung. "
-               "Check the Patroni log on that host.";
+        return "It accepts connections, but has not answered in time. If a longer --timeout does "
+               "not "
+               "help, Patroni or its PostgreSQL is hung. Check the Patroni log on that host.";
     }
     const std::string test = "curl -m 3 " + member.discovered.api->text() + "/patroni";
     return member.postgres_listens == true

@@ -88,7 +88,7 @@ std::string without_secrets(std::string_view text) {
             }
         }
     }
-    for (const std::string_view before : {"--password ", "password: ", "password '"}) {
+    for (const std::string_view before : {"--password ", "password: ", "password '", "token: "}) {
         if (const std::size_t found = lower.find(before); found != std::string::npos) {
             end = std::min(end, found + before.size());
         }

@@ -255,9 +255,16 @@ void agree_with_cluster(const ClusterStatus& cluster, DoctorReport& report) {
     const auto login =
         std::ranges::find(cluster.problems, problem_kind::sql_unread, &ClusterProblem::kind);
     if (login != cluster.problems.end()) {
+        report.findings.push_back(
+            {.kind = problem_kind::sql_unread,
+             .cause = "could not be checked with SQL, and may refuse clients too",
+             .severity = std::nullopt,
+             .scope = cluster.scope,
+             .member = login->member,
+             .remedy = "Try this login with psql. Check its password, pg_hba.conf on the primary, "
+                       "and firewalls"});
         report.unexamined.push_back(
-            {cluster.scope, login->member, escape_untrusted(login->message),
-             "Clients can have the same problem. Try this login with psql"});
+            {cluster.scope, login->member, escape_untrusted(login->message), {}});
     } else if (result == advice::CheckResult::unknown && report.is_healthy()) {
         report.unexamined.push_back(
             {cluster.scope, {}, "the state of the cluster: " + to_line(cluster), {}});

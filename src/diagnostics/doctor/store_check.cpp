@@ -160,7 +160,11 @@ void add_store_risks(const Request& request, DoctorReport& report) {
         request.seeds, {.timeout = request.options.timeout, .trace = request.options.client.trace});
     add_node_count(nodes.size(), "", report.findings);
     for (const EtcdNode& node : nodes) {
-        if (node.is_healthy == false) {
+        // During an election, every node calls itself unhealthy.
+        const bool has_served = std::ranges::any_of(report.endpoints, [&](const auto& endpoint) {
+            return std::ranges::count(node.client_urls, endpoint.diagnosis.endpoint) > 0;
+        });
+        if (node.is_healthy == false && !has_served) {
             report.findings.push_back(as_risk(
                 {.kind = "dcs_node_down",
                  .cause = "The node " + shown_word(node.name) +
@@ -168,7 +172,7 @@ void add_store_risks(const Request& request, DoctorReport& report) {
                  .evidence = "etcd has " + std::to_string(nodes.size()) + " voting nodes",
                  .effect =
                      "If it is down, the next failure can end the quorum, and with it all writes",
-                 .remedy = "Start that node, or replace it"}));
+                 .remedy = "If a second run reports it too, check etcd on that host"}));
         }
     }
 }

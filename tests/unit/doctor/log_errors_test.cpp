@@ -211,6 +211,9 @@ TEST(LogEvidence, HasTheExceptionOfPatroniWithoutItsPassword) {
     EXPECT_EQ(patroni_evidence(log, "patroni.log", "Asia/Kolkata"),
               "patroni.log 2026-12-23 05:08:01 Asia/Kolkata: ERROR: Failed. ValueError: host=a "
               "password=***");
+    EXPECT_THAT(patroni_evidence("2026-12-23 05:08:01,123 ERROR: Invalid auth token: abc.16\n",
+                                 "patroni.log", "UTC"),
+                ::testing::EndsWith("token: ***"));
 }
 
 }  // namespace
