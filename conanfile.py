@@ -1,4 +1,4 @@
-"""The Conan 2 recipe of the library:  conan create . --test-folder tests/conan -s compiler.cppstd=20"""
+"""The Conan 2 recipe of the library:  conan create . --test-folder tests/packaging/conan -s compiler.cppstd=20"""
 
 import os
 import subprocess

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures what fifty clients cost a cluster, also while its DCS is down:  bench/clients.py [--clients N] [--seconds S] [--bindir DIR]
 
-The cluster runs in the lab with four hosts (tests/hosts), with Patroni's default timing and failsafe mode. Each client is a `patctl follow`
+The cluster runs in the lab with four hosts (tests/servers/hosts), with Patroni's default timing and failsafe mode. Each client is a `patctl follow`
 that has selected the primary. Requests are counted in Patroni's log. Prints the table for docs/reference/performance.md, and fails if
 the primary was demoted. Needs root, scripts/install-dependencies full and scripts/lab-install.
 """
@@ -14,7 +14,7 @@ import sys
 import tempfile
 import time
 
-sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ("tests", "tests/integration")]
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ("tests/servers",)]
 from hosts.cluster import Lab, programs_in  # type: ignore[import-not-found]
 from hosts.layout import CA, REST_PORT, Setup  # type: ignore[import-not-found]
 from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS  # type: ignore[import-not-found]

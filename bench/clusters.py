@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 from multiprocessing.connection import Connection
 from typing import Any
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/integration"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/servers"))
 from lab.etcd import Etcd, code  # type: ignore[import-not-found]
 from lab.workspace import Workspace  # type: ignore[import-not-found]
 

@@ -32,7 +32,7 @@ import threading
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-sys.path.insert(0, str(ROOT / "tests/integration"))
+sys.path.insert(0, str(ROOT / "tests/servers"))
 from lab import cluster, controlled_haproxy, processes
 from lab.etcd import code
 from lab.etcd_cluster import EtcdCluster

@@ -16,7 +16,7 @@ import time
 from collections.abc import Iterator
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/integration"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/servers"))
 from lab import operators, parts, workspace  # type: ignore[import-not-found]
 from lab.relay import Relay, copy, pieces  # type: ignore[import-not-found]
 

@@ -13,7 +13,7 @@ import subprocess
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(ROOT / "tests/integration"))
+sys.path.insert(0, str(ROOT / "tests/servers"))
 sys.dont_write_bytecode = True
 from lab import cluster  # type: ignore[import-not-found]
 from lab.etcd import Etcd  # type: ignore[import-not-found]

@@ -15,7 +15,7 @@ import sys
 import time
 from collections.abc import Callable
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/integration"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/servers"))
 sys.dont_write_bytecode = True
 from lab import cluster, processes  # type: ignore[import-not-found]
 from lab.etcd import Etcd  # type: ignore[import-not-found]

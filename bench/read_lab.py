@@ -13,7 +13,7 @@ import time
 from typing import Any
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(ROOT / "tests/integration"))
+sys.path.insert(0, str(ROOT / "tests/servers"))
 import lab.cluster  # type: ignore[import-not-found]
 from lab import parts, processes, psql, replica_faults
 from lab.etcd import Etcd  # type: ignore[import-not-found]

@@ -16,7 +16,7 @@ import time
 from collections.abc import Iterator
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/integration"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/servers"))
 from lab import parts, replica_faults  # type: ignore[import-not-found]
 from read_lab import LOOP_WAIT, ROOT, Member, Read, Reader, ReadLab
 

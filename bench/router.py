@@ -22,7 +22,7 @@ import sys
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-sys.path.insert(0, str(ROOT / "tests/integration"))
+sys.path.insert(0, str(ROOT / "tests/servers"))
 from lab import cluster, parts, processes, psql
 from lab.etcd import Etcd
 from lab.ports import free_port

@@ -165,7 +165,7 @@ set_tests_properties(console_demo_refuses_options PROPERTIES LABELS unit TIMEOUT
 add_dependencies(test_unit patctl-console-demo)
 
 # What integration tests compare with a real etcd.
-add_executable(simulated-etcd integration/simulated_etcd.cpp)
+add_executable(simulated-etcd servers/programs/simulated_etcd.cpp)
 target_link_libraries(simulated-etcd PRIVATE patroni::simulator patroni_compiler)
 set_target_properties(simulated-etcd PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
@@ -175,16 +175,16 @@ target_include_directories(capability_table PRIVATE ${patroni_private_headers})
 target_link_libraries(capability_table PRIVATE patroni_whole patroni_compiler)
 set_target_properties(capability_table PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
-# One call of the library for each run: tests/integration/test_tour.py, test_store.py.
+# One call of the library for each run: tests/servers/one_host/test_tour.py, test_store.py.
 foreach(tour IN ITEMS member_tour monitor_tour registrator_tour store_tour)
-    file(GLOB tour_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/integration/${tour}/*.cpp")
+    file(GLOB tour_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/servers/programs/${tour}/*.cpp")
     add_executable(${tour} ${tour_sources})
     target_include_directories(${tour} PRIVATE ${patroni_private_headers})
     target_link_libraries(${tour} PRIVATE patroni_whole patroni_compiler)
     set_target_properties(${tour} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 endforeach()
 
-# Programs that stay connected during leader changes of a real cluster: examples for tests/integration/test_live_topology.py,
+# Programs that stay connected during leader changes of a real cluster: examples for tests/servers/one_host/test_live_topology.py,
 # and the programs of bench/failover.py and bench/pool.py.
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libpq REQUIRED IMPORTED_TARGET libpq)
@@ -203,9 +203,9 @@ add_dependencies(test_programs patctl patroni-router console_day simulation simu
     broker_tour member_tour monitor_tour pool_tour registrator_tour store_tour
     08_always_write 09_pool 10_near_replica 11_maintenance 13_failover failover_writer)
 
-# The pool and its drivers, for tests/integration/test_broker.py and test_pool.py.
+# The pool and its drivers, for tests/servers/one_host/test_broker.py and test_pool.py.
 foreach(tour IN ITEMS broker_tour pool_tour)
-    add_executable(${tour} integration/${tour}/main.cpp)
+    add_executable(${tour} servers/programs/${tour}/main.cpp)
     target_link_libraries(${tour} PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)
     set_target_properties(${tour} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)
 endforeach()

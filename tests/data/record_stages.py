@@ -20,7 +20,7 @@ import sys
 import time
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / "integration"))
+sys.path.insert(0, str(HERE.parent / "servers"))
 from lab import parts, processes, programs
 from lab.cluster import Cluster
 from lab.etcd import Etcd

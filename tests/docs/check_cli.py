@@ -17,7 +17,7 @@ for title, names, text in (("the first section", commands, document.split("\n## 
     missing = [name for name in names if not re.search(f"`{name}[` ]", text)]
     if missing or not names:
         report.errors.append(f"{title} is missing the commands {' '.join(missing)}")
-LINES = {"watch": ["at", "event", "scope", "revision", "what"], "dcs dump": ["key", "revision", "value"]}  # need a DCS, so tests/integration checks them
+LINES = {"watch": ["at", "event", "scope", "revision", "what"], "dcs dump": ["key", "revision", "value"]}  # need a DCS, so tests/servers/one_host checks them
 for command in commands:
     if command != "switchover" and "--dry-run" in patctl(command, "-h").stdout:
         continue  # the columns of all changes are the same

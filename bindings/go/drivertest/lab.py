@@ -19,7 +19,7 @@ import pathlib
 import signal
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tests/integration"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tests/servers"))
 sys.dont_write_bytecode = True
 
 from lab import (

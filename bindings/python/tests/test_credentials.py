@@ -16,7 +16,7 @@ from conftest import PACKAGE, REPOSITORY, example, wait_for
 
 from libpatroni import AsyncMonitor, ChangeError, ConfigurationError, Monitor
 
-sys.path.insert(0, str(REPOSITORY / "tests" / "integration"))
+sys.path.insert(0, str(REPOSITORY / "tests" / "servers"))
 
 #: The lab's members demand this login.
 API_LOGIN = {"api_user": "admin", "api_password": "s3cret"}

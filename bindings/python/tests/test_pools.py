@@ -23,7 +23,7 @@ psycopg = pytest.importorskip("psycopg")
 psycopg_pool = pytest.importorskip("psycopg_pool")
 asyncpg = pytest.importorskip("asyncpg")
 sqlalchemy = pytest.importorskip("sqlalchemy")
-sys.path.insert(0, str(REPOSITORY / "tests" / "integration"))
+sys.path.insert(0, str(REPOSITORY / "tests" / "servers"))
 
 LOGIN = "user=postgres password=super-pass dbname=postgres"
 URL = "postgresql+{}://postgres:super-pass@/postgres"

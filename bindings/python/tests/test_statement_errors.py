@@ -17,7 +17,7 @@ asyncpg = pytest.importorskip("asyncpg")
 sqlalchemy = pytest.importorskip("sqlalchemy")
 django = pytest.importorskip("django")
 pytest.importorskip("psycopg_pool")
-sys.path.insert(0, str(REPOSITORY / "tests" / "integration"))
+sys.path.insert(0, str(REPOSITORY / "tests" / "servers"))
 
 LOGIN = {"user": "postgres", "password": "super-pass", "dbname": "postgres"}
 SETUP = """

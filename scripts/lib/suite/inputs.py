@@ -19,10 +19,10 @@ SPECIFIC = (
     "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "conanfile.py", "tests/fuzz/*",
     "scripts/api-reference", "scripts/fuzz", "scripts/lint", "scripts/package*", "scripts/release", "scripts/test",
     "scripts/lib/debian_root.bash", "scripts/lib/packaging.bash", "scripts/lib/suite/needs.py", "scripts/lib/suite/parts.py", "scripts/lib/tidy",
-    "tests/browser/*", "tests/chaos/*", "tests/compat/*", "tests/conan/*", "tests/distributions/*", "tests/docs/check_*", "tests/examples/*",
-    "tests/golden/*", "tests/headers/*", "tests/hosts/*", "tests/incidents/*", "tests/installs/*", "tests/integration/lab/*",
-    "tests/integration/test_*", "tests/lease/*", "tests/oracle/*", "tests/packages/*", "tests/postmortem/*", "tests/scripts/*", "tests/support/*",
-    "tests/evidence/*", "tests/release/*", "tests/simulation/*", "tests/systemd/*", "tests/toolchains/*", "tests/truth/*", "tests/unit/*",
+    "tests/servers/browser/*", "tests/servers/chaos/*", "tests/compat/*", "tests/packaging/conan/*", "tests/scripts/distributions/*", "tests/docs/check_*", "tests/packaging/examples/*",
+    "tests/recorded/drop_ins/*", "tests/packaging/headers/*", "tests/servers/hosts/*", "tests/servers/incidents/*", "tests/packaging/installs/*", "tests/servers/lab/*",
+    "tests/servers/one_host/test_*", "tests/servers/leader_lock/*", "tests/servers/predictions/*", "tests/packaging/packages/*", "tests/recorded/postmortem/*", "tests/scripts/*", "tests/support/*",
+    "tests/servers/write_checks/*", "tests/packaging/release/*", "tests/simulation/*", "tests/servers/systemd/*", "tests/scripts/toolchains/*", "tests/servers/status_reports/*", "tests/unit/*",
 )
 
 

@@ -16,11 +16,11 @@ TOURS = "$PWD/build/test-results/tours"
 
 # What steps read, beside the files on which every step depends (inputs.py).
 EVERYTHING = ("*",)
-LAB_FILES = ("tests/integration/lab/*",)
+LAB_FILES = ("tests/servers/lab/*",)
 UNIT_FILES = ("README.md", "docs/*", "tests/fuzz/*", "tests/compat/*", "tests/docs/*", "tests/simulation/*", "tests/support/*", "tests/unit/*")
-INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
-HOST_FILES = (*LAB_FILES, "bindings/*", "tests/hosts/*")
-PACKAGED_FILES = ("README.md", "bindings/*", "scripts/lib/*.bash", "scripts/package*", "tests/examples/*")
+INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/servers/hosts/*", "tests/servers/one_host/*.py")
+HOST_FILES = (*LAB_FILES, "bindings/*", "tests/servers/hosts/*")
+PACKAGED_FILES = ("README.md", "bindings/*", "scripts/lib/*.bash", "scripts/package*", "tests/packaging/examples/*")
 
 # The unit tests that do not apply to a build. Each one runs elsewhere: with another Patroni, on Debian 13, or in another build.
 UNIT_SKIPS = ("*: 0.90 has no standby clusters", "*: needs libpq 16")
@@ -84,7 +84,7 @@ def listed_by(*command: str) -> list[str]:
 def integration_step(module: str, options: Options) -> Step:
     if module not in PRODUCT_MODULES:
         options = options.for_long_tests
-    command = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run {module}"
+    command = f"{options.offline} LAB_TOUR={TOURS} tests/servers/one_host/run {module}"
     needed = (options.whole_build, needs.SERVERS)
     if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
         needed_for_all = (*needed, needs.HOSTS, needs.FURTHER_DCS)
@@ -101,7 +101,7 @@ def source(_options: Options) -> list[Step]:
     return [Step("source/scripts", "tests/scripts/run", Load.WAITS, reads=files),
             Step("source/suite", "/usr/bin/python3 -B tests/scripts/test_suite.py", Load.WAITS, reads=files),
             Step("source/cache", "tests/scripts/compiler_cache", Load.WAITS, reads=files),
-            Step("source/chaos", "tests/chaos/self_test", Load.WAITS, reads=(*HOST_FILES, "tests/chaos/*")),
+            Step("source/chaos", "tests/servers/chaos/self_test", Load.WAITS, reads=(*HOST_FILES, "tests/servers/chaos/*")),
             Step("source/layers", "scripts/check-layers && scripts/check-layers --self-test", Load.WAITS, reads=EVERYTHING)]
 
 
@@ -115,18 +115,18 @@ def unit(options: Options) -> list[Step]:
 def recorded(options: Options) -> list[Step]:
     """recorded runs of patronictl and check_patroni; the manual; promises of releases; predictions, judged by Patroni's code"""
     built = (options.short_build,)
-    golden, oracle = (*LAB_FILES, "tests/golden/*"), (*LAB_FILES, "tests/oracle/*")
-    return [Step("recorded/patronictl", f"{options.offline} tests/golden/run --jobs 4", options.load, built, golden),
+    golden, oracle = (*LAB_FILES, "tests/recorded/drop_ins/*"), (*LAB_FILES, "tests/servers/predictions/*")
+    return [Step("recorded/patronictl", f"{options.offline} tests/recorded/drop_ins/run --jobs 4", options.load, built, golden),
             Step("recorded/documents", f"{options.offline} CXX=clang++-19 tests/docs/run", options.load, built, EVERYTHING),
-            Step("recorded/oracle", f"{options.offline} tests/oracle/run --count 100", options.load, (*built, needs.SERVERS), oracle),
+            Step("recorded/oracle", f"{options.offline} tests/servers/predictions/run --count 100", options.load, (*built, needs.SERVERS), oracle),
             Step("recorded/promises", f"{options.offline} tests/compat/run", options.load, built, EVERYTHING),
-            Step("recorded/check_patroni", f"{options.offline} tests/golden/run_check_patroni", options.load, built, golden)]
+            Step("recorded/check_patroni", f"{options.offline} tests/recorded/drop_ins/run_check_patroni", options.load, built, golden)]
 
 
 def postmortem(options: Options) -> list[Step]:
     """patctl postmortem with recorded logs, and with 200 random changes of them; with --full 2,000"""
     cases, load = (2000, Load.TWO_LABS) if options.is_full else (200, options.load)
-    return [Step("postmortem", f"{options.offline} tests/postmortem/run --cases {cases}", load, (options.short_build,), (*LAB_FILES, "tests/postmortem/*"))]
+    return [Step("postmortem", f"{options.offline} tests/recorded/postmortem/run --cases {cases}", load, (options.short_build,), (*LAB_FILES, "tests/recorded/postmortem/*"))]
 
 
 def simulation(options: Options) -> list[Step]:
@@ -148,7 +148,7 @@ def simulation(options: Options) -> list[Step]:
 
 def story(options: Options) -> list[Step]:
     """discovery, monitoring, switchover and failover of real clusters: Patroni 4.1 and 0.90"""
-    return [Step("story", f"{options.offline} tests/integration/run -j 2 test_story_41 test_story_090", options.load,
+    return [Step("story", f"{options.offline} tests/servers/one_host/run -j 2 test_story_41 test_story_090", options.load,
                  (options.short_build, needs.SERVERS), INTEGRATION_FILES)]
 
 
@@ -203,7 +203,7 @@ def sweeps(_options: Options) -> list[Step]:
 
 def headers(_options: Options) -> list[Step]:
     """each public header by itself, with GCC and clang; the API reference"""
-    return [Step("headers/alone", "tests/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/headers/*",)),
+    return [Step("headers/alone", "tests/packaging/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/packaging/headers/*",)),
             Step("headers/reference", "scripts/api-reference", Load.COMPILES, reads=("*.md", "scripts/api-reference"))]
 
 
@@ -212,8 +212,8 @@ def release(_options: Options) -> list[Step]:
     patctl, built = "build/release/bin/patctl", (needs.RELEASE,)
     return [Step("release/libc", rf"ldd {patctl} && ! ldd {patctl} | grep -vE 'linux-vdso|ld-linux|lib(c|m)\.so'", Load.COMPILES, built),
             Step("release/valgrind", f"{OFFLINE} valgrind -q --error-exitcode=99 {patctl} status --members 127.0.0.1:1; [ $? = 5 ]", Load.COMPILES, built),
-            Step("release/examples", f"{OFFLINE} tests/examples/run", Load.COMPILES, built, PACKAGED_FILES),
-            Step("release/packages", f"{OFFLINE} tests/packages/run", Load.COMPILES, built, (*PACKAGED_FILES, "tests/packages/*"))]
+            Step("release/examples", f"{OFFLINE} tests/packaging/examples/run", Load.COMPILES, built, PACKAGED_FILES),
+            Step("release/packages", f"{OFFLINE} tests/packaging/packages/run", Load.COMPILES, built, (*PACKAGED_FILES, "tests/packaging/packages/*"))]
 
 
 def tidy(_options: Options) -> list[Step]:
@@ -235,24 +235,24 @@ def fuzz(_options: Options) -> list[Step]:
 
 def toolchains(_options: Options) -> list[Step]:
     """builds with GCC 11 and CMake 3.22; the client for musl and macOS; needs micromamba"""
-    return [Step("toolchains", "tests/toolchains/run", Load.COMPILES, reads=("README.md", "tests/toolchains/*"))]
+    return [Step("toolchains", "tests/scripts/toolchains/run", Load.COMPILES, reads=("README.md", "tests/scripts/toolchains/*"))]
 
 
 def distributions(_options: Options) -> list[Step]:
     """scripts/demo and the unit tests on a bare Debian 13"""
-    return [Step("distributions", "tests/distributions/run", Load.COMPILES, reads=(*UNIT_FILES, "scripts/lib/*", "scripts/test", "tests/distributions/*"))]
+    return [Step("distributions", "tests/scripts/distributions/run", Load.COMPILES, reads=(*UNIT_FILES, "scripts/lib/*", "scripts/test", "tests/scripts/distributions/*"))]
 
 
 def installs(_options: Options) -> list[Step]:
     """one set of packages on a bare Debian 12 and 13, with several versions of Python and Go"""
-    return [Step("installs", "tests/installs/run", Load.COMPILES, (needs.PROGRAMS, needs.RELEASE), (*PACKAGED_FILES, "tests/installs/*"))]
+    return [Step("installs", "tests/packaging/installs/run", Load.COMPILES, (needs.PROGRAMS, needs.RELEASE), (*PACKAGED_FILES, "tests/packaging/installs/*"))]
 
 
 # ---------------------------------------------------------------- parts that wait
 
 def servers(options: Options) -> list[Step]:
     """every test with real servers on one host; with --full also newer etcds, Consul, Kubernetes and Prometheus"""
-    modules = [module for module in listed_by("tests/integration/run") if module != "test_versions"]  # The part patronis has that one.
+    modules = [module for module in listed_by("tests/servers/one_host/run") if module != "test_versions"]  # The part patronis has that one.
     return [integration_step(module, options) for module in modules]
 
 
@@ -260,8 +260,8 @@ def browser(options: Options) -> list[Step]:
     """the pages of patctl serve in Chromium; the rules for Prometheus"""
     variables = (f"CONSOLE_DEMO=$PWD/build/{options.preset}/bin/patctl-console-demo "
                  'AXE_CORE="$(echo $PWD/build/python-tools/lib/python3*/site-packages/axe_core_python/axe.min.js)"')
-    return [Step("browser/pages", f"{OFFLINE} env {variables} /usr/bin/python3 -B tests/browser/run", Load.LAB,
-                 (options.whole_build, needs.LINTERS), ("tests/browser/*",)),
+    return [Step("browser/pages", f"{OFFLINE} env {variables} /usr/bin/python3 -B tests/servers/browser/run", Load.LAB,
+                 (options.whole_build, needs.LINTERS), ("tests/servers/browser/*",)),
             Step("browser/rules", "cd docs/monitoring && promtool check rules alerts.yml && promtool test rules alerts-test.yml", Load.WAITS)]
 
 
@@ -271,9 +271,9 @@ def day(_options: Options) -> list[Step]:
 
 
 def patronis(options: Options) -> list[Step]:
-    """every minor version of Patroni since 0.90; writes tests/integration/tour-results.md"""
+    """every minor version of Patroni since 0.90; writes tests/servers/one_host/tour-results.md"""
     options = options.for_long_tests
-    run, needed = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run", (options.whole_build, needs.SERVERS)
+    run, needed = f"{options.offline} LAB_TOUR={TOURS} tests/servers/one_host/run", (options.whole_build, needs.SERVERS)
     tours = [integration_step("test_tour", options)]
     for version in FURTHER_PATRONIS:
         tours.append(Step(f"patronis/{version}", f"{run} --full -k VersionsTour_{version.replace('.', '_')}. test_tour", Load.WAITS,
@@ -287,21 +287,21 @@ def patronis(options: Options) -> list[Step]:
 def truth(_options: Options) -> list[Step]:
     """reports about a failing cluster, judged by its servers. The situations take turns with Patroni 4.1, 3.3 and 0.90"""
     versions = (OLD_PATRONI, needs.OLDER_PATRONI, MODERN_PATRONI)
-    possible = {version: listed_by("tests/truth/run", "--patroni", version) for version in versions}
+    possible = {version: listed_by("tests/servers/status_reports/run", "--patroni", version) for version in versions}
     chosen: dict[str, list[str]] = {version: [] for version in versions}
     for situation, version in zip(possible[MODERN_PATRONI], itertools.cycle(versions)):
         chosen[version if situation in possible[version] else MODERN_PATRONI].append(situation)
     offline, needed = offline_with("dev"), (needs.PROGRAMS, needs.HOSTS)
-    steps = [Step(f"truth/{version}", f"{offline} tests/truth/run --patroni {version} {' '.join(situations)}", Load.LAB, needed, (*HOST_FILES, "tests/truth/*"))
+    steps = [Step(f"truth/{version}", f"{offline} tests/servers/status_reports/run --patroni {version} {' '.join(situations)}", Load.LAB, needed, (*HOST_FILES, "tests/servers/status_reports/*"))
              for version, situations in chosen.items()]
-    oracle = f"{offline} tests/oracle/run --patroni {needs.OLDER_PATRONI}"
-    return [*steps, Step("truth/oracle", oracle, Load.WAITS, needed, (*LAB_FILES, "tests/oracle/*"))]
+    oracle = f"{offline} tests/servers/predictions/run --patroni {needs.OLDER_PATRONI}"
+    return [*steps, Step("truth/oracle", oracle, Load.WAITS, needed, (*LAB_FILES, "tests/servers/predictions/*"))]
 
 
 def evidence(_options: Options) -> list[Step]:
     """what status and the console report about writes, with and without a login, judged by real commits"""
-    return [Step(f"evidence/{group}", f"{offline_with('dev')} tests/evidence/run {group}", Load.LAB, (needs.PROGRAMS, needs.SERVERS),
-                 (*HOST_FILES, "tests/evidence/*")) for group in ("faults", "commits", "outages")]
+    return [Step(f"evidence/{group}", f"{offline_with('dev')} tests/servers/write_checks/run {group}", Load.LAB, (needs.PROGRAMS, needs.SERVERS),
+                 (*HOST_FILES, "tests/servers/write_checks/*")) for group in ("faults", "commits", "outages")]
 
 
 def incidents(_options: Options) -> list[Step]:
@@ -310,33 +310,33 @@ def incidents(_options: Options) -> list[Step]:
     postgres = itertools.cycle(needs.POSTGRES_VERSIONS)
     variants = itertools.cycle(("", "--ssh", f"--patroni {needs.OLDER_PATRONI}", "", "--ssh"))
     steps = []
-    for name, major, variant in zip(listed_by("tests/incidents/run"), postgres, variants):
+    for name, major, variant in zip(listed_by("tests/servers/incidents/run"), postgres, variants):
         if needs.OLDER_PATRONI in variant:
             major = min(major, "17")  # Patroni 3.3 does not support later versions.
-        steps.append(Step(f"incidents/{name}", f"{offline_with('dev')} tests/incidents/run --postgres {major} {variant} {name}", Load.LAB,
-                          (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/incidents/*"), plays_faults=True))
+        steps.append(Step(f"incidents/{name}", f"{offline_with('dev')} tests/servers/incidents/run --postgres {major} {variant} {name}", Load.LAB,
+                          (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/servers/incidents/*"), plays_faults=True))
     return steps
 
 
 def systemd(_options: Options) -> list[Step]:
     """doctor with sudo on hosts with systemd, and each command that it prints; with Debian's Patroni and with 4.1"""
     # The lab has its own network. It is not offline before that, because it downloads Debian.
-    return [Step(f"systemd/{name}", f"tests/systemd/run --dir build/systemd-lab/{name} test --bindir build/dev/bin {option}", Load.LAB,
-                 (needs.PROGRAMS, needs.SERVERS), (*HOST_FILES, "tests/systemd/*"))
+    return [Step(f"systemd/{name}", f"tests/servers/systemd/run --dir build/systemd-lab/{name} test --bindir build/dev/bin {option}", Load.LAB,
+                 (needs.PROGRAMS, needs.SERVERS), (*HOST_FILES, "tests/servers/systemd/*"))
             for name, option in (("debian", ""), (MODERN_PATRONI, f"--patroni {MODERN_PATRONI}"))]
 
 
 def lease(_options: Options) -> list[Step]:
     """no row is lost with member URLs or registrator when Patroni is killed or hung, and no writer is held without need"""
     steps = []
-    files = (*HOST_FILES, "tests/chaos/*", "tests/lease/*")
+    files = (*HOST_FILES, "tests/servers/chaos/*", "tests/servers/leader_lock/*")
     for version in (MODERN_PATRONI, OLD_PATRONI):
         # The lab has its own network. It is not offline before that, because the writers need their packages.
-        run, needed = f"tests/lease/run --bindir build/dev/bin --patroni {version}", (needs.PROGRAMS, needs.SERVERS)
+        run, needed = f"tests/servers/leader_lock/run --bindir build/dev/bin --patroni {version}", (needs.PROGRAMS, needs.SERVERS)
         impossible = ("*Patroni 0.90 cannot be paused", "*urls* cannot write to a healthy cluster of Patroni 0.90")
         steps += [Step(f"lease/failovers-{version}", f"{run} --times 2 kill hang", Load.LAB, needed, files, impossible),
                   Step(f"lease/faults-{version}", f"{run} --times 1 restart pause drop alone reject", Load.LAB, needed, files, impossible)]
-    crowd = "tests/lease/run --bindir build/dev/bin --crowd"
+    crowd = "tests/servers/leader_lock/run --bindir build/dev/bin --crowd"
     steps += [Step("lease/crowd", f"{crowd} --times 3", Load.LAB, needed, files),
               Step("lease/crowd-start", f"{crowd} --times 1 --clients 20 start", Load.LAB, needed, files)]
     return steps
@@ -346,8 +346,8 @@ def chaos(_options: Options) -> list[Step]:
     """six seeds of random faults on four hosts, which are new after each release; needs micromamba"""
     last_release = pathlib.Path("scripts/lib/released").read_text(encoding="utf-8")
     seeds = [int(last_release[:5], 16) * 10 + number for number in range(1, 7)]
-    return [Step(f"chaos/{seed}", f"tests/chaos/run --bindir build/dev/bin --seed {seed}", Load.LAB,
-                 (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/chaos/*"), plays_faults=True) for seed in seeds]
+    return [Step(f"chaos/{seed}", f"tests/servers/chaos/run --bindir build/dev/bin --seed {seed}", Load.LAB,
+                 (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/servers/chaos/*"), plays_faults=True) for seed in seeds]
 
 
 def failover(_options: Options) -> list[Step]:

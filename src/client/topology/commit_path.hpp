@@ -15,7 +15,7 @@
 namespace patroni::topology {
 
 /// Who confirms the commits of a primary. Problems, waits and the checks of changes only read it.
-/// tests/evidence compares it with real commits.
+/// tests/servers/write_checks compares it with real commits.
 class CommitPath {
 public:
     enum class State { open, unknown, blocked };

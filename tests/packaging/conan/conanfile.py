@@ -18,7 +18,7 @@ class Examples(ConanFile):
 
     def build(self):
         cmake = CMake(self)
-        cmake.configure(build_script_folder="../../examples")
+        cmake.configure(build_script_folder="../../../examples")
         cmake.build(target="04_test_with_simulator")
 
     def test(self):

@@ -8,7 +8,7 @@ import records
 import truth
 import zones
 
-DATA = pathlib.Path(__file__).resolve().parent.parent / "data"
+DATA = pathlib.Path(__file__).resolve().parents[2] / "data"
 
 
 def directories():

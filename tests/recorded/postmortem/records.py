@@ -28,7 +28,7 @@ class Format(NamedTuple):
 
 
 PLAIN = Format("%(asctime)s %(levelname)s: %(message)s")
-UNIX_TIME = Format("%(created).3f %(levelname)s: %(message)s")  # in tests/chaos
+UNIX_TIME = Format("%(created).3f %(levelname)s: %(message)s")  # in tests/servers/chaos
 JSON = Format({"asctime": "%(asctime)s", "levelname": "%(levelname)s", "message": "%(message)s"})
 
 

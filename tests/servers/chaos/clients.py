@@ -26,7 +26,7 @@ from plan import FOLLOWERS
 from record import ClientRecord, Row, Usage
 from sources import REGISTRATOR, member_urls
 
-WRITERS = parts.REPOSITORY / "tests/chaos/writers"
+WRITERS = parts.REPOSITORY / "tests/servers/chaos/writers"
 PYTHON_WRITER = f"PATCTL={PROGRAMS}/patctl /usr/bin/python3 -B {PROGRAMS}/python/writer.py"
 CONSOLE_PORT = 8010
 CONSOLE_FILE = "/etc/patroni/console.yml"

@@ -12,7 +12,7 @@ from .single_etcd import ETCD, SingleEtcdSetup
 from .without_tls import PlainLab
 
 # run.py starts Patroni with a current Python. The other files replace the client programs, which the lab's 9.6 does not have.
-WRAPPERS = parts.REPOSITORY / "tests/integration/lab/old_patroni"
+WRAPPERS = parts.REPOSITORY / "tests/servers/lab/old_patroni"
 STATE = "SELECT pg_is_in_recovery(), (SELECT substring(conninfo FROM 'host=([^ ]+)') FROM pg_stat_wal_receiver WHERE status = 'streaming')"
 
 

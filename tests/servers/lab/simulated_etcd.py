@@ -6,7 +6,7 @@ from . import parts, processes
 
 
 class SimulatedEtcd:
-    """`simulated-etcd` reads commands from standard input: see tests/integration/simulated_etcd.cpp."""
+    """`simulated-etcd` reads commands from standard input: see tests/servers/programs/simulated_etcd.cpp."""
 
     def __init__(self):
         self.address = None

@@ -203,7 +203,7 @@ class Tour:
         return json.loads(self.keys().get("config", "{}"))
 
     def report(self):
-        """Returns the results for tests/integration/tour-results.md."""
+        """Returns the results for tests/servers/one_host/tour-results.md."""
         return {"patroni": self.version, "postgres": self.postgres(), "store": "etcd v2 API" if self.is_old else "etcd v3 API",
                 "rows": self.results}
 

@@ -1,4 +1,4 @@
-"""Runs a script with the log of REQUEST_LOG in tests/chaos/witnesses.py:  logged_old_patroni.py run.py CONFIG.yml
+"""Runs a script with the log of REQUEST_LOG in tests/servers/chaos/witnesses.py:  logged_old_patroni.py run.py CONFIG.yml
 
 Patroni 0.90 has no settings for its log.
 """

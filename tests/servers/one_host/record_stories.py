@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Records conformance files from a real cluster:  tests/integration/record_stories.py [NAME...]
+"""Records conformance files from a real cluster:  tests/servers/one_host/record_stories.py [NAME...]
 
 Each story starts a cluster with three members and etcd, changes it, and writes conformance/recorded/NAME.yaml. The file has every change of
 the relevant keys and of the members' responses, with its time. The expected primary of each stage is the member whose PostgreSQL has
@@ -16,13 +16,13 @@ import time
 import urllib.request
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE))
+sys.path[:0] = [str(HERE), str(HERE.parent)]
 
 from lab import cluster, workspace
 from lab.etcd import Etcd
 from lab.waiting import wait_until
 
-OUT = HERE.parents[1] / "conformance/recorded"
+OUT = HERE.parents[2] / "conformance/recorded"
 RESPONSE_LIMIT = 0.3  # seconds to wait for a member's response
 KEPT = {"role", "state", "timeline", "replication_state", "failsafe_mode_is_active", "pause", "cluster_unlocked"}
 

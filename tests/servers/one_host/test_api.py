@@ -14,7 +14,7 @@ from lab.etcd import Etcd
 from lab.ports import free_port
 from lab.testcase import LabTestCase
 
-ROOT = pathlib.Path(__file__).parents[2]
+ROOT = pathlib.Path(__file__).parents[3]
 sys.path.append(str(ROOT / "tests" / "docs"))
 from json_schema import errors
 

@@ -17,7 +17,7 @@ from lab.testcase import LabTestCase
 from lab.waiting import wait_until
 from lab.writer import Writer
 
-ROOT = pathlib.Path(__file__).parents[2]
+ROOT = pathlib.Path(__file__).parents[3]
 sys.path.append(str(ROOT / "tests" / "docs"))
 sys.path.append(str(ROOT / "bindings" / "python"))
 import libpatroni

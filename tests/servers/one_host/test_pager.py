@@ -16,7 +16,7 @@ from lab.ports import free_port
 from lab.testcase import LabTestCase
 from lab.waiting import wait_until
 
-MONITORING = pathlib.Path(__file__).resolve().parent.parent.parent / "docs/monitoring"
+MONITORING = pathlib.Path(__file__).resolve().parents[3] / "docs/monitoring"
 PROMETHEUS = """global: {{scrape_interval: 5s, evaluation_interval: 5s}}
 rule_files: [{rules}]
 scrape_configs:

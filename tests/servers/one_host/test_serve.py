@@ -7,7 +7,7 @@ import pathlib
 import sys
 import time
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "docs"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "docs"))
 from json_schema import errors
 from lab import cluster, http_client, processes, psql
 from lab.certificates import Authority
@@ -17,7 +17,7 @@ from lab.testcase import LabTestCase
 from lab.waiting import wait_until
 from lab.writer import Writer
 
-SCHEMAS = pathlib.Path(__file__).resolve().parent.parent.parent / "docs/schema"
+SCHEMAS = pathlib.Path(__file__).resolve().parents[3] / "docs/schema"
 Attempt = collections.namedtuple("Attempt", "begin end is_committed")
 
 

@@ -1,7 +1,7 @@
 """Runs every call of patroni::Member on real members of every version.
 
 A row has a title, the member, the call with its arguments, the expected outcome (by version), and the effect, which lab/effects.py checks
-without the library. tests/integration/tour-results.md is generated from the results.
+without the library. tests/servers/one_host/tour-results.md is generated from the results.
 """
 
 import os

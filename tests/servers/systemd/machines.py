@@ -78,7 +78,7 @@ class Machines:
         """`command` in the namespaces that have the bridge and the disks of the hosts."""
         state = self.state
         if start_time(state["holder"]) != state["since"]:
-            raise RuntimeError(f"no lab is running in {self.folder}. Start one with: tests/systemd/run up")
+            raise RuntimeError(f"no lab is running in {self.folder}. Start one with: tests/servers/systemd/run up")
         return ["nsenter", "-t", str(state["holder"]), "--mount", "--net", *map(str, command)]
 
     def root(self, host):
@@ -161,7 +161,7 @@ class Machines:
         """`binds` are directories of this machine that each host can read."""
         self.make_image()
         if (self.folder / "state.json").exists():
-            raise RuntimeError(f"a lab is running in {self.folder}. End it with: tests/systemd/run down")
+            raise RuntimeError(f"a lab is running in {self.folder}. End it with: tests/servers/systemd/run down")
         holder = subprocess.Popen(["unshare", "--mount", "--net", "sleep", "infinity"], start_new_session=True,
                                   stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         wait_until("the namespaces", lambda: pathlib.Path(f"/proc/{holder.pid}/comm").read_text() == "sleep\n")

@@ -68,7 +68,7 @@ TEST(ConfigFaults, ReportIgnoredValues) {
     }
 }
 
-/// The expected results are those of Patroni 4.1.5. tests/oracle compares them.
+/// The expected results are those of Patroni 4.1.5. tests/servers/predictions compares them.
 TEST(ConfigFaults, ReportMisreadValues) {
     const struct {
         std::string config;
@@ -336,7 +336,7 @@ TEST(ConfigFaults, DependOnThePatroniVersions) {
     EXPECT_THAT(fault(for_primary, {{4, 2, 0}}), ::testing::HasSubstr("may have no effect"));
 }
 
-/// Patroni 4.1.5 creates slots this way. tests/oracle compares the results.
+/// Patroni 4.1.5 creates slots this way. tests/servers/predictions compares the results.
 TEST(ConfigFaults, AreFoundInsideOfSections) {
     const struct {
         const char* config;

@@ -1,5 +1,5 @@
-// In incidents that tests/systemd has recorded, each read of a host fails or ends early in turn.
-// The result may become less certain, but it is never OK, and never has a new cause.
+// In incidents that tests/servers/systemd has recorded, each read of a host fails or ends early in
+// turn. The result may become less certain, but it is never OK, and never has a new cause.
 #include "base/named_file.hpp"
 #include "base/text.hpp"
 #include "codec/fields.hpp"
@@ -185,7 +185,8 @@ TEST_P(FailedReads, NeverGiveOkOrANewCause) {
     std::vector<const MemberFacts*> all;
     for (std::size_t i = 0; i < plain.size(); ++i) {
         all.push_back(&facts.emplace_back(read(status_.members[i], plain[i])));
-        ASSERT_EQ(plain[i].unrecorded, 0) << "a read has changed: see tests/systemd/README.md";
+        ASSERT_EQ(plain[i].unrecorded, 0)
+            << "a read has changed: see tests/servers/systemd/README.md";
         ASSERT_GT(plain[i].reads, 10);
     }
     const Conclusion truth = conclude(all);

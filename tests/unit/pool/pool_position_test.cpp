@@ -1,4 +1,4 @@
-// tests/integration/test_pool.py checks the same rules with real servers.
+// tests/servers/one_host/test_pool.py checks the same rules with real servers.
 #include "pool/pool_position.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// A driver with the optional functions. tests/integration/test_pool.py has real responses.
+// A driver with the optional functions. tests/servers/one_host/test_pool.py has real responses.
 #include "pool/pool_position.hpp"
 #include "unit/pool/pool_fixture.hpp"
 

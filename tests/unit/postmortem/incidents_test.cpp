@@ -1,4 +1,4 @@
-// The chain of leaders. tests/postmortem changes whole recordings at random.
+// The chain of leaders. tests/recorded/postmortem changes whole recordings at random.
 #include "unit/postmortem/written_logs.hpp"
 
 namespace patroni::postmortem {

@@ -1,4 +1,5 @@
-// tests/postmortem compares all recordings with their truth. These tests change their clocks.
+// tests/recorded/postmortem compares all recordings with their truth. These tests change their
+// clocks.
 #include "postmortem/incidents.hpp"
 #include "postmortem/log_sources.hpp"
 

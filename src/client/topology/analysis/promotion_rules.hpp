@@ -13,7 +13,8 @@
 namespace patroni::topology {
 
 /// Predicts which member Patroni would promote if the leader lock were free. Each Patroni decides
-/// this for itself, in `is_healthiest_node` of its ha.py. tests/oracle compares the results.
+/// this for itself, in `is_healthiest_node` of its ha.py. tests/servers/predictions compares the
+/// results.
 class PromotionRules {
 public:
     /// The lags of the members must be known. All arguments must outlive this object.

@@ -1,4 +1,4 @@
-# A program that builds libpatroni from source. tests/examples/run names this checkout, so nothing is downloaded.
+# A program that builds libpatroni from source. tests/packaging/examples/run names this checkout, so nothing is downloaded.
 cmake_minimum_required(VERSION 3.22)
 project(fetch_content_consumer LANGUAGES CXX)
 

@@ -1,4 +1,4 @@
-// A service broker for tests/integration/test_broker.py: broker_tour SOURCE LOGIN
+// A service broker for tests/servers/one_host/test_broker.py: broker_tour SOURCE LOGIN
 // Each line of its input is `wait SCOPE`, `forget SCOPE`, `write SCOPE POOL` or `closed SCOPE
 // POOL`.
 #include <patroni/drivers/libpq.hpp>

@@ -1,5 +1,5 @@
 // Executes one call of patroni::Member and prints the answer as JSON. Used by
-// tests/integration/test_tour.py.
+// tests/servers/one_host/test_tour.py.
 #include "answers.hpp"
 #include "arguments.hpp"
 #include "codec/json.hpp"

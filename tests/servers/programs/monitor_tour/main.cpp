@@ -1,4 +1,4 @@
-// monitor_tour: one Monitor::select of the primary, for tests/integration/test_select.py.
+// monitor_tour: one Monitor::select of the primary, for tests/servers/one_host/test_select.py.
 //   monitor_tour etcd3|api|members SOURCE SCOPE TIMEOUT_MS
 // Prints one JSON object. Exits with 0 even if the call failed, and with 2 if the arguments are
 // invalid.

@@ -1,5 +1,5 @@
 // registrator_tour URL USER PASSWORD: lists, watches and switches over a cluster through
-// registrator's keys, with only the public library. For tests/integration/test_registrator.py.
+// registrator's keys, with only the public library. For tests/servers/one_host/test_registrator.py.
 #include <patroni/client.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/operations.hpp>

@@ -1,4 +1,4 @@
-// store_tour: one call of patroni::Store, for tests/integration/test_store.py.
+// store_tour: one call of patroni::Store, for tests/servers/one_host/test_store.py.
 //   store_tour STORE HOST:PORT[,HOST:PORT] USER PASSWORD CALL [ARGUMENT...]
 // STORE: etcd2 | etcd3 | consul | zookeeper | kubernetes. Consul and Kubernetes have no users:
 // PASSWORD is the token.
