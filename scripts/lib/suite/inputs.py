@@ -18,7 +18,7 @@ KNOWN_FINDINGS = "tests/known-findings.txt"
 SPECIFIC = (
     "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "conanfile.py", "tests/fuzz/*",
     "scripts/api-reference", "scripts/fuzz", "scripts/lint", "scripts/package*", "scripts/release", "scripts/test",
-    "scripts/lib/debian_root.bash", "scripts/lib/packaging.bash", "scripts/lib/suite/needs.py", "scripts/lib/suite/parts.py", "scripts/lib/tidy",
+    "scripts/lib/debian_root.bash", "scripts/lib/packaging.bash", "scripts/lib/suite/needs.py", "scripts/lib/suite/*parts.py", "scripts/lib/tidy",
     "tests/servers/browser/*", "tests/servers/chaos/*", "tests/compat/*", "tests/packaging/conan/*", "tests/scripts/distributions/*", "tests/docs/check_*", "tests/packaging/examples/*",
     "tests/recorded/drop_ins/*", "tests/packaging/headers/*", "tests/servers/hosts/*", "tests/servers/incidents/*", "tests/packaging/installs/*", "tests/servers/lab/*",
     "tests/servers/one_host/test_*", "tests/servers/leader_lock/*", "tests/servers/predictions/*", "tests/packaging/packages/*", "tests/recorded/postmortem/*", "tests/scripts/*", "tests/support/*",

@@ -13,6 +13,7 @@ import sys
 import parts
 from inputs import SAVED_RESULTS
 from jobs import Step
+from options import Options
 from session import Session
 
 PARTS = {part.__name__: part for part in [*parts.CI, *parts.FULL]}
@@ -39,7 +40,7 @@ def argument_parser() -> argparse.ArgumentParser:
     return parser
 
 
-def steps_named(name: str, options: parts.Options) -> list[Step]:
+def steps_named(name: str, options: Options) -> list[Step]:
     """Returns no step for an unknown name."""
     if name == "ci":
         return [step for part in parts.CI for step in part(options)]
@@ -66,7 +67,7 @@ def main() -> int:
     is_full = arguments.full or only_reports
     names = arguments.names or [part.__name__ for part in (parts.FULL if is_full else parts.DEFAULT)]
     sanitizes = is_full or arguments.sanitize or "ci" in names
-    options = parts.Options("asan" if sanitizes else "dev", is_full)
+    options = Options("asan" if sanitizes else "dev", is_full)
     if unknown := [name for name in names if name != "ci" and name.partition("/")[0] not in PARTS]:
         parser.error(f"{unknown[0]} is not a part. scripts/test --help lists them")
 

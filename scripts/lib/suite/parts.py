@@ -1,96 +1,37 @@
 """The parts of scripts/test, and their steps. The first line of a part's docstring is its help text."""
 
-import dataclasses
-import itertools
-import pathlib
-import subprocess
 from collections.abc import Callable
 
 import needs
 from jobs import Job, Load, Step
+from options import EVERYTHING, LAB_FILES, OFFLINE, Options
+from package_parts import headers, installs, release
+from server_parts import (
+    HOST_FILES,
+    INTEGRATION_FILES,
+    browser,
+    chaos,
+    evidence,
+    failover,
+    incidents,
+    lease,
+    patronis,
+    products,
+    servers,
+    story,
+    systemd,
+    truth,
+)
 
-OFFLINE = "scripts/lib/offline"  # runs a test without access to other hosts
-MODERN_PATRONI, OLD_PATRONI = "4.1.5", "0.90"
-FURTHER_PATRONIS = ("1.0", "1.1", "1.2.5", "1.4.6", "1.5.6", "1.6.5", "2.0.2", "2.1.7", "3.0.4", "3.1.2", "3.2.2", "3.3.11", "4.0.11")
-TOURS = "$PWD/build/test-results/tours"
-
-# What steps read, beside the files on which every step depends (inputs.py).
-EVERYTHING = ("*",)
-LAB_FILES = ("tests/servers/lab/*",)
 UNIT_FILES = ("README.md", "docs/*", "tests/fuzz/*", "tests/compat/*", "tests/docs/*", "tests/simulation/*", "tests/support/*", "tests/unit/*")
-INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/servers/hosts/*", "tests/servers/one_host/*.py")
-HOST_FILES = (*LAB_FILES, "bindings/*", "tests/servers/hosts/*")
-PACKAGED_FILES = ("README.md", "bindings/*", "scripts/lib/*.bash", "scripts/package*", "tests/packaging/examples/*")
 
 # The unit tests that do not apply to a build. Each one runs elsewhere: with another Patroni, on Debian 13, or in another build.
 UNIT_SKIPS = ("*: 0.90 has no standby clusters", "*: needs libpq 16")
 ASAN_SKIPS = (*UNIT_SKIPS, "*: the address sanitizer opens descriptors itself")
 TSAN_SKIPS = (*UNIT_SKIPS, "*: ThreadSanitizer allows no thread after a fork")
-# The same for the long integration tests. They run with Patroni 4.1, and with the other kinds of DCS.
-INTEGRATION_SKIPS = ("*Tour33.test_5_demote_and_promote *: needs Patroni 4.1", "*: a kubeconfig has only one server")
-# The long integration tests that need the processors. A client of the router loses its slot if its response takes a second.
-# Replicas keep pace with a bulk load only if they get their share.
-BUSY_MODULES = ("test_replica_progress", "test_router_logins")
-PRODUCT_MODULES = ("test_changes", "test_many_clusters", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
-
-
-@dataclasses.dataclass(frozen=True)
-class Options:
-    preset: str  # the build with which most parts test: dev or asan
-    is_full: bool  # whether the integration tests include the long ones, and those for Consul and Kubernetes; more random cases
-
-    @property
-    def whole_build(self) -> Job:
-        if self.is_full and self.preset == "dev":  # The unit tests run with the sanitizers.
-            return needs.PROGRAMS
-        return needs.build(self.preset)
-
-    @property
-    def short_build(self) -> Job:
-        """Returns the build for the default parts."""
-        if self.preset == "dev":
-            return needs.build("dev", "tests", f"patctl {needs.UNIT_TESTS} capability_table")
-        return self.whole_build
-
-    @property
-    def for_long_tests(self) -> "Options":
-        """With --full, these need no sanitizers, because shorter tests run the same code with them."""
-        return dataclasses.replace(self, preset="dev") if self.is_full else self
-
-    @property
-    def load(self) -> Load:
-        """Returns the load of a test on one host. Programs with sanitizers need so much time that four tests starve their servers."""
-        return Load.WAITS if self.preset == "dev" else Load.LAB
-
-    @property
-    def offline(self) -> str:
-        return offline_with(self.preset)
 
 
 Part = Callable[[Options], list[Step]]
-
-
-def offline_with(preset: str) -> str:
-    """Returns the beginning of a command that tests the programs of this build."""
-    return f"{OFFLINE} env PATCTL=$PWD/build/{preset}/bin/patctl"
-
-
-def listed_by(*command: str) -> list[str]:
-    """Returns the first word of each line that a test program prints with --list."""
-    output = subprocess.run([*command, "--list"], stdout=subprocess.PIPE, text=True, check=True).stdout
-    return [line.split()[0] for line in output.splitlines()]
-
-
-def integration_step(module: str, options: Options) -> Step:
-    if module not in PRODUCT_MODULES:
-        options = options.for_long_tests
-    command = f"{options.offline} LAB_TOUR={TOURS} tests/servers/one_host/run {module}"
-    needed = (options.whole_build, needs.SERVERS)
-    if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
-        needed_for_all = (*needed, needs.HOSTS, needs.FURTHER_DCS)
-        load = Load.TWO_LABS if module in BUSY_MODULES else options.load
-        return Step(f"servers/{module}", f"{command} --full", load, needed_for_all, INTEGRATION_FILES, INTEGRATION_SKIPS)
-    return Step(f"servers/{module}", command, options.load, needed, INTEGRATION_FILES)
 
 
 # ---------------------------------------------------------------- the default parts
@@ -146,18 +87,7 @@ def simulation(options: Options) -> list[Step]:
                  ("tests/simulation/*pp", "tests/support/*")) for name, arguments in runs.items()]
 
 
-def story(options: Options) -> list[Step]:
-    """discovery, monitoring, switchover and failover of real clusters: Patroni 4.1 and 0.90"""
-    return [Step("story", f"{options.offline} tests/servers/one_host/run -j 2 test_story_41 test_story_090", options.load,
-                 (options.short_build, needs.SERVERS), INTEGRATION_FILES)]
-
-
 # ---------------------------------------------------------------- the parts of CI
-
-def products(options: Options) -> list[Step]:
-    """one module of the part servers for each product: changes, doctor, the console, the router, the pool, registrator"""
-    return [integration_step(module, options) for module in PRODUCT_MODULES]
-
 
 def bindings(options: Options) -> list[Step]:
     """the packages for Python and Go, with a simulated cluster and during a failover of a real one"""
@@ -201,21 +131,6 @@ def sweeps(_options: Options) -> list[Step]:
     return [Step("sweeps", "scripts/lib/unit_tests dev -L sweep", Load.TWO_LABS, (built,), UNIT_FILES)]
 
 
-def headers(_options: Options) -> list[Step]:
-    """each public header by itself, with GCC and clang; the API reference"""
-    return [Step("headers/alone", "tests/packaging/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/packaging/headers/*",)),
-            Step("headers/reference", "scripts/api-reference", Load.COMPILES, reads=("*.md", "scripts/api-reference"))]
-
-
-def release(_options: Options) -> list[Step]:
-    """the release build with GCC; valgrind; the examples with an installed library; the packages"""
-    patctl, built = "build/release/bin/patctl", (needs.RELEASE,)
-    return [Step("release/libc", rf"ldd {patctl} && ! ldd {patctl} | grep -vE 'linux-vdso|ld-linux|lib(c|m)\.so'", Load.COMPILES, built),
-            Step("release/valgrind", f"{OFFLINE} valgrind -q --error-exitcode=99 {patctl} status --members 127.0.0.1:1; [ $? = 5 ]", Load.COMPILES, built),
-            Step("release/examples", f"{OFFLINE} tests/packaging/examples/run", Load.COMPILES, built, PACKAGED_FILES),
-            Step("release/packages", f"{OFFLINE} tests/packaging/packages/run", Load.COMPILES, built, (*PACKAGED_FILES, "tests/packaging/packages/*"))]
-
-
 def tidy(_options: Options) -> list[Step]:
     """clang-tidy for all sources of the product, and for the tests that have changed since the last release"""
     return [Step("tidy", "scripts/lint --product", Load.COMPILES, (needs.LINTERS,), ("*.[ch]pp", "scripts/lint", "scripts/lib/tidy"))]
@@ -243,117 +158,11 @@ def distributions(_options: Options) -> list[Step]:
     return [Step("distributions", "tests/scripts/distributions/run", Load.COMPILES, reads=(*UNIT_FILES, "scripts/lib/*", "scripts/test", "tests/scripts/distributions/*"))]
 
 
-def installs(_options: Options) -> list[Step]:
-    """one set of packages on a bare Debian 12 and 13, with several versions of Python and Go"""
-    return [Step("installs", "tests/packaging/installs/run", Load.COMPILES, (needs.PROGRAMS, needs.RELEASE), (*PACKAGED_FILES, "tests/packaging/installs/*"))]
-
-
 # ---------------------------------------------------------------- parts that wait
-
-def servers(options: Options) -> list[Step]:
-    """every test with real servers on one host; with --full also newer etcds, Consul, Kubernetes and Prometheus"""
-    modules = [module for module in listed_by("tests/servers/one_host/run") if module != "test_versions"]  # The part patronis has that one.
-    return [integration_step(module, options) for module in modules]
-
-
-def browser(options: Options) -> list[Step]:
-    """the pages of patctl serve in Chromium; the rules for Prometheus"""
-    variables = (f"CONSOLE_DEMO=$PWD/build/{options.preset}/bin/patctl-console-demo "
-                 'AXE_CORE="$(echo $PWD/build/python-tools/lib/python3*/site-packages/axe_core_python/axe.min.js)"')
-    return [Step("browser/pages", f"{OFFLINE} env {variables} /usr/bin/python3 -B tests/servers/browser/run", Load.LAB,
-                 (options.whole_build, needs.LINTERS), ("tests/servers/browser/*",)),
-            Step("browser/rules", "cd docs/monitoring && promtool check rules alerts.yml && promtool test rules alerts-test.yml", Load.WAITS)]
-
 
 def day(_options: Options) -> list[Step]:
     """alerts of patctl serve during failures of sixty simulated clusters"""
     return [Step("day", f"{OFFLINE} build/dev/bin/console_day", Load.LAB, (needs.PROGRAMS,))]
-
-
-def patronis(options: Options) -> list[Step]:
-    """every minor version of Patroni since 0.90; writes tests/servers/one_host/tour-results.md"""
-    options = options.for_long_tests
-    run, needed = f"{options.offline} LAB_TOUR={TOURS} tests/servers/one_host/run", (options.whole_build, needs.SERVERS)
-    tours = [integration_step("test_tour", options)]
-    for version in FURTHER_PATRONIS:
-        tours.append(Step(f"patronis/{version}", f"{run} --full -k VersionsTour_{version.replace('.', '_')}. test_tour", Load.WAITS,
-                          (*needed, needs.patroni(version)), INTEGRATION_FILES))
-    # test_versions takes the versions that are installed. The tours prove that none is missing.
-    return [*tours,
-            Step("patronis/status", f"{run} --full test_versions", Load.WAITS, tuple(tours), INTEGRATION_FILES),
-            Step("patronis/results", f"scripts/generate/tour_results {TOURS}", Load.WAITS, tuple(tours), INTEGRATION_FILES)]
-
-
-def truth(_options: Options) -> list[Step]:
-    """reports about a failing cluster, judged by its servers. The situations take turns with Patroni 4.1, 3.3 and 0.90"""
-    versions = (OLD_PATRONI, needs.OLDER_PATRONI, MODERN_PATRONI)
-    possible = {version: listed_by("tests/servers/status_reports/run", "--patroni", version) for version in versions}
-    chosen: dict[str, list[str]] = {version: [] for version in versions}
-    for situation, version in zip(possible[MODERN_PATRONI], itertools.cycle(versions)):
-        chosen[version if situation in possible[version] else MODERN_PATRONI].append(situation)
-    offline, needed = offline_with("dev"), (needs.PROGRAMS, needs.HOSTS)
-    steps = [Step(f"truth/{version}", f"{offline} tests/servers/status_reports/run --patroni {version} {' '.join(situations)}", Load.LAB, needed, (*HOST_FILES, "tests/servers/status_reports/*"))
-             for version, situations in chosen.items()]
-    oracle = f"{offline} tests/servers/predictions/run --patroni {needs.OLDER_PATRONI}"
-    return [*steps, Step("truth/oracle", oracle, Load.WAITS, needed, (*LAB_FILES, "tests/servers/predictions/*"))]
-
-
-def evidence(_options: Options) -> list[Step]:
-    """what status and the console report about writes, with and without a login, judged by real commits"""
-    return [Step(f"evidence/{group}", f"{offline_with('dev')} tests/servers/write_checks/run {group}", Load.LAB, (needs.PROGRAMS, needs.SERVERS),
-                 (*HOST_FILES, "tests/servers/write_checks/*")) for group in ("faults", "commits", "outages")]
-
-
-def incidents(_options: Options) -> list[Step]:
-    """whether patctl names the cause of each incident, and its advice works. The incidents take turns with the versions"""
-    # The lengths of the cycles have no common divisor, so that no version always comes with the same other one.
-    postgres = itertools.cycle(needs.POSTGRES_VERSIONS)
-    variants = itertools.cycle(("", "--ssh", f"--patroni {needs.OLDER_PATRONI}", "", "--ssh"))
-    steps = []
-    for name, major, variant in zip(listed_by("tests/servers/incidents/run"), postgres, variants):
-        if needs.OLDER_PATRONI in variant:
-            major = min(major, "17")  # Patroni 3.3 does not support later versions.
-        steps.append(Step(f"incidents/{name}", f"{offline_with('dev')} tests/servers/incidents/run --postgres {major} {variant} {name}", Load.LAB,
-                          (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/servers/incidents/*"), plays_faults=True))
-    return steps
-
-
-def systemd(_options: Options) -> list[Step]:
-    """doctor with sudo on hosts with systemd, and each command that it prints; with Debian's Patroni and with 4.1"""
-    # The lab has its own network. It is not offline before that, because it downloads Debian.
-    return [Step(f"systemd/{name}", f"tests/servers/systemd/run --dir build/systemd-lab/{name} test --bindir build/dev/bin {option}", Load.LAB,
-                 (needs.PROGRAMS, needs.SERVERS), (*HOST_FILES, "tests/servers/systemd/*"))
-            for name, option in (("debian", ""), (MODERN_PATRONI, f"--patroni {MODERN_PATRONI}"))]
-
-
-def lease(_options: Options) -> list[Step]:
-    """no row is lost with member URLs or registrator when Patroni is killed or hung, and no writer is held without need"""
-    steps = []
-    files = (*HOST_FILES, "tests/servers/chaos/*", "tests/servers/leader_lock/*")
-    for version in (MODERN_PATRONI, OLD_PATRONI):
-        # The lab has its own network. It is not offline before that, because the writers need their packages.
-        run, needed = f"tests/servers/leader_lock/run --bindir build/dev/bin --patroni {version}", (needs.PROGRAMS, needs.SERVERS)
-        impossible = ("*Patroni 0.90 cannot be paused", "*urls* cannot write to a healthy cluster of Patroni 0.90")
-        steps += [Step(f"lease/failovers-{version}", f"{run} --times 2 kill hang", Load.LAB, needed, files, impossible),
-                  Step(f"lease/faults-{version}", f"{run} --times 1 restart pause drop alone reject", Load.LAB, needed, files, impossible)]
-    crowd = "tests/servers/leader_lock/run --bindir build/dev/bin --crowd"
-    steps += [Step("lease/crowd", f"{crowd} --times 3", Load.LAB, needed, files),
-              Step("lease/crowd-start", f"{crowd} --times 1 --clients 20 start", Load.LAB, needed, files)]
-    return steps
-
-
-def chaos(_options: Options) -> list[Step]:
-    """six seeds of random faults on four hosts, which are new after each release; needs micromamba"""
-    last_release = pathlib.Path("scripts/lib/released").read_text(encoding="utf-8")
-    seeds = [int(last_release[:5], 16) * 10 + number for number in range(1, 7)]
-    return [Step(f"chaos/{seed}", f"tests/servers/chaos/run --bindir build/dev/bin --seed {seed}", Load.LAB,
-                 (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/servers/chaos/*"), plays_faults=True) for seed in seeds]
-
-
-def failover(_options: Options) -> list[Step]:
-    """no row is lost when the leader changes during writes, with Patroni's default timeouts"""
-    return [Step("failover", f"{OFFLINE} bench/failover.py --times 1 --writer build/dev/bin/failover_writer", Load.LAB,
-                 (needs.PROGRAMS, needs.SERVERS), (*HOST_FILES, "bench/*"))]
 
 
 # Earlier parts start first. The full test begins with a part that needs the short build of the programs.
