@@ -2,6 +2,7 @@
 
 #include "base/named_file.hpp"
 #include "base/pem.hpp"
+#include "transport/system_authorities.hpp"
 #include "transport/tls_error.hpp"
 #include "transport/tls_stream.hpp"
 
@@ -201,9 +202,7 @@ Result<void> load_authorities(SSL_CTX* context, const TlsSettings& settings) {
     const std::string& file = settings.ca_file;
     const bool has_own = !file.empty() || !settings.ca_directory.empty();
     if (!has_own || settings.adds_system_authorities) {
-        // Takes 22 ms with OpenSSL 3.0, so contexts are created for the first https call.
-        SSL_CTX_set_default_verify_paths(context);
-        ERR_clear_error();
+        trust_system_authorities(context);
     }
     std::error_code ignored;
     if (std::filesystem::is_directory(file, ignored)) {
