@@ -52,6 +52,15 @@ Identity make_server(SimulatedTls kind, const Identity& authority) {
     return make_identity({"server", here}, &authority);
 }
 
+void set_common_name(X509* certificate, const char* text) {
+    const std::unique_ptr<X509_NAME, decltype(&X509_NAME_free)> name(X509_NAME_new(),
+                                                                     X509_NAME_free);
+    const auto* bytes = reinterpret_cast<const unsigned char*>(text);
+    check(name &&
+          X509_NAME_add_entry_by_txt(name.get(), "CN", MBSTRING_ASC, bytes, -1, -1, 0) == 1);
+    check(X509_set_subject_name(certificate, name.get()) == 1);
+}
+
 }  // namespace
 
 Identity make_identity(const Wanted& wanted, const Identity* issuer) {
@@ -69,9 +78,7 @@ Identity make_identity(const Wanted& wanted, const Identity* issuer) {
     X509_gmtime_adj(X509_getm_notBefore(certificate), seconds(wanted.begins));
     X509_gmtime_adj(X509_getm_notAfter(certificate), seconds(wanted.ends));
     X509_set_pubkey(certificate, made.key.get());
-    X509_NAME_add_entry_by_txt(X509_get_subject_name(certificate), "CN", MBSTRING_ASC,
-                               reinterpret_cast<const unsigned char*>(wanted.common_name), -1, -1,
-                               0);
+    set_common_name(certificate, wanted.common_name);
     X509* parent = issuer != nullptr ? issuer->certificate.get() : certificate;
     X509_set_issuer_name(certificate, X509_get_subject_name(parent));
     add_extension(certificate, parent, NID_basic_constraints,
