@@ -1,5 +1,7 @@
 #pragma once
 
+#include <patroni/language_detail.hpp>
+
 #include <chrono>
 #include <optional>
 #include <string>

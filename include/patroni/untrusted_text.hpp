@@ -1,5 +1,7 @@
 #pragma once
 
+#include <patroni/language_detail.hpp>
+
 #include <concepts>
 #include <cstddef>
 #include <iosfwd>
