@@ -15,9 +15,9 @@ from server_parts import (
     failover,
     incidents,
     lease,
+    one_host,
     patronis,
     products,
-    servers,
     story,
     systemd,
     truth,
@@ -168,6 +168,6 @@ def day(_options: Options) -> list[Step]:
 # Earlier parts start first. The full test begins with a part that needs the short build of the programs.
 DEFAULT: list[Part] = [source, unit, story, recorded, simulation, postmortem]
 CI: list[Part] = [source, unit, bindings, products, recorded, simulation, postmortem, story, demo, lint]
-FULL: list[Part] = [descriptors, source, unit, bindings, recorded, simulation, postmortem, demo, lint,  # servers includes story and products
+FULL: list[Part] = [descriptors, source, unit, bindings, recorded, simulation, postmortem, demo, lint,  # one_host includes story and products
                     sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, distributions,
-                    servers, browser, day, truth, evidence, lease, failover, patronis, incidents, systemd, chaos]
+                    one_host, browser, day, truth, evidence, lease, failover, patronis, incidents, systemd, chaos]

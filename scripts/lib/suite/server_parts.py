@@ -2,6 +2,7 @@
 
 import itertools
 import pathlib
+import shlex
 import subprocess
 
 import needs
@@ -10,15 +11,28 @@ from options import LAB_FILES, OFFLINE, Options, offline_with
 
 MODERN_PATRONI, OLD_PATRONI = "4.1.5", "0.90"
 FURTHER_PATRONIS = ("1.0", "1.1", "1.2.5", "1.4.6", "1.5.6", "1.6.5", "2.0.2", "2.1.7", "3.0.4", "3.1.2", "3.2.2", "3.3.11", "4.0.11")
-TOURS = "$PWD/build/test-results/tours"
+TOURS = "build/test-results/tours"
+VENV = "build/server-tests"
+PYTEST = needs.python_tools("pytest for servers", VENV, "tests/servers/requirements.txt")
 INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/servers/hosts/*", "tests/servers/one_host/*.py")
 HOST_FILES = (*LAB_FILES, "bindings/*", "tests/servers/hosts/*")
 # The same for the long integration tests. They run with Patroni 4.1, and with the other kinds of DCS.
-INTEGRATION_SKIPS = ("*Tour33.test_5_demote_and_promote *: needs Patroni 4.1", "*: a kubeconfig has only one server")
+INTEGRATION_SKIPS = ("*Tour33::test_5_demote_and_promote: needs Patroni 4.1", "*: a kubeconfig has only one server")
 # The long integration tests that need the processors. A client of the router loses its slot if its response takes a second.
 # Replicas keep pace with a bulk load only if they get their share.
 BUSY_MODULES = ("test_replica_progress", "test_router_logins")
+# These start first. Otherwise the last one would run alone.
+LONGEST_MODULES = ("test_changes", "test_incidents_kubernetes", "test_many_clusters", "test_pager", "test_patronictl_tour", "test_situations")
 PRODUCT_MODULES = ("test_changes", "test_many_clusters", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
+
+
+def pytest(preset: str, tests: str, *arguments: str) -> str:
+    """Returns the command for a path below tests/servers, with the programs of this build."""
+    return shlex.join([f"{VENV}/bin/python", "-B", "-m", "pytest", "-v", f"--bindir=build/{preset}/bin", f"tests/servers/{tests}", *arguments])
+
+
+def one_host_command(module: str, options: Options, *arguments: str) -> str:
+    return f"{OFFLINE} env LAB_TOUR={TOURS} " + pytest(options.preset, f"one_host/{module}.py", *arguments)
 
 
 def listed_by(*command: str) -> list[str]:
@@ -30,29 +44,32 @@ def listed_by(*command: str) -> list[str]:
 def integration_step(module: str, options: Options) -> Step:
     if module not in PRODUCT_MODULES:
         options = options.for_long_tests
-    command = f"{options.offline} LAB_TOUR={TOURS} tests/servers/one_host/run {module}"
-    needed = (options.whole_build, needs.SERVERS)
+    command = one_host_command(module, options)
+    needed = (options.whole_build, needs.SERVERS, PYTEST)
     if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
         needed_for_all = (*needed, needs.HOSTS, needs.FURTHER_DCS)
         load = Load.TWO_LABS if module in BUSY_MODULES else options.load
-        return Step(f"servers/{module}", f"{command} --full", load, needed_for_all, INTEGRATION_FILES, INTEGRATION_SKIPS)
-    return Step(f"servers/{module}", command, options.load, needed, INTEGRATION_FILES)
+        return Step(f"one_host/{module}", f"{command} --full", load, needed_for_all, INTEGRATION_FILES, INTEGRATION_SKIPS)
+    return Step(f"one_host/{module}", command, options.load, needed, INTEGRATION_FILES)
 
 
 def story(options: Options) -> list[Step]:
     """discovery, monitoring, switchover and failover of real clusters: Patroni 4.1 and 0.90"""
-    return [Step("story", f"{options.offline} tests/servers/one_host/run -j 2 test_story_41 test_story_090", options.load,
-                 (options.short_build, needs.SERVERS), INTEGRATION_FILES)]
+    needed = (options.short_build, needs.SERVERS, PYTEST)
+    return [Step(f"story/{version}", one_host_command(module, options), options.load, needed, INTEGRATION_FILES)
+            for version, module in ((MODERN_PATRONI, "test_story_41"), (OLD_PATRONI, "test_story_090"))]
 
 
 def products(options: Options) -> list[Step]:
-    """one module of the part servers for each product: changes, doctor, the console, the router, the pool, registrator"""
+    """one module of the part one_host for each product: changes, doctor, the console, the router, the pool, registrator"""
     return [integration_step(module, options) for module in PRODUCT_MODULES]
 
 
-def servers(options: Options) -> list[Step]:
+def one_host(options: Options) -> list[Step]:
     """every test with real servers on one host; with --full also newer etcds, Consul, Kubernetes and Prometheus"""
-    modules = [module for module in listed_by("tests/servers/one_host/run") if module != "test_versions"]  # The part patronis has that one.
+    modules = [path.stem for path in pathlib.Path("tests/servers/one_host").glob("test_*.py")]
+    modules.remove("test_versions")  # The part patronis has that one.
+    modules.sort(key=lambda module: (module not in LONGEST_MODULES, module))
     return [integration_step(module, options) for module in modules]
 
 
@@ -68,14 +85,14 @@ def browser(options: Options) -> list[Step]:
 def patronis(options: Options) -> list[Step]:
     """every minor version of Patroni since 0.90; writes tests/servers/one_host/tour-results.md"""
     options = options.for_long_tests
-    run, needed = f"{options.offline} LAB_TOUR={TOURS} tests/servers/one_host/run", (options.whole_build, needs.SERVERS)
+    needed = (options.whole_build, needs.SERVERS, PYTEST)
     tours = [integration_step("test_tour", options)]
     for version in FURTHER_PATRONIS:
-        tours.append(Step(f"patronis/{version}", f"{run} --full -k VersionsTour_{version.replace('.', '_')}. test_tour", Load.WAITS,
-                          (*needed, needs.patroni(version)), INTEGRATION_FILES))
+        command = one_host_command("test_tour", options, "--full", "-k", f"VersionsTour_{version.replace('.', '_')}")
+        tours.append(Step(f"patronis/{version}", command, Load.WAITS, (*needed, needs.patroni(version)), INTEGRATION_FILES))
     # test_versions takes the versions that are installed. The tours prove that none is missing.
     return [*tours,
-            Step("patronis/status", f"{run} --full test_versions", Load.WAITS, tuple(tours), INTEGRATION_FILES),
+            Step("patronis/status", one_host_command("test_versions", options, "--full"), Load.WAITS, tuple(tours), INTEGRATION_FILES),
             Step("patronis/results", f"scripts/generate/tour_results {TOURS}", Load.WAITS, tuple(tours), INTEGRATION_FILES)]
 
 

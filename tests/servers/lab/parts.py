@@ -33,7 +33,7 @@ def home():
 def loopback_only():
     """For tests with addresses of other hosts, such as those of pods: no packet may leave this machine."""
     if [name for _, name in socket.if_nameindex()] != ["lo"]:
-        raise Missing("this network reaches other hosts: scripts/lib/offline tests/servers/one_host/run")
+        raise Missing("this network reaches other hosts: run the test with scripts/lib/offline")
 
 
 def program(name):

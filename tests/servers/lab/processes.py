@@ -212,15 +212,17 @@ def end_all():
         _afterwards.pop()()
 
 
-def _end_on_signal(number, _frame):
-    # Not an exception: unittest would report a failed test and continue with the next one.
-    for other in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        signal.signal(other, signal.SIG_IGN)
+def on_ending_signals(handler):
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, handler)
+
+
+def end_on_signal(number, _frame):
+    on_ending_signals(signal.SIG_IGN)
     end_all()
     signal.signal(number, signal.SIG_DFL)
     os.kill(os.getpid(), number)
 
 
 atexit.register(end_all)
-for _number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-    signal.signal(_number, _end_on_signal)
+on_ending_signals(end_on_signal)

@@ -60,9 +60,8 @@ class LabTestCase(unittest.TestCase):
             self.skipTest("takes long: only with --full")
 
     def show(self, title, result):
-        """Prints a screen with -v."""
-        if os.environ.get("LAB_SHOW"):
-            print(f"\n== {title}\n$ {result.command}\n{result.out}{result.err}exit {result.exit}\n", flush=True)
+        """Prints a screen for pytest -s, and for the report of a failure."""
+        print(f"\n== {title}\n$ {result.command}\n{result.out}{result.err}exit {result.exit}\n", flush=True)
 
     def assert_exit(self, result, code):
         self.assertEqual(result.exit, code, f"\n{result}")

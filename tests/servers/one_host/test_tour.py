@@ -234,11 +234,18 @@ def tour_of(version, name, parallel):
     return type(name, (TourTestCase,), {"version": version, "parallel": parallel, "__module__": __name__, **tests})
 
 
-def load_tests(loader, _tests, _pattern):
+def tours():
     """Runs Patroni 4.1 and 0.90 in parallel. With --full, every other installed version follows, one after another."""
     names = {parts.MODERN: "TourModern", parts.OLD: "TourOld"}
     classes = [tour_of(version, name, tuple(names)) for version, name in names.items()]
     if os.environ.get("LAB_EXTENT") == "full":
         classes = [tour_of(version, f"VersionsTour_{version.replace('.', '_')}", (version,))
                    for version in parts.installed_versions() if version not in names]
-    return unittest.TestSuite(loader.loadTestsFromTestCase(one) for one in classes)
+    return {one.__name__: one for one in classes}
+
+
+def tearDownModule():
+    unittest.doModuleCleanups()  # pytest does not call them.
+
+
+globals().update(tours())
