@@ -1,0 +1,28 @@
+# The tools for scripts/demo and scripts/test, for systems whose own packages cannot be used.
+# scripts/install-dependencies creates this environment in build/conda.
+name: libpatroni
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  - gcc
+  - gxx
+  - cmake
+  - ninja
+  - pkg-config
+  - ccache
+  - libboost-headers
+  - openssl
+  - c-ares
+  - yaml
+  - zlib
+  - zstd
+  - libsqlite
+  # For the tests and the examples
+  - gtest
+  - gmock
+  - libpq
+  - libpqxx
+  - python=3.13
+  - postgresql
+  - etcd
