@@ -142,7 +142,7 @@ def connects(lab, rounds):
 def copy(lab, rounds):
     def measure(port):
         begin = time.monotonic()
-        done = subprocess.run([parts.postgres_15() / "psql", "-X", "-q", "-c", "COPY big TO STDOUT"], env=lab.environment(port),
+        done = subprocess.run([parts.system_postgres() / "psql", "-X", "-q", "-c", "COPY big TO STDOUT"], env=lab.environment(port),
                               stdout=subprocess.DEVNULL, check=True)
         return time.monotonic() - begin, 1 + done.returncode
     row("COPY of 1 GB to the client", in_turn(lab, rounds, measure), "s", 1, "s CPU", 1e-9)
@@ -152,7 +152,7 @@ def copy(lab, rounds):
         producer = subprocess.Popen([sys.executable, "-c", (f"import sys\npiece = ('x' * 999 + '\\n') * 1000\n"
                                   f"for _ in range({ROWS // 1000}): sys.stdout.write(piece)")], stdout=subprocess.PIPE)
         # The server discards the rows, because disk time would hide the cost of the connection.
-        subprocess.run([parts.postgres_15() / "psql", "-X", "-q", "-c", "COPY big FROM STDIN WHERE false"], env=lab.environment(port),
+        subprocess.run([parts.system_postgres() / "psql", "-X", "-q", "-c", "COPY big FROM STDIN WHERE false"], env=lab.environment(port),
                        stdin=producer.stdout, check=True)
         producer.wait()
         return time.monotonic() - begin, 1

@@ -95,7 +95,7 @@ class Recording:
         return made
 
     def _member(self, place, name, tags):
-        return RecordedMember(place, "demo", name, self.etcd, version=self.version, programs=programs.of_postgres_15(place),
+        return RecordedMember(place, "demo", name, self.etcd, version=self.version, programs=programs.of_system_postgres(place),
                               extra=f"tags: {json.dumps(tags)}\n" if tags else "")
 
     def remove(self, made):
@@ -113,7 +113,7 @@ class Recording:
                     "name": f"{stage}--{role}--{method}-{path.strip('/').replace('/', '_') or 'root'}" + (f"--{label}" if label else ""),
                     "request": {"method": method, "path": path, "headers": [line.split(": ", 1) for line in headers], "body": body},
                     "response": parsed(answer), "role": role, "node": member.name, "label": label, "scenario": scenario,
-                    "patroni": self.version, "postgres": parts.server_version(parts.postgres_15()), "dcs": "etcd3",
+                    "patroni": self.version, "postgres": parts.server_version(parts.system_postgres()), "dcs": "etcd3",
                     "recorded_at": datetime.datetime.now(datetime.UTC).isoformat(), "elapsed_ms": elapsed}) + "\n")
 
     # ---- stages

@@ -63,7 +63,7 @@ class Etcd:
 
 
 def start_postgres(workspace):
-    programs = parts.postgres_15()
+    programs = parts.system_postgres()
     data = workspace.folder_in_memory("postgres")
     log = workspace.path / "postgres.log"
     initdb = processes.start([programs / "initdb", "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C.UTF-8", "-N"], log)

@@ -3,6 +3,7 @@
 import dataclasses
 
 from lab import parts
+from lab.programs import link_clients
 from lab.waiting import wait_until
 
 from .layout import PASSWORD, POSTGRES_PORT, REST_PORT, merged
@@ -52,7 +53,8 @@ class OldLab(PlainLab):
     """The user `monitor` is a superuser, because PostgreSQL 9.6 has no role pg_monitor."""
 
     def create(self, programs, path):
-        super().create([*programs, *WRAPPERS.iterdir()], [*path, parts.postgres_15()])  # for psql
+        super().create([*programs, *WRAPPERS.iterdir()], [*path, parts.system_postgres()])  # for psql
+        link_clients(self.folder / "bin")
 
     def bootstrap(self):
         self.start("db1", "patroni")

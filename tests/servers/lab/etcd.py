@@ -1,4 +1,4 @@
-"""An etcd server with both APIs. etcd 3.4 is the last version in Debian with v2."""
+"""An etcd server with both APIs. Since etcd 3.6, there is only v3."""
 
 import base64
 import json
@@ -36,7 +36,7 @@ class Etcd(processes.Server):
     def again(self):
         """Restarts a killed server with its data."""
         program = parts.etcd(self.version)
-        has_v2 = not self.version or self.version.startswith("3.5.")
+        has_v2 = parts.etcd_has_v2(self.version)
         data = self._data
         peer = f"http://127.0.0.1:{free_port()}"
         self._process = processes.start(

@@ -140,7 +140,7 @@ class _HeldBack:
 
 
 class ModernMember(Member):
-    """Patroni 2.1 and later on PostgreSQL 15, with etcd v3 or another DCS (any object with a `section`).
+    """Patroni 2.1 and later on the system's PostgreSQL, with etcd v3 or another DCS (any object with a `section`).
 
     `restapi_extra` is added to restapi, `dcs_extra` to bootstrap.dcs, and `extra` to the top level of the configuration file. `programs` is the
     directory of PostgreSQL's programs.
@@ -153,7 +153,7 @@ class ModernMember(Member):
         self.restapi_extra = restapi_extra
         self.dcs_extra = dcs_extra
         self.extra = extra
-        self.programs = programs or parts.postgres_15()
+        self.programs = programs or parts.system_postgres()
 
     wants_password = True  # for writes
 
@@ -177,8 +177,10 @@ class OldMember(Member):
         super().__init__(workspace, scope, name, etcd)
         self.version = version
         self.venv = parts.venv(version)
+        if not parts.etcd_has_v2():
+            raise parts.Missing(f"Patroni {version} needs the v2 API, which the etcd of this system lacks")
         self.knows_15 = version.startswith("2.")
-        self.programs = (programs.of_postgres_15 if self.knows_15 else programs.of_postgres_96)(workspace)
+        self.programs = (programs.of_system_postgres if self.knows_15 else programs.of_postgres_96)(workspace)
         self.restapi_extra = restapi_extra
         self.extra = extra
 

@@ -1,5 +1,6 @@
 """Finds the programs that scripts/lab-install has installed."""
 
+import functools
 import importlib
 import os
 import pathlib
@@ -12,7 +13,6 @@ import sys
 MODERN = "4.1.5"
 OLD = "0.90"
 ETCD_OF_KUBERNETES = "3.6.16"
-POSTGRES_15 = pathlib.Path("/usr/lib/postgresql/15/bin")
 REPOSITORY = pathlib.Path(__file__).resolve().parents[3]
 
 
@@ -59,7 +59,7 @@ def library(name):
     try:
         return importlib.import_module(name)
     except ImportError:
-        raise Missing(f"no {name} for {sys.executable} in the lab (scripts/lab-install installs it for /usr/bin/python3)") from None
+        raise Missing(f"no {name} for {sys.executable} in the lab (scripts/lab-install installs it for the Python of scripts/test)") from None
 
 
 def installed_versions():
@@ -68,10 +68,13 @@ def installed_versions():
     return sorted(names, key=lambda version: [int(part) for part in version.split(".")])
 
 
-def postgres_15():
-    if not (POSTGRES_15 / "postgres").exists():
-        raise Missing("no PostgreSQL 15 (scripts/lab-install installs it)")
-    return POSTGRES_15
+@functools.cache
+def system_postgres() -> pathlib.Path:
+    """Returns the directory with the programs of this system's PostgreSQL, whichever version that is."""
+    found = subprocess.run([REPOSITORY / "scripts/lib/find_postgres"], stdout=subprocess.PIPE, text=True, check=False)
+    if found.returncode:
+        raise Missing("no PostgreSQL server (scripts/lab-install installs it)")
+    return pathlib.Path(found.stdout.strip())
 
 
 def postgres(major):
@@ -88,7 +91,7 @@ def postgres(major):
 def postgres_96():
     folder = home() / "postgresql-9.6"
     if not (folder / ".complete").exists():
-        raise Missing(f"no PostgreSQL 9.6 in {home()} (scripts/lab-install --only 0.90)")
+        raise Missing(f"no PostgreSQL 9.6 in {home()} (scripts/lab-install --only 0.90 installs it, only for x86_64)")
     return folder / "bin"
 
 
@@ -101,13 +104,20 @@ def consul():
 
 
 def etcd(version=None):
-    """Returns the etcd of Debian, or a newer one of the lab."""
+    """Returns the etcd of the system, or a newer one of the lab."""
     if not version:
         return program("etcd")
     path = home() / f"etcd-{version}/etcd"
     if not os.access(path, os.X_OK):
         raise Missing(f"no etcd {version} (scripts/lab-install --etcd builds it)")
     return path
+
+
+@functools.cache
+def etcd_has_v2(version: str | None = None) -> bool:
+    """etcd 3.6 has dropped the v2 API."""
+    usage = subprocess.run([etcd(version), "--help"], capture_output=True, text=True, check=False)
+    return "--enable-v2" in usage.stdout + usage.stderr
 
 
 def kubernetes(name):

@@ -20,8 +20,13 @@ _afterwards = []
 
 
 def server_user():
-    """PostgreSQL does not run as root. For root, the servers run as the user postgres."""
-    return pwd.getpwnam("postgres") if os.geteuid() == 0 else pwd.getpwuid(os.geteuid())
+    """PostgreSQL does not run as root. For root, the servers run as the user postgres, or as nobody on a system without that user."""
+    if os.geteuid() != 0:
+        return pwd.getpwuid(os.geteuid())
+    try:
+        return pwd.getpwnam("postgres")
+    except KeyError:
+        return pwd.getpwnam("nobody")
 
 
 def start(arguments, log, environment=None, folder=None):

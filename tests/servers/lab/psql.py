@@ -7,7 +7,7 @@ from . import parts
 
 
 def _call(port, options, host, password, user="postgres", database="postgres"):
-    return {"args": [parts.postgres_15() / "psql", "-X", "-A", "-t", "-q", "-h", host, "-p", str(port), "-U", user, "-d", database, *options],
+    return {"args": [parts.system_postgres() / "psql", "-X", "-A", "-t", "-q", "-h", host, "-p", str(port), "-U", user, "-d", database, *options],
             "env": {**os.environ, "PGPASSWORD": password, "PGCONNECT_TIMEOUT": "40"}, "text": True}
 
 

@@ -60,7 +60,7 @@ class Backup:
         self.primary = primary
         self.folder = primary.workspace.folder("backup")
         log = primary.workspace.path / "backup.log"
-        command = [parts.postgres_15() / "pg_basebackup", "-h", primary.workspace.path, "-p", primary.postgres_port, "-U", "postgres",
+        command = [parts.system_postgres() / "pg_basebackup", "-h", primary.workspace.path, "-p", primary.postgres_port, "-U", "postgres",
                    "-D", self.folder, "--checkpoint=fast", "--no-sync"]
         if processes.start(command, log).wait(LIMIT):
             raise RuntimeError(log.read_text())

@@ -111,7 +111,7 @@ class Tour:
                 restapi += f"  cafile: {self.authority.certificate}\n  verify_client: required\n"
         options = {"version": self.version, "restapi_extra": restapi, "extra": extra}
         if not self.is_old:
-            options["programs"] = programs.of_postgres_15(self.workspace)
+            options["programs"] = programs.of_system_postgres(self.workspace)
         member = (OldMember if self.is_old else ModernMember)(self.workspace, self.scope, name, self.etcd, **options)
         if guarded:
             member.scheme = "https"
@@ -169,7 +169,7 @@ class Tour:
         return first if second.name == leader else second
 
     def postgres(self):
-        return parts.server_version(parts.postgres_96() if number(self.version) < (2, 0) else parts.postgres_15())
+        return parts.server_version(parts.postgres_96() if number(self.version) < (2, 0) else parts.system_postgres())
 
     def wait_until_healthy(self):
         self.cluster.wait_until_healthy()

@@ -34,7 +34,7 @@ def position_query(member):
 
 
 def start_pgbench(primary, *options):
-    command = [parts.postgres_15() / "pgbench", "-h", primary.workspace.path, "-p", primary.postgres_port, "-U", "postgres", "--no-vacuum", *options]
+    command = [parts.system_postgres() / "pgbench", "-h", primary.workspace.path, "-p", primary.postgres_port, "-U", "postgres", "--no-vacuum", *options]
     return processes.start(command, primary.workspace.path / "pgbench.log")
 
 

@@ -85,7 +85,7 @@ class AnnouncedSwitchover(LabTestCase):
         work = {}
         for database in databases:
             log = self.workspace.path / f"{database}-{time.monotonic_ns()}.log"
-            work[log] = processes.start([parts.postgres_15() / "pgbench", "-n", "-c", "12", "-T", str(seconds), "--max-tries=1",
+            work[log] = processes.start([parts.system_postgres() / "pgbench", "-n", "-c", "12", "-T", str(seconds), "--max-tries=1",
                                          "-f", self.workspace.write(database + ".sql", WORK[database]),
                                          "-h", "127.0.0.1", "-p", str(self.pooler), "-U", "app", database], log)
         time.sleep(1)

@@ -71,7 +71,7 @@ class Story41(LabTestCase):
 
     def test_2_status_by_every_source(self):
         leader = self.cluster.primary()
-        version = parts.server_version(parts.postgres_15())
+        version = parts.server_version(parts.system_postgres())
         for name, source in self.sources().items():
             with self.subTest(name):
                 result = status_until(self.patctl, source, caught_up, "verdict ok and no lag")
