@@ -23,6 +23,7 @@ option(PATRONI_POSIX_ONLY "Use the fallbacks for calls that only Linux has" OFF)
 option(PATRONI_WERROR "Warnings are errors" OFF)
 option(PATRONI_STATIC_DEPENDENCIES "Link everything but libc statically into the programs" OFF)
 option(PATRONI_STATIC_LIBC "With PATRONI_STATIC_DEPENDENCIES: link libc statically, too" OFF)
+set(PATRONI_LINK_SYSROOT "" CACHE PATH "With PATRONI_STATIC_DEPENDENCIES: link the programs against the older glibc in this directory")
 set(PATRONI_GOOGLETEST_SOURCES "" CACHE PATH "Build GoogleTest from these sources, for another standard library")
 set(PATRONI_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (address,undefined or thread)")
 

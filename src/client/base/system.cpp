@@ -23,8 +23,11 @@ char**& environment_of_process() noexcept {
 
 void close_other_descriptors(posix_spawn_file_actions_t& actions) {
 #if defined(__GLIBC__) && __GLIBC_MINOR__ >= 34 && !defined(PATRONI_POSIX_ONLY)
-    posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
-#else
+    // It fails in a packaged program that runs with an older glibc.
+    if (posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1) == 0) {
+        return;
+    }
+#endif
     constexpr long k_max_checked = 65536;  // The limit can be a billion, or unknown.
     const long limit = ::sysconf(_SC_OPEN_MAX);
     const long end = limit < 0 ? k_max_checked : std::min(limit, k_max_checked);
@@ -33,7 +36,6 @@ void close_other_descriptors(posix_spawn_file_actions_t& actions) {
             posix_spawn_file_actions_addclose(&actions, number);
         }
     }
-#endif
 }
 
 }  // namespace patroni
