@@ -83,7 +83,8 @@ class Runs(unittest.TestCase):
     def setUp(self):
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
         self.output = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
-        subprocess.run(["git", "init", "--quiet"], check=True)
+        if shutil.which("git"):
+            subprocess.run(["git", "init", "--quiet"], check=True)
         pathlib.Path(".gitignore").write_text("build\n")
         pathlib.Path("source.cpp").write_text("1")
         pathlib.Path("README.md").write_text("1")
@@ -109,6 +110,14 @@ class Runs(unittest.TestCase):
         build = Job("build", "mkdir build/tree", Load.COMPILES)
         steps = [Step(name, f"mkdir build/tree/{name}", Load.WAITS, (build,)) for name in "ab"]
         self.assertEqual(self.last_line_of(*steps), "2 passed, 0 failed, 0 skipped")
+
+    def test_a_source_archive_has_records_too(self):
+        shutil.rmtree(".git", ignore_errors=True)
+        step = Step("a", "mkdir __pycache__ && touch __pycache__/a.pyc build/program", Load.WAITS)
+        self.assertEqual(self.last_line_of(step), "1 passed, 0 failed, 0 skipped")
+        self.assertTrue(Session().has_passed(step))
+        pathlib.Path("source.cpp").write_text("2")
+        self.assertFalse(Session().has_passed(step))
 
     def test_no_install(self):
         step = Step("a", "true", Load.WAITS, (Job("install", "false", Load.INSTALLS),))

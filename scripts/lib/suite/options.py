@@ -47,4 +47,4 @@ class Options:
 
 def offline_with(preset: str) -> str:
     """Returns the beginning of a command that tests the programs of this build."""
-    return f"{OFFLINE} env PATCTL=$PWD/build/{preset}/bin/patctl"
+    return f'{OFFLINE} env PATCTL="$PWD"/build/{preset}/bin/patctl'
