@@ -16,6 +16,7 @@ from jobs import Step
 from options import Options
 from session import Session
 
+NO_WAY_TO_INSTALL = 3  # exit code of scripts/install-dependencies
 PARTS = {part.__name__: part for part in [*parts.CI, *parts.FULL]}
 
 
@@ -50,12 +51,13 @@ def steps_named(name: str, options: Options) -> list[Step]:
     return [step for step in part(options) if step.name == name] if part else []
 
 
-def install_packages(names: list[str]) -> bool:
-    wanted = {name.partition("/")[0] for name in names}
-    groups = ["build", "test"]
-    if wanted - {part.__name__ for part in parts.DEFAULT}:
-        groups += ["full", "docs"]
-    return subprocess.run(["scripts/install-dependencies", *groups], stdin=subprocess.DEVNULL, check=False).returncode == 0
+def install_further_packages(names: list[str], sanitizes: bool) -> bool:
+    """scripts/test has installed what the default parts need. On a system without these packages, each step reports what it lacks."""
+    further_parts = {name.partition("/")[0] for name in names} - {part.__name__ for part in parts.DEFAULT}
+    if not further_parts and not sanitizes:
+        return True
+    ended = subprocess.run(["scripts/install-dependencies", "full", "docs"], stdin=subprocess.DEVNULL, check=False)
+    return ended.returncode in (0, NO_WAY_TO_INSTALL)
 
 
 def main() -> int:
@@ -73,7 +75,7 @@ def main() -> int:
 
     session = Session()
     can_install = not arguments.no_install and not only_reports
-    if can_install and not install_packages(names):
+    if can_install and not install_further_packages(names, sanitizes):
         session.note_failure("packages", "scripts/install-dependencies failed")
         session.print_summary()
         return 1

@@ -2,7 +2,7 @@
 
 from jobs import Job, Load
 
-# Labs need these versions beside the usual ones, which are Patroni 4.1.5 and 0.90, and PostgreSQL 15 and 9.6.
+# Labs need these versions beside the usual ones, which are Patroni 4.1.5 and 0.90, the system's PostgreSQL, and 9.6.
 OLDER_PATRONI = "3.3.11"
 POSTGRES_VERSIONS = ("13", "14", "15", "16", "17", "18")
 
@@ -28,7 +28,7 @@ UNIT_TESTS = "test_unit test_descriptors"
 PROGRAMS = build("dev", "programs", "test_programs test_descriptors")
 RELEASE = build("release")
 
-SERVERS = lab("servers", "")
+SERVERS = lab("servers", "--only 4.1 --patroni 0.90")
 FURTHER_DCS = lab("further DCS", "--only 4.1 --consul --etcd --kubernetes")
 HOSTS = lab("further servers", f"--pager --ssh --consul --patroni {OLDER_PATRONI} " + " ".join(f"--postgres {one}" for one in POSTGRES_VERSIONS))
 LINTERS = python_tools("linters", "build/python-tools", "scripts/lib/linters.txt")

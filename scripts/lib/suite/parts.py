@@ -40,7 +40,8 @@ def source(_options: Options) -> list[Step]:
     """includes between directories; the scripts; the judges of the random test"""
     files = ("scripts/*", "tests/scripts/*")
     return [Step("source/scripts", "tests/scripts/run", Load.WAITS, reads=files),
-            Step("source/suite", "/usr/bin/python3 -B tests/scripts/test_suite.py", Load.WAITS, reads=files),
+            Step("source/suite", "python3 -B tests/scripts/test_suite.py", Load.WAITS, reads=files),
+            Step("source/tools", "python3 -B tests/scripts/test_tools.py", Load.WAITS, reads=files),
             Step("source/cache", "tests/scripts/compiler_cache", Load.WAITS, reads=files),
             Step("source/chaos", "tests/servers/chaos/self_test", Load.WAITS, reads=(*HOST_FILES, "tests/servers/chaos/*")),
             Step("source/layers", "scripts/check-layers && scripts/check-layers --self-test", Load.WAITS, reads=EVERYTHING)]
@@ -58,7 +59,7 @@ def recorded(options: Options) -> list[Step]:
     built = (options.short_build,)
     golden, oracle = (*LAB_FILES, "tests/recorded/drop_ins/*"), (*LAB_FILES, "tests/servers/predictions/*")
     return [Step("recorded/patronictl", f"{options.offline} tests/recorded/drop_ins/run --jobs 4", options.load, built, golden),
-            Step("recorded/documents", f"{options.offline} CXX=clang++-19 tests/docs/run", options.load, built, EVERYTHING),
+            Step("recorded/documents", f'{options.offline} CXX="$PATRONI_DEV_COMPILER" tests/docs/run', options.load, built, EVERYTHING),
             Step("recorded/oracle", f"{options.offline} tests/servers/predictions/run --count 100", options.load, (*built, needs.SERVERS), oracle),
             Step("recorded/promises", f"{options.offline} tests/compat/run", options.load, built, EVERYTHING),
             Step("recorded/check_patroni", f"{options.offline} tests/recorded/drop_ins/run_check_patroni", options.load, built, golden)]
@@ -91,12 +92,13 @@ def simulation(options: Options) -> list[Step]:
 
 def bindings(options: Options) -> list[Step]:
     """the packages for Python and Go, with a simulated cluster and during a failover of a real one"""
-    tree = f"$PWD/build/{options.preset}"
+    tree = f'"$PWD"/build/{options.preset}'
     variables = f"PATCTL={tree}/bin/patctl SIMULATED_ETCD={tree}/bin/simulated-etcd FOLLOW_STORIES={tree}/follow-stories.jsonl"
     stories = Job("record the stories of follow", f"{OFFLINE} env {variables} {tree}/tests/test_unit --gtest_filter=Conformance.ThroughFollow",
                   options.load, (options.whole_build,))
     files = ("bindings/*", "tests/support/*", "tests/unit/*", *INTEGRATION_FILES)
-    plans = f"env {variables} PLAN_PROGRAMS=$PWD/bindings/python/tests/print_plan:{tree}/bin/printplan {tree}/tests/test_unit '--gtest_filter=*SameDecision*'"
+    print_plan = '"$PWD"/bindings/python/tests/print_plan'
+    plans = f"env {variables} PLAN_PROGRAMS={print_plan}:{tree}/bin/printplan {tree}/tests/test_unit '--gtest_filter=*SameDecision*'"
     return [Step("bindings/decisions", f"go -C bindings/go build -o {tree}/bin/printplan ./internal/printplan && {OFFLINE} {plans}", options.load,
                  (options.whole_build,), files),
             Step("bindings/python", f"{OFFLINE} env {variables} build/python-tests/bin/pytest -q -rs bindings/python", options.load,
@@ -153,9 +155,13 @@ def toolchains(_options: Options) -> list[Step]:
     return [Step("toolchains", "tests/scripts/toolchains/run", Load.COMPILES, reads=("README.md", "tests/scripts/toolchains/*"))]
 
 
-def distributions(_options: Options) -> list[Step]:
-    """scripts/demo and the unit tests on a bare Debian 13"""
-    return [Step("distributions", "tests/scripts/distributions/run", Load.COMPILES, reads=(*UNIT_FILES, "scripts/lib/*", "scripts/test", "tests/scripts/distributions/*"))]
+def places(_options: Options) -> list[Step]:
+    """scripts/demo and scripts/test on a bare Debian 13, and as an ordinary user with conda-forge; needs micromamba"""
+    steps = []
+    for name in ("debian", "conda"):
+        built = Job(f"build in the place {name}", f"tests/scripts/places/run {name} build", Load.COMPILES)
+        steps.append(Step(f"places/{name}", f"tests/scripts/places/run {name} test", Load.TWO_LABS, (built,), ("scripts/*", "tests/*")))
+    return steps
 
 
 # ---------------------------------------------------------------- parts that wait
@@ -169,5 +175,5 @@ def day(_options: Options) -> list[Step]:
 DEFAULT: list[Part] = [source, unit, story, recorded, simulation, postmortem]
 CI: list[Part] = [source, unit, bindings, products, recorded, simulation, postmortem, story, demo, lint]
 FULL: list[Part] = [descriptors, source, unit, bindings, recorded, simulation, postmortem, demo, lint,  # one_host includes story and products
-                    sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, distributions,
+                    sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, places,
                     one_host, browser, day, truth, evidence, lease, failover, patronis, incidents, systemd, chaos]

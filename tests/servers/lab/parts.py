@@ -150,7 +150,8 @@ def built(name):
     """Returns a program of this project, next to $PATCTL or from the newest build*/. A release build has no test programs."""
     if os.environ.get("PATCTL") and os.access(neighbour := patctl().with_name(name), os.X_OK):
         return neighbour
-    found = [path for path in REPOSITORY.glob(f"build*/**/{name}") if path.is_file() and os.access(path, os.X_OK)]
+    candidates = [*REPOSITORY.glob(f"build*/bin/{name}"), *REPOSITORY.glob(f"build*/*/bin/{name}")]
+    found = [path for path in candidates if path.is_file() and os.access(path, os.X_OK)]
     if not found:
         raise Missing(f"no {name} (build it: scripts/build dev)")
     return max(found, key=lambda path: path.stat().st_mtime)
