@@ -15,6 +15,7 @@ import tempfile
 import time
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ("tests/servers",)]
+from hosts import faults  # type: ignore[import-not-found]
 from hosts.cluster import Lab, programs_in  # type: ignore[import-not-found]
 from hosts.layout import CA, REST_PORT, Setup  # type: ignore[import-not-found]
 from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS  # type: ignore[import-not-found]
@@ -57,14 +58,13 @@ def measure(lab: Lab, title: str, count: int, source: str, seconds: int) -> None
     time.sleep(10)  # for the burst at the start
     requests, patroni, etcd = rates(lab, seconds)
     print(f"| {title} | healthy | {requests:.1f} | {patroni:.1%} | {etcd:.1%} |".replace("%", " %"), flush=True)
-    for host in DB_HOSTS:
-        lab.signal(host, "dcs", "STOP")
+    hung_nodes = [faults.hang(lab, host, "dcs") for host in DB_HOSTS]
     requests, patroni, _ = rates(lab, seconds)
     print(f"| {title} | hung | {requests:.1f} | {patroni:.1%} | |".replace("%", " %"), flush=True)
     for number in range(count):
         lab.must("admin", f"kill -- -$(cat /run/lab/client{number}.pid)")
-    for host in DB_HOSTS:
-        lab.signal(host, "dcs", "CONT")
+    for node in hung_nodes:
+        node.repair()
     time.sleep(SETUP.dynamic["ttl"])  # until the members have renewed their keys
     log = lab.patroni_log("db1")
     if "demot" in log.lower():

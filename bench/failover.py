@@ -20,7 +20,6 @@ Needs haproxy, pgbouncer, nft (as root) and scripts/lab-install.
 import argparse
 import contextlib
 import functools
-import itertools
 import json
 import os
 import pathlib
@@ -38,6 +37,7 @@ from lab.etcd import code
 from lab.etcd_cluster import EtcdCluster
 from lab.ports import free_port
 from lab.relay import Relay
+from lab.rows import lost_numbers, pauses
 from lab.waiting import wait_until
 from lab.workspace import Workspace
 
@@ -134,11 +134,11 @@ class Writer:
         """Returns the cost since the row `begin`: (longest time without a row in ms, failed statements, failed connects, rows lost)."""
         rows = self.rows[begin:]
         times = [when for when, _, what in rows if what.startswith("+")]
-        gap = max((after - before for before, after in itertools.pairwise(times)), default=0)
+        gap = max(pauses(times), default=0)
         connects = sum(what == "connect" for _, _, what in rows)
         failed = sum(not what.startswith("+") for _, _, what in rows) - connects
-        stored = {int(line) for line in member.sql(f"SELECT n FROM {self.name} WHERE n >= {rows[0][1]}").split()}
-        return gap, failed, connects, sum(what.startswith("+") and number not in stored for _, number, what in rows)
+        confirmed = [number for _, number, what in rows if what.startswith("+")]
+        return gap, failed, connects, len(lost_numbers(member.sql, self.name, confirmed, where=f"n >= {rows[0][1]}"))
 
 
 class Lab:

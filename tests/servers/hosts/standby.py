@@ -1,11 +1,11 @@
 """A lab with a standby cluster on db1 and db2. Its upstream cluster is a second Patroni with other ports, on db3 and db2."""
 
-import contextlib
 import json
 
 from lab import http_client
 from lab.waiting import wait_until
 
+from . import faults
 from .cluster import PSQL
 from .layout import PASSWORD, as_yaml, merged
 from .machines import ADDRESS, DOMAIN
@@ -61,16 +61,12 @@ class Upstream:
 
     def kill(self, host):
         """Kills Patroni and PostgreSQL. The host continues."""
-        self.lab.stop(host, "upstream", "KILL")
+        faults.kill(self.lab, host, "upstream")
         self.lab.run(host, f"pid={self._postmaster()}; kill -STOP $pid; kill -KILL $pid $(cat /proc/$pid/task/$pid/children)")
 
-    @contextlib.contextmanager
     def receiver_stopped(self, host):
         """Within the context this replica receives no WAL."""
-        receiver = self.sql(host, "SELECT pid FROM pg_stat_wal_receiver")
-        self.lab.must(host, f"kill -STOP {receiver}")
-        yield
-        self.lab.run(host, f"kill -CONT {receiver}")
+        return faults.hang_process(self.lab, host, self.sql(host, "SELECT pid FROM pg_stat_wal_receiver"))
 
     def _postmaster(self):
         return f"$(head -1 {self.lab.setup.upstream_data_dir}/postmaster.pid)"

@@ -12,6 +12,7 @@ from unittest import mock
 
 from lab import cluster, parts, psql
 from lab.etcd import Etcd
+from lab.rows import lost_numbers
 from lab.terminal import Terminal
 from lab.testcase import LabTestCase
 from lab.waiting import wait_until
@@ -305,9 +306,8 @@ class ChangesOf41(Changes):
                 self.assert_exit(result, 0)
                 self.assertNotEqual(self.cluster.primary().name, leader)
         self.cluster.wait_until_healthy()
-        found = {int(row) for row in self.cluster.primary().sql("SELECT n FROM rolling").split()}
         self.assertGreater(len(writer.written), 20)
-        self.assertEqual(set(writer.written) - found, set(), "lost acknowledged rows")
+        self.assertEqual(lost_numbers(self.cluster.primary().sql, "rolling", writer.written), [], "lost acknowledged rows")
 
     def test_7_a_drained_member_has_no_leader(self):
         leader = self.cluster.primary()

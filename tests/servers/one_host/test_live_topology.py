@@ -12,6 +12,7 @@ import time
 
 from lab import cluster, parts
 from lab.etcd import Etcd
+from lab.rows import lost_numbers
 from lab.testcase import LabTestCase
 from lab.waiting import wait_until
 
@@ -104,10 +105,9 @@ class LiveTopology(LabTestCase):
         for name in ("08_always_write", "09_pool"):
             acknowledged = {int(line.split()[0]) for _, line in self.programs[name].lines}
             rows = self.cluster.primary().sql(f"SELECT n FROM s{name}.written").split()
-            stored = {int(line) for line in rows}
-            self.assertEqual(len(rows), len(stored), f"{name} has written a row twice")
+            self.assertEqual(len(rows), len(set(rows)), f"{name} has written a row twice")
             self.assertGreater(len(acknowledged), 50)
-            self.assertEqual(sorted(acknowledged - stored), [], name)
+            self.assertEqual(lost_numbers(self.cluster.primary().sql, f"s{name}.written", acknowledged), [], name)
             self.assertNotIn("read-only", " ".join(line for _, line in self.programs[name].errors))
         reader = self.programs["10_near_replica"].lines
         self.assertGreater(len(reader), 5)

@@ -12,6 +12,7 @@ from lab.etcd import Etcd
 from lab.member import ModernMember, OldMember
 from lab.pool_tour import LOGIN, PoolTour
 from lab.ports import free_port
+from lab.rows import lost_numbers
 from lab.testcase import LabTestCase
 from lab.waiting import TimedOut, wait_until
 from lab.writer import Writer
@@ -215,9 +216,8 @@ class ManyClusters(LabTestCase):
             strangers = database.primary().sql(f"SELECT client, count(*) FROM written WHERE cluster <> '{database.name}' GROUP BY client")
             self.assertEqual(strangers, "", f"{database.name} has rows of another cluster")
         for client in self.clients:
-            confirmed = set(client.written)
-            stored = client.database.primary().sql(f"SELECT n FROM written WHERE client = '{client.name}'").split()
-            self.assertEqual(sorted(confirmed - set(map(int, stored))), [], f"{client.name} has lost confirmed rows")
+            lost = lost_numbers(client.database.primary().sql, "written", client.written, where=f"client = '{client.name}'")
+            self.assertEqual(lost, [], f"{client.name} has lost confirmed rows")
 
     @contextlib.contextmanager
     def undisturbed(self, *databases):

@@ -1,4 +1,4 @@
-"""PostgreSQL judges what `edit-config` says of random pg_hba lines and settings. $LAB_SEED chooses other ones.
+"""PostgreSQL judges what `edit-config` says of random pg_hba lines and settings. --seed chooses other ones.
 
 patctl must never refuse what the server accepts. It must refuse what the server refuses, unless that depends on the build or on the host.
 """
