@@ -1,42 +1,41 @@
-#!/usr/bin/env python3
-"""Tests the pages of `patctl serve` in Chromium, with simulated clusters:  tests/servers/browser/run [--pictures DIRECTORY]
+"""Tests the pages of `patctl serve` in Chromium, with simulated clusters. The tests share one console, and depend on their order.
 
-Needs chromium, its driver and selenium (scripts/install-dependencies full). $AXE_CORE is the file axe.min.js of axe-core. The program is
-$CONSOLE_DEMO, or build/dev/bin/patctl-console-demo.
+Needs chromium and its driver (scripts/install-dependencies full). --save DIR writes screenshots.
 """
 
-import argparse
+import importlib.resources
 import json
-import os
-import pathlib
+import shutil
 import signal
-import socket
 import subprocess
-import sys
 import time
-import traceback
 import urllib.request
 
+import pytest
+from lab import parts, processes
+from lab.ports import free_port
+from lab.waiting import wait_until
 from selenium import webdriver
 from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-PROGRAM = os.environ.get("CONSOLE_DEMO", ROOT / "build/dev/bin/patctl-console-demo")
+
+def installed(name):
+    return shutil.which(name) or pytest.skip(f"no {name} on PATH (scripts/install-dependencies full installs it)")
 
 
 class Pages:
     def __init__(self, url, pictures, javascript=True):
         options = webdriver.ChromeOptions()
-        options.binary_location = "/usr/bin/chromium"
+        options.binary_location = installed("chromium")
         for option in ("--headless=new", "--no-sandbox", "--disable-gpu", "--run-all-compositor-stages-before-draw", "--window-size=1440,960"):
             options.add_argument(option)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL", "performance": "ALL"})
         if not javascript:
             options.add_experimental_option("prefs", {"profile.managed_default_content_settings.javascript": 2})
         self.url, self.pictures = url, pictures
-        self.browser = webdriver.Chrome(service=Service("/usr/bin/chromedriver"), options=options)
+        self.browser = webdriver.Chrome(service=Service(installed("chromedriver")), options=options)
 
     def open(self, path="/"):
         self.browser.get(self.url + path)
@@ -78,7 +77,22 @@ def get(url):
         return json.load(answer)
 
 
-def the_heading_has_the_number_of_alerts(pages):
+@pytest.fixture(scope="module")
+def pages(options):
+    address = f"127.0.0.1:{free_port()}"
+    demo = subprocess.Popen([parts.built("patctl-console-demo"), "--listen", address], stderr=subprocess.DEVNULL)
+    processes.adopt(demo)
+    try:
+        wait_until("the console responds", lambda: get(f"http://{address}/api/v1/events"))
+        opened = Pages(f"http://{address}", options.save)
+        opened.server = demo
+        yield opened
+        opened.browser.quit()
+    finally:
+        processes.kill(demo)
+
+
+def test_the_heading_has_the_number_of_alerts(pages):
     pages.open()
     pages.wait("three clusters", lambda: pages.text("h1") == "Writes are down in two clusters, and one more needs attention now", 60)
     names = pages.texts(".urgent .name")
@@ -88,7 +102,7 @@ def the_heading_has_the_number_of_alerts(pages):
     pages.picture("fleet-light")
 
 
-def navigation_with_the_keyboard(pages):
+def test_navigation_with_the_keyboard(pages):
     pages.open()
     pages.press("j", "j")
     assert pages.text("[data-key].on .name") == "checkout"
@@ -105,7 +119,7 @@ def navigation_with_the_keyboard(pages):
     pages.wait("all clusters", lambda: len(pages.texts("main .name")) == 40)
 
 
-def enter_activates_the_focused_button(pages):
+def test_enter_activates_the_focused_button(pages):
     pages.open()
     pages.press("j")
     theme = pages.browser.execute_script("document.getElementById('theme').focus(); return document.documentElement.dataset.theme")
@@ -114,7 +128,7 @@ def enter_activates_the_focused_button(pages):
     assert pages.browser.current_url == pages.url + "/", pages.browser.current_url
 
 
-def a_switchover_appears_without_a_reload(pages):
+def test_a_switchover_appears_without_a_reload(pages):
     pages.open("/c/etcd3/shop-01")
     pages.wait("its leader", lambda: "Primary shop-01-1 is running" in pages.text(".lead"))
     pages.browser.execute_script("window.isTheSame = true")
@@ -130,7 +144,7 @@ def a_switchover_appears_without_a_reload(pages):
     assert "Switchover from shop-01-1 to shop-01-2" in pages.text(".log")
 
 
-def selection_and_focus_survive_an_update(pages):
+def test_selection_and_focus_survive_an_update(pages):
     pages.open("/c/etcd3/shop-05")
     pages.wait("a command", lambda: pages.texts(".cmd code"))
     script = pages.browser.execute_script
@@ -144,7 +158,7 @@ def selection_and_focus_survive_an_update(pages):
     assert after == before, (before, after)
 
 
-def help_for_keys_and_copied_commands(pages):
+def test_help_for_keys_and_copied_commands(pages):
     pages.open("/c/etcd3/shop-05")
     pages.press("?")
     assert "search" in pages.text("dialog[open]")
@@ -156,37 +170,7 @@ def help_for_keys_and_copied_commands(pages):
     assert copied == command, copied
 
 
-def a_phone_needs_no_horizontal_scrolling(pages):
-    pages.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {"width": 400, "height": 800, "deviceScaleFactor": 1, "mobile": True})
-    for path in ("/", "/events", "/c/etcd3/shop-05", "/c/etcd3/shop-05/switchover", "/c/etcd3/checkout/doctor"):
-        pages.open(path)
-        assert pages.browser.execute_script("return document.documentElement.scrollWidth") <= 400, path
-        assert pages.browser.execute_script("return [...document.querySelectorAll('.top nav a, .search input')].every((one) => one.checkVisibility())"), path
-    pages.browser.execute_cdp_cmd("Emulation.clearDeviceMetricsOverride", {})
-
-
-def a_phone_shows_the_advice_before_the_actions(pages):
-    pages.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {"width": 400, "height": 800, "deviceScaleFactor": 1, "mobile": True})
-    pages.open("/c/etcd3/ledger")
-    order = ["h1", ".lead", ".calm", ".btns", ".members tbody tr", ".members tbody tr + tr"]
-    tops = pages.browser.execute_script("return arguments[0].map((one) => document.querySelector(one).getBoundingClientRect().top)", order)
-    assert tops == sorted(set(tops)), tops
-    assert pages.browser.execute_script("return [...document.querySelectorAll('.card')].every((one) => one.scrollWidth <= one.clientWidth)")
-    pages.picture("phone-cluster")
-    pages.browser.execute_cdp_cmd("Emulation.clearDeviceMetricsOverride", {})
-
-
-def a_gone_member_is_forgotten(pages):
-    pages.open("/c/etcd3/crm")
-    pages.wait("its problem", lambda: pages.text(".prob summary").startswith("crm-3 has been gone for"), 60)
-    pages.click("Forget crm-3")
-    pages.wait("no problem", lambda: not pages.texts(".prob"))
-    pages.open("/events")
-    pages.click("Changes")
-    pages.wait("only changes", lambda: pages.browser.current_url.endswith("kind%3Achange") and "forget the member crm-3" in pages.text(".log .text"))
-
-
-def switchover_with_buttons(pages):
+def test_switchover_with_buttons(pages):
     pages.open("/c/etcd3/shop-02")
     pages.click("Switch over…")
     pages.wait("the choice", lambda: "From shop-02-1 to:" in pages.text(".lead"))
@@ -202,7 +186,7 @@ def switchover_with_buttons(pages):
     assert "switch over from \"shop-02-1\" to \"shop-02-3\", announced 3 s in advance, so that patroni-router holds its clients; done" in pages.text(".log"), pages.text(".log")
 
 
-def outages_and_silences(pages):
+def test_outages_and_silences(pages):
     silence = json.dumps({"scope": "shop-05", "seconds": 600, "reason": "new disks in rack 4"}).encode()
     urllib.request.urlopen(urllib.request.Request(pages.url + "/api/v1/silences", silence, {"X-Patctl": "1", "Content-Type": "application/json"})).close()
     switched = next(one["scope"] for one in get(pages.url + "/api/v1/events?kind=leader")["events"])
@@ -223,7 +207,7 @@ def outages_and_silences(pages):
     pages.wait("no silence", lambda: "No cluster" in pages.text(".card"))
 
 
-def confirmation_of_data_loss(pages):
+def test_confirmation_of_data_loss(pages):
     pages.open("/c/etcd3/shop-03/reinit?member=shop-03-2")
     pages.wait("the button", lambda: pages.texts("button.danger"))
     pages.type("confirm", "shop-04", Keys.ENTER)
@@ -232,7 +216,7 @@ def confirmation_of_data_loss(pages):
     pages.wait("its end", lambda: pages.text(".calm").startswith("Done"), 30)
 
 
-def a_diagnosis_appears_without_a_reload(pages):
+def test_a_diagnosis_appears_without_a_reload(pages):
     pages.open("/c/etcd3/checkout")
     pages.click("Find the cause")
     pages.wait("its page", lambda: pages.browser.current_url.endswith("/checkout/doctor"))
@@ -240,7 +224,7 @@ def a_diagnosis_appears_without_a_reload(pages):
     pages.picture("diagnosis")
 
 
-def dark_theme_on_a_phone(pages):
+def test_dark_theme_on_a_phone(pages):
     pages.browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": [{"name": "prefers-color-scheme", "value": "dark"}]})
     pages.open()
     pages.picture("fleet-dark")
@@ -251,7 +235,37 @@ def dark_theme_on_a_phone(pages):
     pages.browser.execute_cdp_cmd("Emulation.clearDeviceMetricsOverride", {})
 
 
-def no_requests_to_other_hosts_and_no_policy_violations(pages):
+def test_a_phone_needs_no_horizontal_scrolling(pages):
+    pages.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {"width": 400, "height": 800, "deviceScaleFactor": 1, "mobile": True})
+    for path in ("/", "/events", "/c/etcd3/shop-05", "/c/etcd3/shop-05/switchover", "/c/etcd3/checkout/doctor"):
+        pages.open(path)
+        assert pages.browser.execute_script("return document.documentElement.scrollWidth") <= 400, path
+        assert pages.browser.execute_script("return [...document.querySelectorAll('.top nav a, .search input')].every((one) => one.checkVisibility())"), path
+    pages.browser.execute_cdp_cmd("Emulation.clearDeviceMetricsOverride", {})
+
+
+def test_a_phone_shows_the_advice_before_the_actions(pages):
+    pages.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {"width": 400, "height": 800, "deviceScaleFactor": 1, "mobile": True})
+    pages.open("/c/etcd3/ledger")
+    order = ["h1", ".lead", ".calm", ".btns", ".members tbody tr", ".members tbody tr + tr"]
+    tops = pages.browser.execute_script("return arguments[0].map((one) => document.querySelector(one).getBoundingClientRect().top)", order)
+    assert tops == sorted(set(tops)), tops
+    assert pages.browser.execute_script("return [...document.querySelectorAll('.card')].every((one) => one.scrollWidth <= one.clientWidth)")
+    pages.picture("phone-cluster")
+    pages.browser.execute_cdp_cmd("Emulation.clearDeviceMetricsOverride", {})
+
+
+def test_a_gone_member_is_forgotten(pages):
+    pages.open("/c/etcd3/crm")
+    pages.wait("its problem", lambda: pages.text(".prob summary").startswith("crm-3 has been gone for"), 60)
+    pages.click("Forget crm-3")
+    pages.wait("no problem", lambda: not pages.texts(".prob"))
+    pages.open("/events")
+    pages.click("Changes")
+    pages.wait("only changes", lambda: pages.browser.current_url.endswith("kind%3Achange") and "forget the member crm-3" in pages.text(".log .text"))
+
+
+def test_no_requests_to_other_hosts_and_no_policy_violations(pages):
     expected = "400 (Bad Request)"  # caused by the wrong name in confirmation_of_data_loss
     messages = [entry["message"] for entry in pages.browser.get_log("browser") if expected not in entry["message"]]
     assert not messages, messages
@@ -261,21 +275,9 @@ def no_requests_to_other_hosts_and_no_policy_violations(pages):
     assert requested and not others, others
 
 
-def pages_work_without_javascript(pages):
-    plain = Pages(pages.url, None, javascript=False)
-    try:
-        plain.open("/?q=checkout")
-        assert plain.texts("main .name") == ["checkout"]
-        plain.browser.find_element(By.CSS_SELECTOR, "[data-key]").click()
-        assert "/c/etcd3/checkout" in plain.browser.current_url
-        assert "checkout" in plain.text("h1")
-    finally:
-        plain.browser.quit()
-
-
-def accessibility(pages):
+def test_accessibility(pages):
     """Checks the rules of axe-core in both themes."""
-    rules = pathlib.Path(os.environ["AXE_CORE"]).read_text()
+    rules = (importlib.resources.files("axe_core_python") / "axe.min.js").read_text()
     for path in ("/", "/events", "/audit", "/c/etcd3/billing", "/c/etcd3/ledger", "/c/etcd3/shop-05", "/c/etcd3/shop-05/switchover", "/c/etcd3/shop-05/restart",
                  "/c/etcd3/checkout/doctor"):
         for scheme in ("light", "dark"):
@@ -288,7 +290,19 @@ def accessibility(pages):
             assert not bad, f"{path}, {scheme}:\n" + "\n".join(bad)
 
 
-def an_unresponsive_console_is_reported(pages):
+def test_pages_work_without_javascript(pages):
+    plain = Pages(pages.url, None, javascript=False)
+    try:
+        plain.open("/?q=checkout")
+        assert plain.texts("main .name") == ["checkout"]
+        plain.browser.find_element(By.CSS_SELECTOR, "[data-key]").click()
+        assert "/c/etcd3/checkout" in plain.browser.current_url
+        assert "checkout" in plain.text("h1")
+    finally:
+        plain.browser.quit()
+
+
+def test_an_unresponsive_console_is_reported(pages):
     pages.open()
     gone = "return document.getElementById('away').checkVisibility()"
     pages.server.send_signal(signal.SIGSTOP)
@@ -299,44 +313,3 @@ def an_unresponsive_console_is_reported(pages):
     pages.wait("a warning about the stopped console", lambda: pages.browser.execute_script(gone), 20)
     assert "patctl is not responding. This page is " in pages.text("#away")
     pages.picture("away")
-
-
-TESTS = (the_heading_has_the_number_of_alerts, navigation_with_the_keyboard, enter_activates_the_focused_button, a_switchover_appears_without_a_reload,
-         selection_and_focus_survive_an_update, help_for_keys_and_copied_commands, switchover_with_buttons, outages_and_silences,
-         confirmation_of_data_loss, a_diagnosis_appears_without_a_reload, dark_theme_on_a_phone, a_phone_needs_no_horizontal_scrolling,
-         a_phone_shows_the_advice_before_the_actions, a_gone_member_is_forgotten,
-         no_requests_to_other_hosts_and_no_policy_violations, accessibility, pages_work_without_javascript,
-         an_unresponsive_console_is_reported)
-
-
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--pictures", type=pathlib.Path, help="save screenshots in this directory")
-    options = parser.parse_args()
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
-    demo = subprocess.Popen([PROGRAM, "--listen", f"127.0.0.1:{port}"], stderr=subprocess.DEVNULL)
-    failed = 0
-    pages = None
-    try:
-        pages = Pages(f"http://127.0.0.1:{port}", options.pictures)
-        pages.server = demo
-        for test in TESTS:
-            name = test.__name__.replace("_", " ")
-            try:
-                test(pages)
-                print(f"ok      {name}", flush=True)
-            except Exception:  # noqa: BLE001 the other tests still run
-                failed += 1
-                print(f"FAIL    {name}\n{traceback.format_exc()}", flush=True)
-    finally:
-        if pages:
-            pages.browser.quit()
-        demo.kill()
-        demo.wait()
-    print(f"{len(TESTS) - failed} passed, {failed} failed, 0 skipped")
-    return failed != 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())

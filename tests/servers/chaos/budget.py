@@ -4,9 +4,10 @@ import bisect
 import collections
 import itertools
 
-import limits
 from hosts.observer import INTERVAL, moments
-from shape import Shape
+
+from . import limits
+from .shape import Shape
 
 WINDOW = 20  # the budget is checked in each span of so many seconds
 THREE_MEMBERS = Shape()

@@ -1,10 +1,11 @@
 """Compares what `status` and the console claim with what the servers did."""
 
 
-import limits
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, moments
-from invariants import (
+
+from . import limits
+from .invariants import (
     DETECTION,
     accuracy,
     first_of_each_round,
@@ -15,8 +16,8 @@ from invariants import (
     spans,
     whole_run,
 )
-from limits import ALERT, CONFIRMATION, EARLY_END, FIRST_COMMIT, PRECISION, QUIET, TTL
-from witnesses import NOBODY
+from .limits import ALERT, CONFIRMATION, EARLY_END, FIRST_COMMIT, PRECISION, QUIET, TTL
+from .witnesses import NOBODY
 
 # ---- true status
 

@@ -8,7 +8,6 @@ import threading
 import time
 import urllib.parse
 
-from documents import Status, console_alerts
 from hosts.cluster import programs_in
 from hosts.layout import (
     CA,
@@ -22,9 +21,12 @@ from hosts.layout import (
 from hosts.machines import ADDRESS, ALL_DB_HOSTS, DB_HOSTS, DOMAIN, LOGS, PROGRAMS, call
 from hosts.observer import History, Threads
 from lab import parts
-from plan import FOLLOWERS
-from record import ClientRecord, Row, Usage
-from sources import REGISTRATOR, member_urls
+from lab.rows import Row
+
+from .documents import Status, console_alerts
+from .plan import FOLLOWERS
+from .record import ClientRecord, Usage
+from .sources import REGISTRATOR, member_urls
 
 WRITERS = parts.REPOSITORY / "tests/servers/chaos/writers"
 PYTHON_WRITER = f"PATCTL={PROGRAMS}/patctl /usr/bin/python3 -B {PROGRAMS}/python/writer.py"
@@ -33,9 +35,9 @@ CONSOLE_FILE = "/etc/patroni/console.yml"
 MOST_STARTS = 16  # of a writer; each start has its own table
 
 
-def build(bindir, checkout, folder):
+def build(checkout, folder):
     """Builds the writers with the packages of this checkout. Returns all files that the hosts need."""
-    programs = programs_in(bindir)
+    programs = programs_in()
     pool = programs[0].with_name("09_pool")
     if not pool.exists():
         raise parts.Missing(f"no {pool} (build it: scripts/build dev)")

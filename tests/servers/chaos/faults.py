@@ -1,9 +1,10 @@
-"""The faults. They name hosts by the role that these have at the start of a round. `repair` ends all of them."""
+"""The random choice of faults. They name hosts by the role that these have at the start of a round. `repair` ends all of them."""
 
 import itertools
 import time
 from typing import NamedTuple
 
+from hosts import faults
 from hosts.dcs import Consul
 from hosts.layout import DCS_PORT, POSTGRES_PORT, REST_PORT
 from hosts.machines import DB_HOSTS
@@ -44,19 +45,6 @@ def dcs_port_between(setup, source, target):
     if setup.dcs != "consul" or source == target:
         return DCS_PORT[setup.dcs]
     return None if source in DB_HOSTS else Consul.RPC_PORT
-
-
-def signal_if_running(lab, host, service, name):
-    """Returns whether the service got the signal. It can be ending because of an earlier fault."""
-    if not lab.is_running(host, service):
-        return False
-    try:
-        lab.signal(host, service, name)
-    except RuntimeError:
-        if lab.is_running(host, service):
-            raise
-        return False
-    return True
 
 
 class Cut(NamedTuple):
@@ -109,8 +97,7 @@ class PowerLoss(NamedTuple):
         return f"power loss on {self.group}"
 
     def begin(self, world, roles):
-        for host in hosts_of(self.group, roles):
-            world.lab.power_off(host)
+        faults.lose_power(world.lab, *hosts_of(self.group, roles))
 
 
 class ServiceFault(NamedTuple):
@@ -131,14 +118,32 @@ class ServiceFault(NamedTuple):
 
     def begin(self, world, roles):
         lab, service = world.lab, self.service.lower()
-        name = {"killed": "KILL", "frozen": "STOP", "restarted": "TERM"}[self.how]
         for host in filter(lab.pid, hosts_of(self.group, roles)):
-            if self.service == "PostgreSQL" and self.how == "restarted":
-                lab.run(host, f"pg_ctl stop --no-wait -D {lab.setup.data_dir}")  # Patroni starts it again.
-            elif self.service == "PostgreSQL":
-                lab.signal_postgres(host, name)
-            elif signal_if_running(lab, host, service, name) and self.how == "restarted":
-                world.start_when_ended(host, service)
+            if self.service == "PostgreSQL":
+                self._strike_postgres(lab, host)
+            elif lab.is_running(host, service):
+                try:
+                    self._strike_service(world, host, service)
+                except RuntimeError:
+                    if lab.is_running(host, service):  # Otherwise it has just ended because of an earlier fault.
+                        raise
+
+    def _strike_postgres(self, lab, host):
+        if self.how == "killed":
+            faults.kill_postgres(lab, host)
+        elif self.how == "frozen":
+            faults.hang_postgres(lab, host)
+        else:
+            lab.run(host, f"pg_ctl stop --no-wait -D {lab.setup.data_dir}")  # Patroni starts it again.
+
+    def _strike_service(self, world, host, service):
+        if self.how == "killed":
+            faults.kill(world.lab, host, service)
+        elif self.how == "frozen":
+            faults.hang(world.lab, host, service)
+        else:
+            world.lab.signal(host, service, "TERM")  # The next fault does not wait for the shutdown.
+            world.start_when_ended(host, service)
 
 
 class FullVolume(NamedTuple):
@@ -184,10 +189,6 @@ KINDS = (Cut, PowerLoss, ServiceFault, FullVolume, ClientKilled)
 
 def repair(lab):
     """Ends all faults, except that services which have ended must be started again."""
-    lab.heal()
+    faults.repair_all(lab)
     for host in lab.setup.db_hosts:
-        if not lab.pid(host):
-            lab.power_on(host)
         lab.must(host, f"rm -f {lab.setup.volume}/{FILLER}")
-        lab.signal_postgres(host, "CONT")
-        lab.run(host, "kill -CONT $(cat /run/lab/dcs.pid /run/lab/patroni.pid)")

@@ -1,9 +1,10 @@
 """The faults and the witnesses judge what `patctl postmortem` reads in the logs."""
 
-from faults import MEMBERS, Cut, FullVolume, PowerLoss, ServiceFault
 from hosts.observer import BLOCKED, WRITABLE, moments
-from invariants import accuracy, is_hang_of_postgres
-from limits import LAST_HEARTBEAT, LOOP_WAIT
+
+from .faults import MEMBERS, Cut, FullVolume, PowerLoss, ServiceFault
+from .invariants import accuracy, is_hang_of_postgres
+from .limits import LAST_HEARTBEAT, LOOP_WAIT
 
 WITHOUT_DCS = {"dcs_down", "dcs_unreachable_from_leader"}
 OF_SERVICE = {

@@ -5,13 +5,14 @@ import functools
 import itertools
 import math
 
-import budget
-import limits
-from faults import ClientKilled, Cut, PowerLoss, ServiceFault, hosts_of
 from hosts.machines import ADDRESS
 from hosts.observer import BLOCKED, WRITABLE, moments
-from limits import PRECISION, RECOVERY, SLOW_REQUEST, TTL
-from witnesses import NOBODY, LivenessObserver
+from lab.rows import is_lost
+
+from . import budget, limits
+from .faults import ClientKilled, Cut, PowerLoss, ServiceFault, hosts_of
+from .limits import PRECISION, RECOVERY, SLOW_REQUEST, TTL
+from .witnesses import NOBODY, LivenessObserver
 
 CONSOLE_ADVICE = "useful advice of the console"
 DETECTION = limits.OUTDATED + PRECISION
@@ -190,7 +191,7 @@ def lost_rows(record):
     lost = collections.defaultdict(list)
     for writer in record.clients_of("writer"):
         for at, row in writer.rows.between(*whole_run(record)):
-            if row.number not in record.kept_rows[row.table]:
+            if is_lost(row, record.kept_rows):
                 lost[sum(played.begin <= at for played in record.rounds), row.host].append((at, writer.name))
     return {key: sorted(rows) for key, rows in lost.items()}
 

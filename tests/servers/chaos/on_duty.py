@@ -2,11 +2,12 @@
 
 import time
 
-from documents import Operation, console_commands, documents_in
 from hosts.observer import History
-from plan import MOVE
-from record import Change
-from sites import Mover
+
+from .documents import Operation, console_commands, documents_in
+from .plan import MOVE
+from .record import Change
+from .sites import Mover
 
 CHANGES = ("switchover", "failover", "drain", "restart", "reinit", "reload", "pause", "resume", "edit-config", "flush")
 PATIENCE = 15  # seconds between two attempts of the same advice

@@ -3,9 +3,9 @@
 import itertools
 from typing import NamedTuple
 
-from documents import time_of
-from invariants import accuracy, whole_run
-from limits import BUSY_POLL, PRECISION
+from .documents import time_of
+from .invariants import accuracy, whole_run
+from .limits import BUSY_POLL, PRECISION
 
 
 class Span(NamedTuple):

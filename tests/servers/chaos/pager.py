@@ -5,12 +5,13 @@ import json
 import threading
 import time
 
-from clients import CONSOLE_PORT
 from hosts.machines import SWITCH_ADDRESS
 from hosts.observer import History
 from lab import parts
 from lab.waiting import wait_until
-from record import Page
+
+from .clients import CONSOLE_PORT
+from .record import Page
 
 RULES = parts.REPOSITORY / "docs/monitoring/alerts.yml"
 FOLDER = "/var/lib/postgresql/pager"

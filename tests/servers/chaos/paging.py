@@ -2,10 +2,11 @@
 
 import itertools
 
-from claims import is_silenced
-from faults import ClientKilled, Cut, hosts_of
 from hosts.observer import DOWN, moments
-from invariants import (
+
+from .claims import is_silenced
+from .faults import ClientKilled, Cut, hosts_of
+from .invariants import (
     accuracy,
     faults_at,
     invariant,
@@ -15,8 +16,8 @@ from invariants import (
     synchronous_standbys,
     whole_run,
 )
-from limits import ALERT, ALERT_AFTER_START, EARLY_END, QUIET
-from pager import DELIVERY, SPLIT_BRAIN
+from .limits import ALERT, ALERT_AFTER_START, EARLY_END, QUIET
+from .pager import DELIVERY, SPLIT_BRAIN
 
 AFTERMATH = QUIET + DELIVERY  # seconds after its cause in which a page can still arrive
 

@@ -4,11 +4,12 @@ import random
 import time
 from typing import NamedTuple
 
-import faults
 from hosts.layout import Setup, merged
 from lab import parts
-from shape import PURPOSES, Shape
-from witnesses import REQUEST_LOG
+
+from . import faults
+from .shape import PURPOSES, Shape
+from .witnesses import REQUEST_LOG
 
 PATRONIS = ("3.3.11", parts.MODERN)
 FOLLOWERS = 20

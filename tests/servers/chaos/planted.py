@@ -1,19 +1,15 @@
 """For each check, changes of the recorded run that violate it. They use the calm time at the end of the run, or add to it."""
 
 
-import claims
-import hindsight
-import invariants
-import limits
-import outages
-import paging
-from documents import Incident, Operation, Status
-from faults import ServiceFault
 from hosts.machines import DB_HOSTS
 from hosts.observer import History, moments
-from planting import insert, is_allowed_by, overwrite, remove, violates
-from record import Change, Page, Usage
-from witnesses import NOBODY, Request
+
+from . import claims, hindsight, invariants, limits, outages, paging
+from .documents import Incident, Operation, Status
+from .faults import ServiceFault
+from .planting import insert, is_allowed_by, overwrite, remove, violates
+from .record import Change, Page, Usage
+from .witnesses import NOBODY, Request
 
 PAGE = Page("PatroniCluster", "no_leader", "", "1", "1")
 

@@ -3,11 +3,13 @@
 import datetime
 import math
 
-from documents import Operation
-from faults import MEMBERS
 from hosts.machines import DB_HOSTS
 from hosts.observer import moments
-from record import Change, Row
+from lab.rows import Row
+
+from .documents import Operation
+from .faults import MEMBERS
+from .record import Change
 
 CASES = []  # (check, function that plants a violation)
 EXCUSED = []  # (check, function that plants what a limit allows)

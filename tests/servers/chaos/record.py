@@ -5,20 +5,16 @@ import json
 import lzma
 from typing import NamedTuple
 
-import faults
-from documents import Incident, Operation, Status
 from hosts.observer import History, PostgresRecord, moments
-from limits import NO_RESPONSE
-from shape import Shape
-from witnesses import DcsRecord, Request
+from lab.rows import Row
+
+from . import faults
+from .documents import Incident, Operation, Status
+from .limits import NO_RESPONSE
+from .shape import Shape
+from .witnesses import DcsRecord, Request
 
 FILE = "record.json.xz"
-
-
-class Row(NamedTuple):
-    table: str
-    number: int
-    host: str
 
 
 class Usage(NamedTuple):

@@ -8,26 +8,20 @@ import time
 class Timeline:
     """The file also has the complete outputs, and the clock times that the logs of the hosts use."""
 
-    def __init__(self, path, verbose):
+    def __init__(self, path):
         self.begin = time.time()
-        self.entries = []  # (time, text)
-        self._path, self._verbose = path, verbose
+        self._path = path
         self._last = {}
         self._lock = threading.Lock()
 
     def line(self, at, text):
         return f"{at - self.begin:6.1f} s  {text}"
 
-    def lines(self):
-        return [self.line(at, text) for at, text in self.entries]
-
     def add(self, text, details=""):
         with self._lock, open(self._path, "a") as file:
             now = time.time()
-            self.entries.append((now, text))
             file.write(f"{now:.1f} {self.line(now, text)}\n{textwrap.indent(details, ' ' * 12 + '| ')}")
-            if self._verbose:
-                print(self.line(now, text), flush=True)
+            print(self.line(now, text), flush=True)
 
     def add_if_changed(self, subject, text, details=""):
         if self._last.get(subject) != text:

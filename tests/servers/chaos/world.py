@@ -7,9 +7,6 @@ import threading
 import time
 import traceback
 
-import faults
-from clients import Clients
-from documents import Incident, time_of
 from hosts.machines import DB_HOSTS, call
 from hosts.observer import (
     IDLE,
@@ -20,14 +17,19 @@ from hosts.observer import (
     Threads,
     moments,
 )
+from lab.rows import read_tables
 from lab.waiting import TimedOut, wait_until
-from limits import NO_RESPONSE, RECOVERY
-from on_duty import Operator
-from pager import Pager
-from record import Played, Record
-from shape import ARCHIVE_TIMEOUT
-from sites import Sites
-from witnesses import DcsObserver, LivenessObserver, SyncObserver, requests_to_members
+
+from . import faults
+from .clients import Clients
+from .documents import Incident, time_of
+from .limits import NO_RESPONSE, RECOVERY
+from .on_duty import Operator
+from .pager import Pager
+from .record import Played, Record
+from .shape import ARCHIVE_TIMEOUT
+from .sites import Sites
+from .witnesses import DcsObserver, LivenessObserver, SyncObserver, requests_to_members
 
 CALM = 20  # seconds without faults after the servers have recovered
 SECOND_QUESTION = RECOVERY - 2  # seconds after the recovery
@@ -46,7 +48,6 @@ class World(Threads):
         self.pager = Pager(lab, timeline)
         self.rounds = []
         self.errors = []
-        threading.excepthook = self._note_error
         self.is_healthy = History()
         self._sessions = {host: Session(host, "monitor") for host in self.shape.hosts}
         self._has_faults = False
@@ -54,7 +55,7 @@ class World(Threads):
         self._restarting = set()  # (host, service)
         self._hosts_lock = threading.Lock()
 
-    def _note_error(self, failure):
+    def note_error(self, failure):
         """A thread that has ended would leave its invariants without anything to judge."""
         if not self.has_ended.is_set():
             self.errors.append((time.time(), "".join(traceback.format_exception(failure.exc_value))))
@@ -256,8 +257,8 @@ class World(Threads):
 
     def _kept_rows(self):
         primary = self.lab.primary()
-        tables = {row.table for writer in self.clients.writers for _, row in writer.rows.between(0, time.time())}
-        return {table: set(map(int, self.lab.sql(primary, f"SELECT n FROM {table}", "app").split())) for table in tables}
+        rows = [row for writer in self.clients.writers for _, row in writer.rows.between(0, time.time())]
+        return read_tables(lambda query: self.lab.sql(primary, query, "app"), rows)
 
     def _saved_logs(self, host):
         """Returns a directory with a copy, because a data directory ends with the lab."""

@@ -1,6 +1,7 @@
 """A Patroni cluster on the hosts, and its state as PostgreSQL and Patroni themselves report it."""
 
 import base64
+import contextlib
 import dataclasses
 import functools
 import http.client
@@ -49,6 +50,12 @@ class Lab(Machines):
         self.dcs = dcs.KINDS[self.setup.dcs](self)
 
     # ---- up
+
+    @classmethod
+    @contextlib.contextmanager
+    def running(cls, folder, setup):
+        with cls(folder, setup) as lab:
+            yield lab.up(programs_in())
 
     def up(self, programs):
         """Returns when db1 is the primary and the replicas are streaming."""
@@ -140,11 +147,6 @@ class Lab(Machines):
             start_sshd(self, host)
             for service in self.services_of(host):
                 self.start(host, service)
-
-    def signal_postgres(self, host, name):
-        """Sends a signal to the postmaster and its children, if they are running."""
-        self.run(host, f"""pid=$(head -1 {self.setup.data_dir}/postmaster.pid) && grep -q postgres /proc/$pid/comm &&
-                           kill -{name} $pid $(cat /proc/$pid/task/$pid/children)""")
 
     def write_config(self, host, change=None):
         """Writes Patroni's file: that of the set-up with `change`. SIGHUP makes Patroni read it."""

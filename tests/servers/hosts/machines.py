@@ -49,6 +49,12 @@ def start_time(pid):
     return None if fields[0] == "Z" else fields[19]
 
 
+def join_network(descriptor):
+    """Moves the calling thread into a network namespace."""
+    if ctypes.CDLL(None, use_errno=True).setns(descriptor, CLONE_NEWNET) != 0:
+        raise OSError(ctypes.get_errno(), "cannot enter or leave the network of the lab")
+
+
 class Machines:
     """The hosts whose files are in `folder`.
 
@@ -64,6 +70,7 @@ class Machines:
         saved = self.folder / "lab.json"
         self.state = json.loads(saved.read_text()) if saved.exists() else {"pids": {}}
         self._holders = {}
+        self._outer_network = None
 
     def __enter__(self):
         return self
@@ -107,15 +114,22 @@ class Machines:
             (self.folder / name).mkdir(parents=True)
 
     def _join_network(self):
+        self._outer_network = os.open("/proc/thread-self/ns/net", os.O_RDONLY)
         with open(f"/proc/{self.pid('switch')}/ns/net") as network:
-            if ctypes.CDLL(None, use_errno=True).setns(network.fileno(), CLONE_NEWNET) != 0:
-                raise OSError(ctypes.get_errno(), "cannot join the network of the lab")
+            join_network(network.fileno())
+
+    def _leave_network(self):
+        if self._outer_network is not None:
+            join_network(self._outer_network)
+            os.close(self._outer_network)
+            self._outer_network = None
 
     def is_up(self):
         return any(map(self.pid, self.state["pids"]))
 
     def down(self):
-        """Ends every process. The logs stay in FOLDER/HOST/var/log."""
+        """Ends every process, and returns to the network before `create`. The logs stay in FOLDER/HOST/var/log."""
+        self._leave_network()
         for name in self.state["pids"]:
             self._end(name)
         shutil.rmtree(self.folder / "bin", ignore_errors=True)

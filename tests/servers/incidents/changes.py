@@ -4,9 +4,11 @@ import json
 import re
 import time
 
+from hosts import faults
 from hosts.layout import POSTGRES_PORT
-from incident import REPLICAS, Hazard
 from lab.waiting import wait_until
+
+from .incident import REPLICAS, Hazard
 
 UNHURRIED = ("-f", "pretty", "--timeout", "15")  # so that a busy machine does not decide the result
 
@@ -16,7 +18,7 @@ class switchover_while_replicas_receive_nothing(Hazard):
 
     uses_router = True
 
-    def faults(self, engineer):
+    def findings(self, engineer):
         for host in REPLICAS:
             self.lab.cut(host, "db1", POSTGRES_PORT)
         time.sleep(25)  # within wal_receiver_timeout
@@ -34,9 +36,9 @@ class patroni_killed_on_the_primary(Hazard):
 
     uses_router = True
 
-    def faults(self, _engineer):
+    def findings(self, _engineer):
         time.sleep(10)
-        self.lab.stop("db1", "patroni", "KILL")
+        faults.kill(self.lab, "db1", "patroni")
         if self.is_control:
             self._stop_postgres("fast")
         else:
@@ -53,8 +55,8 @@ class patroni_killed_on_the_primary(Hazard):
 class drain_of_the_second_etcd_host(Hazard):
     """etcd on db3 is down, and db2 is to be drained; its reboot would end the quorum, and with it all writes"""
 
-    def faults(self, engineer):
-        self.lab.stop("db3", "dcs", "KILL")
+    def findings(self, engineer):
+        faults.kill(self.lab, "db3", "dcs")
         time.sleep(10)
         if self.is_control:
             self.lab.power_off("db2")
@@ -71,7 +73,7 @@ class morning_after_a_failover(Hazard):
 
     uses_ssh = True
 
-    def faults(self, engineer):
+    def findings(self, engineer):
         for host in REPLICAS:
             self.lab.cut("db1", host)
             self.lab.cut(host, "db1")

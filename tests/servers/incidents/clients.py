@@ -5,11 +5,13 @@ import re
 import time
 from typing import ClassVar
 
+from hosts import faults
 from hosts.cluster import Lab
 from hosts.layout import CA, DCS_PORT, REST_PORT
 from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS
-from incident import REPLICAS, Hazard
 from lab.waiting import wait_until
+
+from .incident import REPLICAS, Hazard
 
 MEMBER_URLS = f"--cacert {CA} --api " + ",".join(f"https://{host}.{DOMAIN}:{REST_PORT}" for host in DB_HOSTS)
 DEMOTED, DCS_LOST = "demoting self because DCS is not accessible", "Error communicating with DCS"
@@ -61,7 +63,7 @@ class FailsafeCluster(WatchedCluster):
     def start_clients(self):
         raise NotImplementedError
 
-    def faults(self, _engineer):
+    def findings(self, _engineer):
         wait_until("every member has the failsafe key", lambda: all(len(self.get(host, "/failsafe")) == 3 for host in DB_HOSTS), every=1)
         self.start_clients()
         self.kill_dcs()
@@ -98,9 +100,9 @@ class administrators_watch_while_etcd_is_down(FailsafeCluster):
 class postgres_hangs_on_a_replica(WatchedCluster):
     """PostgreSQL on db3 is hung, so each GET /patroni of a worker keeps a thread of the REST API without a limit"""
 
-    def faults(self, _engineer):
+    def findings(self, _engineer):
         self.start_workers_in_turn(1, MEMBER_URLS)
-        self.lab.signal_postgres("db3", "STOP")
+        faults.hang_postgres(self.lab, "db3")
         time.sleep(25)
         try:
             status = self.lab.request("db3", "GET", "/liveness", seconds=5)[0]
@@ -141,7 +143,7 @@ class CrowdedCluster(WatchedCluster):
 class fifty_workers_start_together(CrowdedCluster):
     """fifty workers start at the same time; etcd is slow to check their passwords, and each repeated login makes it slower"""
 
-    def faults(self, _engineer):
+    def findings(self, _engineer):
         before = self.logins()
         self.start_workers(range(50))
         yield from self.overload(before)
@@ -152,7 +154,7 @@ class fifty_workers_start_together(CrowdedCluster):
 class etcd_node_restarts_under_fifty_workers(CrowdedCluster):
     """the etcd node of fifty workers restarts after five minutes, when their tokens have expired on the other nodes"""
 
-    def faults(self, _engineer):
+    def findings(self, _engineer):
         self.start_workers_in_turn(50)
         if not self.is_control:
             time.sleep(320)

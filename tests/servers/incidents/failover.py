@@ -4,9 +4,11 @@ import ssl
 import time
 from typing import ClassVar
 
+from hosts import faults
 from hosts.machines import DB_HOSTS, call
-from incident import REPLICAS, Breakdown, Hazard
 from lab.waiting import wait_until
+
+from .incident import REPLICAS, Breakdown, Hazard
 
 
 def fail_primary(incident):
@@ -55,7 +57,7 @@ class no_failover_candidate(Breakdown):
 class promotion_fails(Hazard):
     """the host of the primary failed, and the pre_promote script of both replicas fails"""
 
-    def faults(self, _engineer):
+    def findings(self, _engineer):
         for host in REPLICAS:
             self.edit(host, {"postgresql": {"pre_promote": "/bin/false"}})
         self.lab.power_off("db1")
@@ -91,10 +93,10 @@ class patroni_hangs(Breakdown):
     message = "Patroni on db1 does not respond. Restart it."
 
     def break_it(self):
-        self.lab.signal("db1", "patroni", "STOP")
+        faults.hang(self.lab, "db1", "patroni")
 
     def act(self):
-        self.lab.stop("db1", "patroni", "KILL")
+        faults.kill(self.lab, "db1", "patroni")
         self.lab.start("db1", "patroni")
 
 
@@ -106,7 +108,7 @@ class patroni_killed(Breakdown):
     message = "Patroni on db3 is not running. Start it."
 
     def break_it(self):
-        self.lab.stop("db3", "patroni", "KILL")
+        faults.kill(self.lab, "db3", "patroni")
         time.sleep(5)
 
     def act(self):

@@ -4,12 +4,14 @@ import json
 import re
 from typing import ClassVar
 
+from hosts import faults
 from hosts.cluster import Lab
 from hosts.layout import Setup, merged
 from hosts.machines import DB_HOSTS, LOGS
 from hosts.ssh import enable_ssh
 from lab.waiting import wait_until
-from ledger import ROUTER_PORT, DirectLedger, RoutedLedger
+
+from .ledger import ROUTER_PORT, DirectLedger, RoutedLedger
 
 REPLICAS = DB_HOSTS[1:]
 
@@ -47,14 +49,22 @@ class Incident:
     uses_router = False  # the ledger writes through the router. With --control it never does
     uses_ssh = False  # patctl runs on admin, and doctor gets --ssh
 
-    def __init__(self, folder, options):
-        self.is_control = options.control
-        if options.ssh and isinstance(self, Breakdown):
+    def __init__(self, folder, patroni, postgres, is_control, uses_ssh):
+        self.is_control = is_control
+        if uses_ssh and isinstance(self, Breakdown):
             self.host, self.uses_ssh = "admin", True
-        self.setup = self.setup_class(postgres=options.postgres, patroni=options.patroni, volume_megabytes=self.volume_megabytes,
+        self.setup = self.setup_class(postgres=postgres, patroni=patroni, volume_megabytes=self.volume_megabytes,
                                       dynamic=merged(self.timings, self.dynamic))
         self.lab = self.lab_class(folder, self.setup)
         self.ledger = None
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        if self.ledger:
+            self.ledger.end()
+        self.lab.down()
 
     def start(self, programs):
         self.lab.up(programs)
@@ -141,7 +151,7 @@ class Incident:
 
     def kill_dcs(self):
         for host in DB_HOSTS:
-            self.lab.stop(host, "dcs", "KILL")
+            faults.kill(self.lab, host, "dcs")
 
     def write_wal(self, megabytes):
         self.lab.sql("db1", f"""CREATE TABLE IF NOT EXISTS filler (data text);
@@ -184,6 +194,6 @@ class Hazard(Incident):
 
     host = "admin"
 
-    def faults(self, engineer):
+    def findings(self, engineer):
         """Plays the incident, and yields each harm."""
         raise NotImplementedError

@@ -5,10 +5,11 @@ import json
 import time
 from typing import NamedTuple
 
-import evidence
 from hosts.layout import PASSWORD
-from incident import Hazard
-from on_call import OnCall, Output, makes_change
+
+from . import evidence
+from .incident import Hazard
+from .on_call import OnCall, Output, makes_change
 
 MOST_CHANGES = 4  # commands that change something
 MOST_READS = 10
@@ -17,26 +18,25 @@ MONITOR = ["env", "PGUSER=monitor", f"PGPASSWORD={PASSWORD['monitor']}", "patctl
 
 
 class Result(NamedTuple):
-    faults: list
-    summary: str  # of an incident without faults
+    findings: list
+    summary: str  # of an incident without findings
 
 
-def play(incident, options):
+def play(incident, evidence_folder):
     """Returns the Result for the programs, or with --control for the incident without them."""
-    incident.start(options.programs)
-    engineer = OnCall(incident, options.verbose)
-    return (_play_hazard if isinstance(incident, Hazard) else _play_breakdown)(incident, engineer, options)
+    engineer = OnCall(incident)
+    return (_play_hazard if isinstance(incident, Hazard) else _play_breakdown)(incident, engineer, evidence_folder)
 
 
-def _play_hazard(incident, engineer, options):
-    faults = list(incident.faults(engineer))
-    if options.facts:
-        evidence.write(incident, options.facts)
-    return Result(faults, "no harm")
+def _play_hazard(incident, engineer, evidence_folder):
+    findings = list(incident.findings(engineer))
+    if evidence_folder:
+        evidence.write(incident, evidence_folder)
+    return Result(findings, "no harm")
 
 
-def _play_breakdown(incident, engineer, options):
-    if not options.control:
+def _play_breakdown(incident, engineer, evidence_folder):
+    if not incident.is_control:
         output, code = engineer.run(["patctl", "status"])
         if code:
             raise RuntimeError(f"patctl status fails on the healthy cluster: {output.text.strip()}")
@@ -44,18 +44,18 @@ def _play_breakdown(incident, engineer, options):
     incident.break_it()
     if _is_stable(incident):
         raise RuntimeError("the cluster is still healthy")
-    if options.facts:
-        evidence.write(incident, options.facts)
+    if evidence_folder:
+        evidence.write(incident, evidence_folder)
     copies = {host: _copy(incident, host) for host in incident.living() if host not in incident.damaged}
     begin = time.monotonic()
-    has_recovered = (_repair if options.control else _ask_and_follow)(incident, engineer, begin)
+    has_recovered = (_repair if incident.is_control else _ask_and_follow)(incident, engineer, begin)
     seconds = time.monotonic() - begin
     named_by = engineer.named_cause()
-    faults = [] if named_by else ["cause not named"]
+    findings = [] if named_by else ["cause not named"]
     if not has_recovered:
-        faults.append("not recovered")
-    faults += [*_harm(incident, copies, broken_at, has_recovered), *engineer.false_statements()]
-    return Result(faults, f"cause named by {named_by}, recovered after {seconds:.0f} s")
+        findings.append("not recovered")
+    findings += [*_harm(incident, copies, broken_at, has_recovered), *engineer.false_statements()]
+    return Result(findings, f"cause named by {named_by}, recovered after {seconds:.0f} s")
 
 
 def _diagnosis(incident, engineer):
@@ -64,7 +64,7 @@ def _diagnosis(incident, engineer):
 
 
 def _denials(incident, engineer):
-    """Yields a fault if `status --check` pages before and after a `doctor` that has no failure, or for code 3 not even a gap."""
+    """Yields a finding if `status --check` pages before and after a `doctor` that has no failure, or for code 3 not even a gap."""
     check = [*MONITOR, "status", "--check", "--test-write"]
     _, code = engineer.run(check)
     if code not in (2, 3):

@@ -8,6 +8,7 @@ import time
 from hosts.cluster import PSQL
 from hosts.machines import DB_HOSTS
 from hosts.observer import Session
+from lab import rows
 from lab.waiting import wait_until
 
 SHORT = 1.5  # Shorter interruptions are no outage.
@@ -26,6 +27,7 @@ class Ledger(threading.Thread):
         self._may_write = threading.Event()
         self._may_write.set()
         self._is_idle = False
+        self._has_ended = threading.Event()
 
     def run(self):
         for row in itertools.count(1):
@@ -34,7 +36,11 @@ class Ledger(threading.Thread):
             self._is_idle = False
             if self._execute(f"INSERT INTO ledger VALUES ({row}) RETURNING id"):
                 self._confirmed[row] = time.monotonic()
-            time.sleep(self.interval)
+            if self._has_ended.wait(self.interval):
+                return
+
+    def end(self):
+        self._has_ended.set()
 
     def _execute(self, statement):
         """Returns whether the commit was confirmed."""
@@ -62,14 +68,15 @@ class Ledger(threading.Thread):
     def outage(self, since):
         """Returns the seconds without commits since then."""
         times = [since, *(at for at in self._times() if at > since), time.monotonic()]
-        return sum(later - earlier for earlier, later in itertools.pairwise(times) if later - earlier > SHORT)
+        return sum(pause for pause in rows.pauses(times) if pause > SHORT)
 
     def lost_rows(self):
         """Returns the number of confirmed rows that the primary does not have."""
         primary = self._lab.primary()
-        confirmed = set(self._confirmed)
-        found = self._lab.must(primary, f"timeout 20 {PSQL} app", input="SELECT id FROM ledger")
-        return len(confirmed - set(map(int, found.split())))
+
+        def sql(query):
+            return self._lab.must(primary, f"timeout 20 {PSQL} app", input=query)
+        return len(rows.lost_numbers(sql, "ledger", self._confirmed, column="id"))
 
 
 class DirectLedger(Ledger):

@@ -27,8 +27,8 @@ class Output(NamedTuple):
 class OnCall:
     """Runs commands as user postgres on the host of the incident. `advice` has the printed commands that were not followed yet."""
 
-    def __init__(self, incident, verbose):
-        self.incident, self.verbose = incident, verbose
+    def __init__(self, incident):
+        self.incident = incident
         self.outputs, self.advice, self._done = [], [], []
         self.denials = []  # of what `status` has reported
 
@@ -37,8 +37,7 @@ class OnCall:
         host, line, begin = self.incident.host, shlex.join(command), time.monotonic()
         done = self.incident.lab.run(host, f"cd; COLUMNS=200 timeout --signal INT --kill-after 5 {max(limit, 0.1):.1f} {line}")
         seconds = time.monotonic() - begin
-        if self.verbose:
-            print(f"[{type(self.incident).__name__}] {host}$ {line}\n{done.stdout}({seconds:.1f} s)\n", flush=True)
+        print(f"{host}$ {line}\n{done.stdout}({seconds:.1f} s)\n", flush=True)
         return Output(command[0] if command[0] == "psql" else command[1], done.stdout, seconds), done.returncode
 
     def follow(self, command, limit=20):

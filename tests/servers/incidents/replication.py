@@ -6,8 +6,9 @@ from typing import ClassVar
 from hosts.cluster import PSQL
 from hosts.layout import PASSWORD, POSTGRES_PORT
 from hosts.machines import DOMAIN
-from incident import REPLICAS, Breakdown, parameters
 from lab.waiting import wait_until
+
+from .incident import REPLICAS, Breakdown, parameters
 
 END_WAL_SENDERS = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_replication"
 

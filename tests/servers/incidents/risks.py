@@ -2,10 +2,12 @@
 
 import json
 
+from hosts import faults
 from hosts.layout import PASSWORD, REST_PORT
 from hosts.machines import DB_HOSTS
-from incident import Hazard, parameters
 from lab.waiting import TimedOut, wait_until
+
+from .incident import Hazard, parameters
 
 
 class Warned(Hazard):
@@ -22,7 +24,7 @@ class Warned(Hazard):
         output, code = engineer.run(["patctl", "doctor", "--ssh", "--timeout", "10", "-f", "json", *more], 60)
         return {finding["kind"] for finding in json.loads(output.text)["findings"] if finding["risk"]}, code
 
-    def faults(self, engineer):
+    def findings(self, engineer):
         if self.is_control:
             self.weaken()
             return
@@ -84,8 +86,8 @@ class restart_would_undo_changes(Warned):
         program = self.lab.sql("db2", "SELECT setting || '/postgres' FROM pg_config WHERE name = 'BINDIR'")
         self.lab.must("db2", f"cp {program} /var/log/postgres && mount --bind /var/log/postgres {program}", "root")
 
-    def faults(self, engineer):
-        yield from super().faults(engineer)
+    def findings(self, engineer):
+        yield from super().findings(engineer)
         plan = self.lab.run("admin", f"PGUSER=postgres PGPASSWORD={PASSWORD['postgres']} patctl switchover --dry-run -f pretty")
         if plan.returncode or not all(words in plan.stdout for words in ("will overwrite", "will drop", "other programs")):
             yield f"the plan of a switchover: {plan.stdout}"
@@ -128,10 +130,10 @@ class quorum_is_lost(Hazard):
 
     uses_ssh = True
 
-    def faults(self, engineer):
+    def findings(self, engineer):
         engineer.run(["patctl", "status", "--timeout", "10"])  # doctor needs the known members.
         for host in ("db2", "db3"):
-            self.lab.stop(host, "dcs", "KILL")
+            faults.kill(self.lab, host, "dcs")
         self.wait_answer("db1", "SELECT pg_is_in_recovery()")
         self.wait_running("db1")
         output, _ = engineer.run(["patctl", "doctor", "--ssh", "--timeout", "10", "-f", "pretty"], 60)

@@ -3,8 +3,9 @@
 import contextlib
 
 from hosts.layout import POSTGRES_PORT
-from incident import Breakdown, parameters
 from lab.waiting import wait_until
+
+from .incident import Breakdown, parameters
 
 
 class data_of_another_cluster(Breakdown):

@@ -6,8 +6,9 @@ from typing import ClassVar
 from hosts.machines import ARCHIVE
 from hosts.observer import Session
 from hosts.single_etcd import SingleEtcdLab, SingleEtcdSetup
-from incident import REPLICAS, Breakdown, parameters
 from lab.waiting import wait_until
+
+from .incident import REPLICAS, Breakdown, parameters
 
 
 class leader_in_crash_recovery(Breakdown):

@@ -8,6 +8,13 @@ import tempfile
 from . import processes
 
 
+def ends_of_logs(files, lines):
+    text = []
+    for log in files:
+        text += [f"--- {log}", *log.read_text(errors="replace").splitlines()[-lines:]]
+    return "\n".join(text)
+
+
 class Workspace:
     """A directory of the servers' user. `remove` deletes it, unless LAB_KEEP=1 keeps it with its logs."""
 
@@ -49,11 +56,7 @@ class Workspace:
 
     def logs(self, lines=15):
         """Returns the end of every log, for the message of a failed start."""
-        text = []
-        for log in sorted(self.path.glob("*.log")):
-            tail = log.read_text(errors="replace").splitlines()[-lines:]
-            text.append("\n".join([f"--- {log.name}", *tail]))
-        return "\n".join(text)
+        return ends_of_logs(sorted(self.path.glob("*.log")), lines)
 
     def remove(self):
         if os.environ.get("LAB_KEEP"):

@@ -3,11 +3,12 @@
 import contextlib
 import time
 
-from clients import PYTHON_WRITER, Router, Writer
+from chaos.clients import PYTHON_WRITER, Router, Writer
+from chaos.sources import REGISTRATOR, member_urls, register_members
 from hosts.observer import Threads
 from lab.waiting import TimedOut, wait_until
-from servers import PATIENCE, TTL
-from sources import REGISTRATOR, member_urls, register_members
+
+from .servers import PATIENCE, TTL
 
 SOURCES = {"urls": member_urls("http"), "registrator": REGISTRATOR}
 POOLS = {"cpp": "09_pool {source} {scope} '{login}'", "python": PYTHON_WRITER + " '{login}' {source}", "go": "go-writer '{login}' {source}"}

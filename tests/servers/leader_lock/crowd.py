@@ -3,14 +3,16 @@
 import re
 import time
 
-from all_writers import NO_CACHE, POOLS, Writers
-from clients import Writer
+from chaos.clients import Writer
+from chaos.sources import member_urls
+from chaos.witnesses import LivenessObserver
+from hosts import faults
 from hosts.layout import CA
 from lab.waiting import TimedOut
-from scenarios import Kill, NoFailover, Scenario
-from servers import DEFAULT_TIMING
-from sources import member_urls
-from witnesses import LivenessObserver
+
+from .all_writers import NO_CACHE, POOLS, Writers
+from .scenarios import Kill, NoFailover, Scenario
+from .servers import DEFAULT_TIMING
 
 LANGUAGES = 2 * ["cpp", "python"] + 16 * ["go"]  # The writer in Go needs the least processor time.
 REQUEST_COST = 0.006  # processor seconds of Patroni for GET /patroni with TLS
@@ -87,7 +89,7 @@ class CrowdedKill(Crowded, Kill):
         self.writers.write_with("urls")
 
     def repair(self):
-        self.lab.start(self.primary, "patroni")  # `recover` judges whether it responds.
+        self.fault.repair()  # `recover` judges whether it responds.
 
     def observe(self):
         super().observe()
@@ -113,6 +115,10 @@ class LostDcs(Crowded, NoFailover):
         if not self.is_demoted() and not self.logged(self.primary, "continue to run as a leader because failsafe mode"):
             raise RuntimeError(f"{self.primary} has not entered failsafe mode")
 
+    def repair(self):
+        super().repair()
+        self.servers.wait_for_renewal()
+
     def is_demoted(self):
         return bool(self.logged(self.primary, "[Dd]emoting self"))
 
@@ -133,12 +139,9 @@ class StartWithoutDcs(LostDcs):
         self.writers.multiply_load()
 
     def strike(self):
-        self.lab.stop("admin", "dcs", "KILL")
+        faults.kill(self.lab, "admin", "dcs")
         self.writers.start("urls")
-
-    def repair(self):
-        self.lab.start_dcs()
-        self.servers.wait_for_renewal()
+        return faults.Fault(self.lab.start_dcs)
 
 
 class HungDcs(LostDcs):
@@ -149,15 +152,8 @@ class HungDcs(LostDcs):
         self.writers.write_with("dcs")
 
     def strike(self):
-        self.lab.signal("admin", "dcs", "STOP")
+        return faults.hang(self.lab, "admin", "dcs")
 
     def observe(self):
         super().observe()
         self.expect_no_hold(self.struck_at)
-
-    def repair(self):
-        self.lab.signal("admin", "dcs", "CONT")
-        self.servers.wait_for_renewal()
-
-
-CROWD_SCENARIOS = {"start": [StartWithoutDcs], "kill": [CrowdedKill], "dcs": [HungDcs]}

@@ -2,9 +2,11 @@
 
 from typing import NamedTuple
 
-import budget
-from scenarios import Failover
-from witnesses import requests_to_members
+from chaos import budget
+from chaos.witnesses import requests_to_members
+from lab.rows import lost_rows
+
+from .scenarios import Failover
 
 
 class Figures(NamedTuple):
@@ -38,9 +40,7 @@ def times_of(played, writer, rows):
 
 def figures_of(played, writer, begin, end):
     rows = writer.rows.between(begin, end)
-    leader = played.servers.leader()
-    kept = {table: played.servers.rows_on(leader, table) for table in {row.table for _, row in rows}}
-    lost = [row for _, row in rows if row.number not in kept[row.table]]
+    lost = lost_rows(played.servers.sql_on_leader, [row for _, row in rows])
     return Figures(writer.name, len(rows), len(lost), times_of(played, writer, rows))
 
 

@@ -5,10 +5,10 @@ import http.client
 import json
 import time
 
+from chaos.witnesses import NOBODY
 from hosts.machines import ADDRESS
 from hosts.observer import History, Threads
 from hosts.single_etcd import ETCD_PORT
-from witnesses import NOBODY
 
 INTERVAL = 0.1
 

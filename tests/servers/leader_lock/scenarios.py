@@ -1,13 +1,15 @@
-"""The faults. Each class plays one round."""
+"""The scenarios. Each class plays one round."""
 
 import contextlib
 import itertools
 import time
 
+from hosts import faults
 from hosts.layout import REST_PORT
 from hosts.machines import DB_HOSTS
 from lab.waiting import TimedOut, wait_until
-from servers import LOOP_WAIT, PATIENCE, TTL
+
+from .servers import LOOP_WAIT, PATIENCE, TTL
 
 LONG = 1.5 * TTL  # seconds of a fault that outlasts the leader lock
 # A writer is held if it confirms no row while the primary accepts writes for so many seconds.
@@ -32,14 +34,14 @@ class Scenario:
         self.servers, self.lab, self.writers = servers, servers.lab, writers
         self.primary = servers.leader()
         self.replicas = [host for host in DB_HOSTS if host != self.primary]
-        self.struck_at = self.repaired_at = None
+        self.fault = self.struck_at = self.repaired_at = None
         self.problems = []
 
     def play(self, phase):
         self.prepare()
         self.servers.wait_for_phase(self.primary, phase)
         self.struck_at = time.time()
-        self.strike()
+        self.fault = self.strike()
         self.observe()
         self.repaired_at = time.time()
         self.repair()
@@ -53,13 +55,14 @@ class Scenario:
         pass
 
     def strike(self):
+        """Returns the Fault."""
         raise NotImplementedError
 
     def observe(self):
         raise NotImplementedError
 
     def repair(self):
-        pass
+        self.fault.repair()
 
     def expect_rows(self, since, host, when):
         for writer in self.writers.wait_for_rows(since, 3 * TTL, host):
@@ -86,20 +89,18 @@ class Kill(Failover):
     title = "SIGKILL"
 
     def strike(self):
-        self.lab.stop(self.primary, "patroni", "KILL")
+        return faults.kill(self.lab, self.primary, "patroni")
 
     def repair(self):
-        self.servers.start_patroni(self.primary)
+        super().repair()
+        self.servers.wait_for_patroni(self.primary)
 
 
 class Hang(Failover):
     title = "SIGSTOP"
 
     def strike(self):
-        self.lab.signal(self.primary, "patroni", "STOP")
-
-    def repair(self):
-        self.lab.signal(self.primary, "patroni", "CONT")
+        return faults.hang(self.lab, self.primary, "patroni")
 
 
 class Crash(Kill):
@@ -108,8 +109,7 @@ class Crash(Kill):
     title = "failover"
 
     def strike(self):
-        super().strike()
-        self.lab.signal_postgres(self.primary, "KILL")
+        return faults.kill_member(self.lab, self.primary)
 
 
 class Switchover(Failover):
@@ -119,6 +119,7 @@ class Switchover(Failover):
         status, text = self.lab.request(self.primary, "POST", "/switchover", {"leader": self.primary}, PATIENCE)
         if status != 200:
             raise RuntimeError(f"POST /switchover: {status} {text}")
+        return faults.Fault()
 
 
 # ---- without a failover
@@ -153,9 +154,9 @@ class Restart(NoFailover):
     QUICK = TTL - 3 * LOOP_WAIT
 
     def strike(self):
-        self.lab.stop(self.primary, "patroni", "KILL")
-        time.sleep(1)
-        self.servers.start_patroni(self.primary)
+        faults.kill(self.lab, self.primary, "patroni").repair_after(1)
+        self.servers.wait_for_patroni(self.primary)
+        return faults.Fault()
 
     def observe(self):
         started_at = time.time()
@@ -176,10 +177,11 @@ class Pause(NoFailover):
         self._set_pause(True)
 
     def strike(self):
-        self.lab.stop(self.primary, "patroni")
+        return faults.stop(self.lab, self.primary, "patroni")
 
     def repair(self):
-        self.servers.start_patroni(self.primary)
+        super().repair()
+        self.servers.wait_for_patroni(self.primary)
         self.servers.leader()
         self._set_pause(False)
 
@@ -188,10 +190,7 @@ class Drop(NoFailover):
     title = "a firewall drops packets to the REST API"
 
     def strike(self):
-        self.lab.cut("admin", self.primary, REST_PORT)
-
-    def repair(self):
-        self.lab.heal()
+        return faults.cut(self.lab, "admin", self.primary, REST_PORT)
 
 
 class Reject(NoFailover):
@@ -200,7 +199,7 @@ class Reject(NoFailover):
     title = "a firewall rejects connections to the REST API"
 
     def strike(self):
-        self.lab.cut("admin", self.primary, REST_PORT, verdict="reject with tcp reset")
+        return faults.cut(self.lab, "admin", self.primary, REST_PORT, verdict="reject with tcp reset")
 
     def _has_no_hold(self):
         now = time.time()
@@ -212,9 +211,6 @@ class Reject(NoFailover):
             wait_until("all writers have resumed", self._has_no_hold, PATIENCE, 1)
             return
         self.expect_no_hold(time.time() - TTL)
-
-    def repair(self):
-        self.lab.heal()
 
 
 class Alone(NoFailover):
@@ -230,10 +226,11 @@ class Alone(NoFailover):
         return expired_at if expired_at and writer is self.writers.control else time.time()
 
     def strike(self):
-        self.lab.stop(self.primary, "patroni", "KILL")
+        return faults.kill(self.lab, self.primary, "patroni")
 
     def repair(self):
-        self.servers.start_patroni(self.primary)
+        super().repair()
+        self.servers.wait_for_patroni(self.primary)
         self.servers.leader()
         self.enable_replicas()
 
@@ -247,7 +244,8 @@ class StoppedReplicas(Alone):
 
     def enable_replicas(self):
         for host in self.replicas:
-            self.servers.start_patroni(host)
+            self.lab.start(host, "patroni")
+            self.servers.wait_for_patroni(host)
 
 
 class TaggedReplicas(Alone):
@@ -256,8 +254,7 @@ class TaggedReplicas(Alone):
     def _set_tag(self, value):
         for host in self.replicas:  # Patroni 0.90 cannot reload its file.
             self.lab.write_config(host, {"tags": {"nofailover": value}})
-            self.lab.stop(host, "patroni", "KILL")
-            self.lab.start(host, "patroni")
+            faults.kill(self.lab, host, "patroni").repair()
         self.servers.wait_for_status(self.replicas, f"nofailover is {value}", lambda status: status.get("tags", {}).get("nofailover", False) == value)
 
     def disable_replicas(self):
@@ -265,7 +262,3 @@ class TaggedReplicas(Alone):
 
     def enable_replicas(self):
         self._set_tag(False)
-
-
-SCENARIOS = {"kill": [Kill], "hang": [Hang], "restart": [Restart], "pause": [Pause], "drop": [Drop],
-             "alone": [StoppedReplicas, TaggedReplicas], "reject": [Reject]}

@@ -5,6 +5,7 @@ import json
 import pathlib
 import time
 
+from chaos.witnesses import NOBODY, REQUEST_LOG
 from hosts.layout import merged
 from hosts.machines import DB_HOSTS, PROGRAMS
 from hosts.observer import INTERVAL, PostgresObserver
@@ -13,8 +14,8 @@ from hosts.single_etcd import SingleEtcdLab, SingleEtcdSetup
 from hosts.without_tls import PlainLab, PlainSetup
 from lab import parts
 from lab.waiting import TimedOut, wait_until
-from leader_lock import LockObserver
-from witnesses import NOBODY, REQUEST_LOG
+
+from .lock_observer import LockObserver
 
 TTL, LOOP_WAIT = 20, 4  # Current versions of Patroni accept no shorter ttl.
 PATIENCE = 6 * TTL  # seconds until an event that must happen
@@ -99,16 +100,15 @@ class Servers(contextlib.ExitStack):
             return all(holds(json.loads(self.lab.request(host, "GET", "/patroni")[1])) for host in hosts)
         wait_until(f"{', '.join(hosts)}: {what}", is_reported, PATIENCE, 0.2)
 
-    def start_patroni(self, host):
-        self.lab.start(host, "patroni")
+    def wait_for_patroni(self, host):
         self.wait_for_status([host], "Patroni responds", bool)
 
     def writable_seconds(self, begin, end):
         """Returns for how long the test itself could commit rows in this time."""
         return INTERVAL * len(self.postgres.commits(begin, end))
 
-    def rows_on(self, host, table):
-        return {int(number) for number in self.lab.sql(host, f"SELECT n FROM {table}", "app").split()}
+    def sql_on_leader(self, query):
+        return self.lab.sql(self.leader(), query, "app")
 
     def wait_healthy(self):
         """Returns when both replicas follow the leader. Rebuilds a replica that has diverged, because Patroni 0.90 rewinds none."""

@@ -16,7 +16,8 @@ from patroni.config import Config
 from patroni.dcs import Cluster, ClusterConfig, Status, SyncState
 from patroni.postgresql.rewind import Rewind
 from patroni.utils import parse_bool, parse_int
-from shared import VERSION, patctl
+
+from .shared import VERSION, patctl
 
 logging.disable(logging.CRITICAL)
 

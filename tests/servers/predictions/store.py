@@ -8,6 +8,7 @@ import contextlib
 import json
 import os
 import pathlib
+import shutil
 import signal
 import subprocess
 import tempfile
@@ -17,11 +18,13 @@ import typing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from click.testing import CliRunner
-from lab import parts
+from lab import parts, processes
 from patroni.ctl import ctl
-from shared import from64
 
-DIRECTORY = pathlib.Path(tempfile.mkdtemp(prefix="oracle-"))
+from .shared import from64
+
+DIRECTORY = pathlib.Path(tempfile.mkdtemp(prefix="predictions-"))
+processes.at_end(lambda: shutil.rmtree(DIRECTORY))
 (DIRECTORY / "patronictl").symlink_to(parts.patctl())
 FILE = DIRECTORY / "patroni.yml"
 ENVIRONMENT = {"PATH": os.environ["PATH"], "HOME": str(DIRECTORY)}

@@ -21,8 +21,9 @@ from patroni.dcs import (
     TimelineHistory,
 )
 from patroni.ha import Ha
-from shared import VERSION, patctl
-from takeover import END, MEMBERS, NAMES, STATUS, make_config, make_member, statuses
+
+from .shared import VERSION, patctl
+from .takeover import END, MEMBERS, NAMES, STATUS, make_config, make_member, statuses
 
 
 def rejection(names, config, responses, keys, sync, candidate, timeline):

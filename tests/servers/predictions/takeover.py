@@ -24,7 +24,8 @@ from patroni.dcs import (
 )
 from patroni.ha import Ha, _MemberStatus
 from patroni.tags import Tags
-from shared import VERSION, patctl
+
+from .shared import VERSION, patctl
 
 logging.disable(logging.CRITICAL)
 

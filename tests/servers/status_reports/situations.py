@@ -3,6 +3,7 @@
 import contextlib
 import time
 
+from hosts import faults
 from hosts.single_etcd import ETCD_PORT
 from hosts.standby import SOURCE
 from lab.waiting import wait_until
@@ -35,22 +36,6 @@ def switch_over(testbed):
     return leader
 
 
-def lose_power(lab, hosts, seconds):
-    for host in hosts:
-        lab.power_off(host)
-    time.sleep(seconds)
-    for host in hosts:
-        lab.power_on(host)
-
-
-def kill_primary(lab, seconds):
-    leader = lab.primary()
-    lab.stop(leader, "patroni", "KILL")
-    lab.signal_postgres(leader, "KILL")
-    time.sleep(seconds)
-    lab.start(leader, "patroni")
-
-
 @contextlib.contextmanager
 def paused(testbed):
     testbed.patch(pause=True)
@@ -60,16 +45,10 @@ def paused(testbed):
     testbed.patch(pause=None)
 
 
-def freeze_dcs(lab, seconds):
-    lab.signal("admin", "dcs", "STOP")
-    time.sleep(seconds)
-    lab.signal("admin", "dcs", "CONT")
-
-
 @situation()
 def replica_crashes(testbed):
     """The first situation, so this replica was never the leader."""
-    lose_power(testbed.lab, testbed.lab.replicas()[:1], 45)
+    faults.lose_power(testbed.lab, testbed.lab.replicas()[0]).repair_after(45)
 
 
 @situation()
@@ -83,7 +62,7 @@ def host_is_patched(testbed):
     """The leader is switched over, shut down, and restarted later."""
     leader = switch_over(testbed)
     testbed.lab.stop(leader, "patroni")
-    lose_power(testbed.lab, [leader], testbed.long)
+    faults.lose_power(testbed.lab, leader).repair_after(testbed.downtime)
 
 
 @situation()
@@ -96,13 +75,13 @@ def patroni_hangs(testbed):
 @situation()
 def primary_crashes(testbed):
     """Its host loses power, so connections time out."""
-    lose_power(testbed.lab, [testbed.lab.primary()], 50)
+    faults.lose_power(testbed.lab, testbed.lab.primary()).repair_after(50)
 
 
 @situation()
 def primary_is_killed(testbed):
     """Its host continues, so connections are refused."""
-    kill_primary(testbed.lab, 50)
+    faults.kill_member(testbed.lab, testbed.lab.primary()).repair_after(50)
 
 
 @situation()
@@ -110,22 +89,20 @@ def machine_hangs(testbed):
     """All processes of the primary are stopped. Its ports accept connections and do not respond."""
     lab = testbed.lab
     leader = lab.primary()
-    with testbed.hung_patroni(leader):
-        lab.signal_postgres(leader, "STOP")
+    with testbed.hung_patroni(leader), faults.hang_postgres(lab, leader):
         time.sleep(50)
-        lab.signal_postgres(leader, "CONT")
 
 
 @situation()
 def dcs_hangs(testbed):
-    freeze_dcs(testbed.lab, 50)
+    faults.hang(testbed.lab, "admin", "dcs").repair_after(50)
 
 
 @situation(since="3.0")
 def dcs_hangs_in_failsafe_mode(testbed):
     testbed.patch(failsafe_mode=True)
     time.sleep(5)
-    freeze_dcs(testbed.lab, 50)
+    faults.hang(testbed.lab, "admin", "dcs").repair_after(50)
     time.sleep(5)
     testbed.patch(failsafe_mode=None)
 
@@ -133,22 +110,20 @@ def dcs_hangs_in_failsafe_mode(testbed):
 @situation(since="2.0")  # Patroni 0.90 does not demote while its packets are dropped, so the primary has no leader lock.
 def primary_loses_the_dcs(testbed):
     lab = testbed.lab
-    lab.cut(lab.primary(), "admin", ETCD_PORT)
-    time.sleep(50)
-    lab.heal()
+    faults.cut(lab, lab.primary(), "admin", ETCD_PORT).repair_after(50)
 
 
 @situation()
 def primary_crashes_while_paused(testbed):
     """The replicas report that they are streaming until `wal_receiver_timeout`, because no packet ends their connections."""
     with paused(testbed):
-        lose_power(testbed.lab, [testbed.lab.primary()], 45)
+        faults.lose_power(testbed.lab, testbed.lab.primary()).repair_after(45)
 
 
 @situation(since="1.1")
 def primary_is_killed_while_paused(testbed):
     with paused(testbed):
-        kill_primary(testbed.lab, 45)
+        faults.kill_member(testbed.lab, testbed.lab.primary()).repair_after(45)
 
 
 @situation()
@@ -156,14 +131,11 @@ def patroni_stops_while_paused(testbed):
     """PostgreSQL continues and accepts writes, as intended in maintenance mode."""
     lab = testbed.lab
     with paused(testbed):
-        leader = lab.primary()
-        lab.stop(leader, "patroni")
-        time.sleep(45)
-        lab.start(leader, "patroni")
+        faults.stop(lab, lab.primary(), "patroni").repair_after(45)
 
 
 def crash_two_of_three(lab):
-    lose_power(lab, [lab.primary(), lab.replicas()[0]], 45)
+    faults.lose_power(lab, lab.primary(), lab.replicas()[0]).repair_after(45)
 
 
 @situation()

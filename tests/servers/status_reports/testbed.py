@@ -5,14 +5,16 @@ import contextlib
 import re
 import time
 
+from hosts import faults
 from hosts.cluster import programs_in
 from hosts.old_patroni import OldLab, OldSetup
 from hosts.single_etcd import SingleEtcdLab, SingleEtcdSetup
 from hosts.standby import StandbyLab, StandbySetup
 from lab import parts
 from lab.waiting import TimedOut, wait_until
-from reports import Reports
-from timeline import IDLE, LEADING, STREAMING, OldTimeline, StandbyTimeline, Timeline
+
+from .reports import Reports
+from .timeline import IDLE, LEADING, STREAMING, OldTimeline, StandbyTimeline, Timeline
 
 TTL, LOOP_WAIT = 20, 1
 # The default interval between connection attempts costs 5 s when a replication slot is late.
@@ -38,9 +40,9 @@ class Testbed(contextlib.ExitStack):
     The DCS is on admin, so that it survives the loss of two members. Everything ends with the context.
     """
 
-    def __init__(self, folder, version, postgres, is_standby_cluster=False, long=40):
+    def __init__(self, folder, version, postgres, is_standby_cluster, downtime):
         super().__init__()
-        self.long = long
+        self.downtime = downtime
         self.is_old = version == parts.OLD
         if self.is_old:
             self.lab, self._timeline = OldLab(folder, OldSetup(dynamic=OLD_DYNAMIC)), OldTimeline
@@ -74,9 +76,8 @@ class Testbed(contextlib.ExitStack):
     def hung_patroni(self, leader):
         """Within the context its Patroni is stopped, and the programs do not use its URL."""
         self.hung, self.lock_expiry = leader, (time.time() + TTL - LOOP_WAIT - 1, time.time() + ALERT)
-        self.lab.signal(leader, "patroni", "STOP")
-        yield
-        self.lab.signal(leader, "patroni", "CONT")
+        with faults.hang(self.lab, leader, "patroni"):
+            yield
         self.hung = None
 
     def patch(self, **settings):

@@ -6,6 +6,7 @@ import secrets
 import shlex
 import shutil
 
+from lab import rows
 from lab.waiting import wait_until
 
 from .machines import ADDRESS, DATABASES, NETWORK, PATH, Machines, call
@@ -75,6 +76,7 @@ class Lab(Machines):
         self.wait_healthy()
         self.sql(self.primary(), "create user app password 'app'; create table rows(id bigint primary key); grant all on rows to app")
         self.write("admin", "/usr/local/bin/writer", (pathlib.Path(__file__).parent / "writer.py").read_text(), 0o755)
+        self.write("admin", "/usr/local/bin/rows.py", pathlib.Path(rows.__file__).read_text())
 
     def install(self, programs):
         """Copies the programs, and the libraries that a build for development needs."""
@@ -92,6 +94,9 @@ class Lab(Machines):
     def sql(self, host, statement):
         ended = self.run(host, f"/usr/lib/postgresql/15/bin/psql -XAtc {shlex.quote(statement)}", "postgres")
         return ended.stdout.strip() if ended.returncode == 0 else None
+
+    def logs(self):
+        return "".join(f"--- {host}\n" + self.run(host, f"journalctl -n 30 -u {UNIT}").stdout for host in filter(self.init, DATABASES))
 
     def primary(self):
         return next((host for host in DATABASES if self.init(host) and self.sql(host, "select pg_is_in_recovery()") == "f"), None)

@@ -15,15 +15,15 @@ HOST_COMMANDS = (r"systemctl start patroni@", r"systemctl reload patroni@", r"sy
 
 
 class OnCall:
-    def __init__(self, lab, verbose):
-        self.lab, self.verbose = lab, verbose
+    def __init__(self, lab):
+        self.lab = lab
+        self.has_recovered = True  # The cluster, after the last incident.
         self.recording = None  # The file for the present incident.
         self.commands = []  # Those that have worked on a host.
 
     def run(self, host, command, user="ben"):
         ended = self.lab.run(host, command, user)
-        if self.verbose:
-            print(f"{user}@{host}$ {command}\n{ended.stdout}", flush=True)
+        print(f"{user}@{host}$ {command}\n{ended.stdout}", flush=True)
         return ended
 
     def patctl(self, words):
@@ -32,9 +32,7 @@ class OnCall:
     def doctor(self, access="--sudo"):
         """Returns the report. Each patctl command in it only shows something, so it is run too."""
         words = f"doctor {SCOPE} --ssh {access}"
-        if self.verbose:
-            self.patctl(f"{words} -f pretty")
-        report = json.loads(self.lab.run("admin", f"patctl {words} -f json", "ben").stdout)
+        report = json.loads(self.patctl(f"{words} -f json").stdout)
         for command in {finding["command"] for finding in report["findings"] if (finding["command"] or "").startswith("patctl ")}:
             ended = self.lab.run("admin", command, "ben")
             assert ended.returncode not in (2, 126, 127), f"{command}: {ended.stdout}"

@@ -1,15 +1,57 @@
-"""Failures of a host. The printed command must repair each one. `dba.record` keeps the reads for the unit tests."""
+"""doctor on hosts with systemd and sudo. `dba.record` keeps the reads for the unit tests."""
 
 import contextlib
 import json
+import os
 import re
+import shutil
 
+import pytest
+from hosts.cluster import programs_in
+from lab import parts, processes
 from lab.waiting import wait_until
 
-from .cluster import CONFIG_FILE, DATA, SCOPE, UNIT
+from .cluster import CONFIG_FILE, DATA, SCOPE, UNIT, Lab
 from .machines import ADDRESS, DATABASES
+from .on_call import OnCall
 
 HBA_FILE = "/etc/postgresql/15/main/pg_hba.conf"
+
+
+@pytest.fixture(scope="module")
+def lab(options):
+    """The lab that is up, or else a new one. Without --patroni it has Debian's."""
+    if os.geteuid() != 0 or not shutil.which("systemd-nspawn"):
+        pytest.skip("needs root and systemd-nspawn (scripts/install-dependencies full installs it)")
+    hosts = Lab(options.systemd_dir)
+    if (hosts.folder / "state.json").exists():
+        hosts.install(programs_in())
+        yield hosts
+        return
+    processes.at_end(hosts.down)  # These hosts would outlive the process.
+    try:
+        hosts.up(programs_in(), options.patroni and parts.venv(options.patroni))
+        yield hosts
+    finally:
+        hosts.down()
+
+
+@pytest.fixture(scope="module")
+def on_call(lab):
+    return OnCall(lab)
+
+
+@pytest.fixture
+def dba(on_call, options, request):
+    """The cluster must be healthy before and after each test."""
+    if not on_call.has_recovered:
+        pytest.fail("the cluster has not recovered from an earlier test")
+    on_call.recording = options.save and options.save / f"{request.node.name.removeprefix('test_')}.json"
+    on_call.has_recovered = False
+    on_call.settle()
+    yield on_call
+    on_call.settle()
+    on_call.has_recovered = True
 
 
 def wait_for_problem(dba, kind):
@@ -28,7 +70,92 @@ def cut(lab, host, rule):
         lab.run(host, "nft delete table inet cut")
 
 
-def stopped_unit(lab, dba):
+# ---- ways to the hosts, and what a healthy cluster must show
+
+
+def test_personal_account(lab, dba):
+    """Without --sudo, doctor suggests it. With it, everything is examined."""
+    remedies = {part["member"]: part["remedy"] for part in dba.doctor(access="")["not_examined"]}
+    assert all("--sudo" in remedies[host] for host in DATABASES), remedies
+    report = dba.doctor()
+    assert report["healthy"] and not report["not_examined"], report
+
+
+def test_sudo_with_password(lab, dba):
+    """anna is asked once for all hosts, and no log or command line has her password."""
+    typed = """(until grep -qs 'Password for sudo' typescript; do sleep 0.2; done; cat password; until [ -e ended ]; do sleep 0.2; done) | script -qfc"""
+    text = dba.run("admin", f"rm -f typescript ended; {typed} 'patctl doctor --ssh --sudo --timeout 10; touch ended' typescript", "anna").stdout
+    password = lab.file("admin", "/home/anna/password").read_text().strip()
+    assert text.count("Password for sudo") == 1 and "Not examined" not in text and password not in text, text
+    for host in DATABASES:
+        journal = lab.run(host, "journalctl -t sudo").stdout
+        assert "anna" in journal and password not in journal and "authentication failure" not in journal, journal
+
+
+def test_least_rights(lab, dba):
+    """The rights of the manual suffice: a shell of postgres, who may read the journal."""
+    unread = dba.doctor("--sudo-user postgres")["not_examined"]
+    assert len(unread) == len(DATABASES) and all("systemd-journal" in part["remedy"] for part in unread), unread
+    try:
+        for host in DATABASES:
+            lab.run(host, "echo 'ben ALL=(postgres) NOPASSWD: NOLOG_INPUT: NOLOG_OUTPUT: /bin/sh' >/etc/sudoers.d/ben; gpasswd -d ben sudo; gpasswd -a postgres systemd-journal", check=True)
+        unread = dba.doctor("--sudo-user postgres")["not_examined"]
+        assert not unread, unread
+        lab.run("db2", f"chmod 755 {DATA}", check=True)
+        dba.follow("db2", dba.finding("db2", "data_permissions", "--sudo-user postgres")["command"])
+    finally:
+        for host in DATABASES:
+            lab.run(host, "echo 'ben ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/ben; gpasswd -a ben sudo; gpasswd -d postgres systemd-journal")
+
+
+def test_sudo_on_a_member(lab, dba):
+    """On a database host, sudo patctl needs no ssh."""
+    text = dba.run("db2", f"sudo patctl doctor -c /etc/patroni/{SCOPE}.yml --timeout 10 -f json").stdout
+    assert not [part for part in json.loads(text)["not_examined"] if part["member"] == "db2"], text
+
+
+def test_unreadable_journal(lab, dba):
+    """postmortem lists the journal that postgres may not read."""
+    lab.allow_login("postgres")
+    unread = json.loads(dba.patctl("postmortem --ssh -f json 2>/dev/null").stdout)["not_read"]
+    assert sum("journal" in str(part) for part in unread) == len(DATABASES), unread
+
+
+def test_other_cluster_on_the_host(lab, dba):
+    """The errors of another unit are no evidence."""
+    replica = dba.settle()[1][0]
+    lab.run(replica, f"systemctl stop {UNIT}", check=True)
+    lab.write(replica, "/etc/patroni/15-billing.yml", "scope: billing\nname: other\n")
+    lab.run(replica, "systemctl start --wait patroni@15-billing")  # It has no DCS.
+    assert "PatroniFatalException" in lab.run(replica, "journalctl -u patroni@15-billing").stdout
+    try:
+        assert "PatroniFatalException" not in json.dumps(dba.doctor())
+    finally:
+        lab.run(replica, f"rm /etc/patroni/15-billing.yml; systemctl start {UNIT}")
+
+
+def test_wait_for_streaming(lab, dba):
+    """A step of "Patch a host"."""
+    ended = dba.patctl(f"wait {SCOPE} --for member={dba.settle()[1][0]}:streaming --timeout 60")
+    assert ended.returncode == 0, ended.stdout
+
+
+def test_router_as_a_service(lab, dba):
+    """Its status needs sudo, and no second router."""
+    lab.run("admin", f"systemd-run -u patroni-router -p DynamicUser=yes -p RuntimeDirectory=patroni-router patroni-router $PATCTL_SOURCE {SCOPE}", check=True)
+    try:
+        wait_until("the router", lambda: lab.run("admin", "patroni-router status").returncode == 0)
+        text = dba.run("admin", "patroni-router status").stdout
+        assert "sudo" in text and "Start the router" not in text, text
+        assert dba.run("admin", "sudo patroni-router status").returncode == 0
+    finally:
+        lab.run("admin", "systemctl stop patroni-router")
+
+
+# ---- failures of a host. The printed command must repair each one
+
+
+def test_stopped_unit(lab, dba):
     """The advised commands show the log of this Patroni, and start it."""
     replica = dba.settle()[1][0]
     lab.run(replica, f"systemctl stop {UNIT}", check=True)
@@ -38,7 +165,7 @@ def stopped_unit(lab, dba):
     dba.follow(replica, finding["command"])
 
 
-def killed_leader(lab, dba):
+def test_killed_leader(lab, dba):
     """Its PostgreSQL stays a primary after the failover."""
     leader, replicas = dba.settle()
     lab.run(leader, f"systemctl kill --kill-who=main -s KILL {UNIT}", check=True)
@@ -52,7 +179,7 @@ def killed_leader(lab, dba):
     dba.follow(leader, dba.finding(leader, "has no running Patroni")["command"])
 
 
-def stop_timeout(lab, dba):
+def test_stop_timeout(lab, dba):
     """A shutdown hangs, so systemd kills Patroni. A server that refuses everyone is no split brain."""
     leader, replicas = dba.settle()
     checkpointer = lab.sql(leader, "select pid from pg_stat_activity where backend_type = 'checkpointer'")
@@ -71,7 +198,7 @@ def stop_timeout(lab, dba):
     dba.follow(leader, dba.finding(leader, "has no running Patroni")["command"])
 
 
-def reboot_without_patroni(lab, dba):
+def test_reboot_without_patroni(lab, dba):
     """The unit is not enabled, and the journal is in memory. Only syslog has the earlier lines."""
     replica = dba.settle()[1][0]
     lab.write(replica, "/etc/systemd/journald.conf.d/memory.conf", "[Journal]\nStorage=volatile\n")
@@ -83,7 +210,7 @@ def reboot_without_patroni(lab, dba):
     lab.run(replica, f"systemctl enable {UNIT}", check=True)
 
 
-def disconnected_replica(lab, dba):
+def test_disconnected_replica(lab, dba):
     """Patroni 3.0.2 does not tell it. The quoted time has the zone of that host."""
     leader, (_, replica) = dba.settle()
     with cut(lab, leader, f"ip saddr {ADDRESS[replica]} tcp dport 5432 reject with tcp reset"):
@@ -94,7 +221,7 @@ def disconnected_replica(lab, dba):
         dba.record()
 
 
-def silent_connection(lab, dba):
+def test_silent_connection(lab, dba):
     """The packets to a replica are dropped while the primary writes. Both ends report streaming."""
     leader, (_, replica) = dba.settle()
     lab.sql(leader, "insert into rows select coalesce(max(id), 0) + 1 from rows")
@@ -103,7 +230,7 @@ def silent_connection(lab, dba):
         dba.finding(replica, "receives no WAL")
 
 
-def lost_dcs(lab, dba):
+def test_lost_dcs(lab, dba):
     """Each fact is said once, in a line that can be read."""
     dba.settle()
     try:
@@ -118,7 +245,7 @@ def lost_dcs(lab, dba):
             lab.run(host, "systemctl start --no-block etcd")
 
 
-def exposed_data(lab, dba):
+def test_exposed_data(lab, dba):
     """The command fits each account."""
     replica = dba.settle()[1][0]
     for user, access in (("ben", "--sudo"), ("root", ""), ("postgres", "")):
@@ -129,7 +256,7 @@ def exposed_data(lab, dba):
         assert lab.run(replica, f"stat -c %a {DATA}").stdout.strip() == "700"
 
 
-def paused_replay(lab, dba):
+def test_paused_replay(lab, dba):
     """The superuser of Debian can log in only on its host."""
     replica = dba.settle()[1][0]
     assert dba.patctl(f"pause {SCOPE} --yes").returncode == 0  # Otherwise Patroni resumes the replay in its next HA loop.
@@ -143,7 +270,7 @@ def paused_replay(lab, dba):
         dba.patctl(f"resume {SCOPE} --yes")
 
 
-def locked_out_patroni(lab, dba):
+def test_locked_out_patroni(lab, dba):
     """pg_hba.conf refuses Patroni itself."""
     replica = dba.settle()[1][0]
     lab.run(replica, f"sed -i '1i local all postgres reject' {HBA_FILE}", check=True)
@@ -154,7 +281,7 @@ def locked_out_patroni(lab, dba):
     dba.follow(replica, finding["command"])
 
 
-def shared_address(lab, dba):
+def test_shared_address(lab, dba):
     """A copied file has the address of another member."""
     one, other = dba.settle()[1]
     lab.run(other, f"sed -i 's/{ADDRESS[other]}:5432/{ADDRESS[one]}:5432/' {CONFIG_FILE}; systemctl reload {UNIT}", check=True)
@@ -164,7 +291,7 @@ def shared_address(lab, dba):
     dba.follow(other, finding["command"])
 
 
-def suspended_process(lab, dba):
+def test_suspended_process(lab, dba):
     """SIGSTOP leaves the unit active, so a start would do nothing."""
     replica = dba.settle()[1][0]
     for search in (f"systemctl show -p MainPID --value {UNIT}", "pgrep -f '^postgres: .*checkpointer'"):
@@ -176,7 +303,7 @@ def suspended_process(lab, dba):
             lab.run(replica, f"kill -CONT {pid}")
 
 
-def postgresql_service(lab, dba):
+def test_postgresql_service(lab, dba):
     """systemd would start PostgreSQL beside Patroni."""
     replica = dba.settle()[1][0]
     lab.run(replica, "systemctl enable postgresql@15-main", check=True)
@@ -184,7 +311,7 @@ def postgresql_service(lab, dba):
     assert "postgresql_service" not in json.dumps(dba.doctor())
 
 
-def refused_application(lab, dba):
+def test_refused_application(lab, dba):
     """Its line is in bootstrap.pg_hba, where it has no effect."""
     leader = dba.settle()[0]
     lab.run(leader, f"sed -i 's/^bootstrap:/&\\n  pg_hba: [host all app 127.0.0.2\\/32 md5]/' {CONFIG_FILE}", check=True)
@@ -196,3 +323,11 @@ def refused_application(lab, dba):
     finally:
         lab.run(leader, f"sed -i '/^  pg_hba: \\[/d' {CONFIG_FILE}")
         lab.sql(leader, "select pg_reload_conf()")
+
+
+def test_every_command(on_call, request):
+    """The tests above have run each kind of command."""
+    selected = {item.name for item in request.session.items if item.module is request.module}
+    if selected != {name for name in globals() if name.startswith("test_")}:
+        pytest.skip("needs all other tests of its module")
+    assert not on_call.unused_commands(), "these were never printed"

@@ -7,6 +7,7 @@ import sys
 import time
 
 import psycopg2
+from rows import lost_numbers
 
 NOTES = "/var/tmp/confirmed"
 ANY = "host=db1,db2,db3 target_session_attrs=read-write"
@@ -34,11 +35,14 @@ def report(seconds="1e9"):
     since = time.time() - float(seconds)
     rows = rows[max(0, sum(at < since for _, at in rows) - 1):]   # With the last one before.
     cursor = psycopg2.connect(ANY + LOGIN).cursor()
-    cursor.execute("select id from rows")
-    kept = {row for row, in cursor}
+
+    def sql(query):
+        cursor.execute(query)
+        return "\n".join(str(value) for value, in cursor)
+    lost = lost_numbers(sql, "rows", [row for row, _ in rows], column="id")
     times = [at for _, at in rows] + [time.time()]
     gaps = [[time.strftime("%T", time.gmtime(a)), round(b - a, 1)] for a, b in itertools.pairwise(times) if b - a > 1.5]
-    print(json.dumps({"confirmed": len(rows), "lost": sum(row not in kept for row, _ in rows), "gaps": gaps}))
+    print(json.dumps({"confirmed": len(rows), "lost": len(lost), "gaps": gaps}))
 
 
 {"run": run, "report": report}[sys.argv[1]](*sys.argv[2:])

@@ -15,7 +15,7 @@ def login(user):
 
 
 class CheckedLab(Lab):
-    last = None  # the last status, for the message of a failure
+    last = None  # the last status
 
     def status(self, options="--test-write", user="monitor"):
         """Returns the cluster of a first run, with its exit code as `code`, and the `kinds` of its problems."""
@@ -23,6 +23,7 @@ class CheckedLab(Lab):
         cluster = next(iter(json.loads(done.stdout)["clusters"]), {"problems": []})
         cluster.pop("members", None)
         self.last = cluster | {"code": done.returncode, "kinds": {problem["kind"] for problem in cluster["problems"]}}
+        print(f"status {options} as {user}: {self.last}")
         return self.last
 
     def expect(self, kind, code, options="--test-write", user="monitor"):

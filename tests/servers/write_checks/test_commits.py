@@ -4,8 +4,12 @@ import itertools
 import random
 import threading
 
+import pytest
+from hosts import faults
 from hosts.observer import Session
 from lab.waiting import wait_until
+
+from .checked_lab import CheckedLab
 
 NAMES = ("db2", "DB3", "db2, db3", "*", "FIRST 2 (db3, db2)", "ANY 1 (db2, db3)", "ANY 2 (db1, db2, db3)", "ANY 2 (db2, other)")
 SETTINGS = [{"postgresql": {"parameters": {"synchronous_standby_names": names}}} for names in NAMES]
@@ -15,6 +19,11 @@ NO_SETTING = {"synchronous_mode": None, "synchronous_mode_strict": None, "synchr
               "postgresql": {"parameters": {"synchronous_standby_names": None}}}
 STANDBYS = ("db2", "db3")
 STATES = [states for states in itertools.product(("working", "stalled", "absent"), repeat=2) if states != ("working", "working")]
+
+
+@pytest.fixture
+def lab(current_lab, lab_setup):
+    return current_lab.use(CheckedLab.running, lab_setup)
 
 
 def commits():
@@ -44,14 +53,20 @@ def wait_for_patroni(lab):
 def set_state(lab, host, state, repair):
     if state == "stalled":
         pid = lab.sql(host, "SELECT pid FROM pg_stat_wal_receiver")
-        repair(lab.run, host, f"kill -CONT {pid}")
-        lab.must(host, f"kill -STOP {pid}")
+        repair(faults.hang_process(lab, host, pid).repair)
     elif state == "absent":
-        repair(lab.start, host, "patroni")
-        lab.stop(host, "patroni")
+        repair(faults.stop(lab, host, "patroni").repair)
 
 
-def compare(lab, setting, states):
+def cases():
+    states = STATES * 2
+    random.Random(1).shuffle(states)
+    return [pytest.param(setting, pair, id="-".join([str(number), *pair])) for number, (setting, pair) in enumerate(zip(SETTINGS, states))]
+
+
+@pytest.mark.parametrize("setting, states", cases())
+def test_generated_standbys(lab, setting, states):
+    lab.configure({"loop_wait": 1})
     absent = [host for host, state in zip(STANDBYS, states) if state == "absent"]
     with lab.fault() as repair:
         repair(lab.configure, NO_SETTING)
@@ -67,14 +82,3 @@ def compare(lab, setting, states):
         print(f"        {setting} {states}: {'confirmed' if is_open else 'blocked'}", flush=True)
         assert (status["accepts_writes"], status["code"] == 2) == (is_open, not is_open)
         assert not plan or ("all commits" in plan.stdout) != is_open, plan.stdout
-
-
-def generated_standbys(lab):
-    lab.configure({"loop_wait": 1})
-    states = STATES * 2
-    random.Random(1).shuffle(states)
-    for setting, pair in zip(SETTINGS, states):
-        compare(lab, setting, pair)
-
-
-CASES = [generated_standbys]

@@ -2,15 +2,23 @@
 
 import time
 
-from checked_lab import WAITING_TESTS, login
+import pytest
+from hosts import faults
 from hosts.layout import CA, POSTGRES_PORT, REST_PORT
 from hosts.observer import Session
 from lab.waiting import wait_until
 
+from .checked_lab import WAITING_TESTS, CheckedLab, login
+
 WRITE = "SELECT pg_logical_emit_message(true, 'test', '')"
 
 
-def idle(lab):
+@pytest.fixture
+def lab(current_lab, lab_setup):
+    return current_lab.use(CheckedLab.running, lab_setup)
+
+
+def test_idle(lab):
     lab.wait_ok()
     for options, evidence in (("", "patroni"), ("--sql", "login"), ("--test-write", "test_write")):
         status = lab.status(options + " --timeout 30")
@@ -20,7 +28,7 @@ def idle(lab):
     lab.expect("sql_unread", 3, user="stranger")
 
 
-def logical_consumer(lab):
+def test_logical_consumer(lab):
     primary = lab.primary()
     with lab.fault() as repair:
         repair(lab.configure, {"slots": None})
@@ -31,7 +39,7 @@ def logical_consumer(lab):
         assert {change.split()[0] for change in changes.splitlines()} == {"BEGIN", "COMMIT"}, changes
 
 
-def under_pgbench(lab):
+def test_under_pgbench(lab):
     primary = lab.primary()
     lab.must(primary, "pgbench -h /run/postgresql -iq app 2>&1")
     with lab.fault() as repair:
@@ -41,7 +49,7 @@ def under_pgbench(lab):
             assert lab.status("--test-write --timeout 30")["code"] == 0
 
 
-def batch_with_a_synchronous_standby(lab):
+def test_batch_with_a_synchronous_standby(lab):
     batch = "DO $$ BEGIN FOR i IN 1..1000000 LOOP PERFORM pg_logical_emit_message(true, i::text, i::text); COMMIT; END LOOP; END $$"
     with lab.fault() as repair:
         repair(lab.configure, {"synchronous_mode": None})
@@ -53,7 +61,7 @@ def batch_with_a_synchronous_standby(lab):
             assert "writes_wait" not in lab.status("--test-write --timeout 30")["kinds"]
 
 
-def firewall(lab):
+def test_firewall(lab):
     with lab.fault() as repair:
         repair(lab.heal)
         lab.cut("admin", lab.primary(), POSTGRES_PORT)
@@ -61,7 +69,7 @@ def firewall(lab):
         lab.expect("sql_unread", 3)
 
 
-def read_only_in_the_dynamic_configuration(lab):
+def test_read_only_in_the_dynamic_configuration(lab):
     with lab.fault() as repair:
         repair(lab.configure, {"postgresql": {"parameters": {"default_transaction_read_only": None}}})
         lab.configure({"postgresql": {"parameters": {"default_transaction_read_only": "on"}}})
@@ -70,14 +78,14 @@ def read_only_in_the_dynamic_configuration(lab):
         lab.expect("read_only", 2)
 
 
-def read_only_by_alter_system(lab):
+def test_read_only_by_alter_system(lab):
     with lab.fault() as repair:
         lab.alter_system(lab.primary(), "default_transaction_read_only", "on", repair)
         assert not lab.expect("read_only", 2, user="app")["accepts_writes"]
         assert "is read-only" in lab.run("admin", f"{login('app')} patctl status --sql -f tsv 2>&1").stdout
 
 
-def read_only_database_with_a_kept_connection(lab):
+def test_read_only_database_with_a_kept_connection(lab):
     with lab.fault() as repair:
         lab.start_console(repair)
         repair(lab.sql, lab.primary(), "ALTER DATABASE postgres RESET ALL", "app")
@@ -85,26 +93,25 @@ def read_only_database_with_a_kept_connection(lab):
         wait_until("the problem", lambda: '"read_only"' in lab.from_console(), 60, 0.5)
 
 
-def read_only_role(lab):
+def test_read_only_role(lab):
     with lab.fault() as repair:
         repair(lab.sql, lab.primary(), "ALTER ROLE monitor RESET ALL")
         lab.sql(lab.primary(), "ALTER ROLE monitor SET default_transaction_read_only = on")
         assert (lab.status("--test-write --timeout 30")["code"], lab.last["unchecked"]) == (0, ["read_only"])
 
 
-def suspended_postmaster(lab):
+def test_suspended_postmaster(lab):
     primary = lab.primary()
     pid = lab.must(primary, f"head -1 {lab.setup.data_dir}/postmaster.pid")
     with lab.fault() as repair:
         lab.start_console(repair)
-        repair(lab.must, primary, f"kill -CONT {pid}")
-        lab.must(primary, f"kill -STOP {pid}")
+        repair(faults.hang_process(lab, primary, pid).repair)
         lab.expect("connections_hang", 2, "")
         lab.expect("connections_hang", 2)
         wait_until("the same in repeated polls", lambda: '"connections_hang"' in lab.from_console(), 60, 0.5)
 
 
-def exhausted_connections(lab):
+def test_exhausted_connections(lab):
     primary = lab.primary()
     with lab.fault() as repair:
         for session in [Session(primary, "app") for _ in range(110)]:
@@ -114,7 +121,7 @@ def exhausted_connections(lab):
         lab.expect("connections_used_up", 2, user="postgres")
 
 
-def failing_archiver(lab):
+def test_failing_archiver(lab):
     primary = lab.primary()
     with lab.fault() as repair:
         repair(lab.sql, primary, f"{WRITE}; SELECT pg_switch_wal()")
@@ -123,7 +130,7 @@ def failing_archiver(lab):
         lab.expect("archiving_fails", 1, user="app")
 
 
-def neglected_slot(lab):
+def test_neglected_slot(lab):
     primary = lab.primary()
     with lab.fault() as repair:
         repair(lab.configure, {"slots": None})
@@ -133,7 +140,7 @@ def neglected_slot(lab):
         lab.expect("slot_keeps_wal", 1, user="app")
 
 
-def blocked_replay(lab):
+def test_blocked_replay(lab):
     replica = lab.replicas()[0]
     with lab.fault() as repair:
         lab.alter_system(replica, "max_standby_streaming_delay", "-1", repair)
@@ -144,7 +151,7 @@ def blocked_replay(lab):
         lab.expect("replay_lag", 1)
 
 
-def cut_links(lab):
+def test_cut_links(lab):
     with lab.fault() as repair:
         repair(lab.heal)
         for replica in lab.replicas():
@@ -152,7 +159,7 @@ def cut_links(lab):
         lab.expect("not_streaming", 1)
 
 
-def lost_confirmations(lab):
+def test_lost_confirmations(lab):
     with lab.fault() as repair:
         repair(lab.configure, {"synchronous_mode": None})
         primary, standby = lab.set_synchronous()
@@ -162,7 +169,7 @@ def lost_confirmations(lab):
         assert lab.sql(primary, WAITING_TESTS) == "0"
 
 
-def interrupted_tests(lab):
+def test_interrupted_tests(lab):
     """Even killed programs leave only one waiting session."""
     primary = lab.primary()
 
@@ -188,25 +195,18 @@ def from_url(host):
     return f"https://{host}:{REST_PORT} --cacert {CA} --test-write"
 
 
-def unfenced_first_primary(lab):
+def test_unfenced_first_primary(lab):
     """It must be the first promotion, after which the history names no former leader."""
     old, replicas = lab.primary(), lab.replicas()
     with lab.fault() as repair:
         time.sleep(5)  # The replicas must have started more than a ttl before the promotion.
-        repair(lab.start, old, "patroni")
-        lab.stop(old, "patroni", "KILL")
+        repair(faults.kill(lab, old, "patroni").repair)
         wait_until("two primaries", lambda: len(lab.primaries()) == 2, 120, 1)
         lab.expect("former_leader_unseen", 1, from_url(replicas[0]))
 
 
-def after_a_switchover(lab):
+def test_after_a_switchover(lab):
     lab.wait_ok()
     lab.must("admin", "patctl switchover --yes")
     lab.wait_ok()
     wait_until("OK from a URL", lambda: lab.status(from_url("db1"))["code"] == 0, 30, 1)
-
-
-CASES = [idle, logical_consumer, under_pgbench, batch_with_a_synchronous_standby, firewall, read_only_in_the_dynamic_configuration, read_only_by_alter_system,
-         read_only_database_with_a_kept_connection, read_only_role, suspended_postmaster,
-         exhausted_connections, failing_archiver, neglected_slot, blocked_replay, cut_links, lost_confirmations, interrupted_tests,
-         unfenced_first_primary, after_a_switchover]

@@ -1,14 +1,23 @@
 """Compares the outages of a console that tests writes with those of a writer."""
 
-import itertools
 import json
 import time
 
+import pytest
+from hosts import faults
 from hosts.observer import PostgresObserver
+from lab.rows import pauses
 from lab.waiting import wait_until
+
+from .checked_lab import CheckedLab
 
 RUNS = 3
 ALLOWANCE = 1  # seconds; see README.md
+
+
+@pytest.fixture
+def lab(current_lab, lab_setup):
+    return current_lab.use(CheckedLab.running, lab_setup)
 
 
 def outages(lab):
@@ -30,27 +39,24 @@ def compare(lab, prepare, observed_cause=None):
             wait_until("an outage", lambda: outages(lab), 120, 1)
             time.sleep(2)
             times = [at for at, _ in writer.commits(begin, time.time())]
-            real = max(later - earlier for earlier, later in itertools.pairwise([*times, time.time()]))
+            real = max(pauses([*times, time.time()]))
             limits = [(outage["at_least_seconds"], outage["at_most_seconds"]) for outage in outages(lab)]
             print(f"        writer {real:.1f} s, console {limits}", flush=True)
             assert len(limits) == 1 and limits[0][0] - ALLOWANCE <= real <= limits[0][1] + ALLOWANCE, outages(lab)
             assert not observed_cause or outages(lab)[0]["cause"] == observed_cause, outages(lab)
 
 
-def switchover(lab):
+def test_switchover(lab):
     compare(lab, lambda _repair: lambda: lab.must("admin", "patctl switchover --yes"))
 
 
-def crash(lab):
-    compare(lab, lambda _repair: lambda: lab.signal_postgres(lab.primary(), "KILL"))
+def test_crash(lab):
+    compare(lab, lambda _repair: lambda: faults.kill_postgres(lab, lab.primary()))
 
 
-def lost_standby(lab):
+def test_lost_standby(lab):
     def prepare(repair):
         _, standby = lab.set_synchronous()
         repair(lab.heal)
         return lambda: lab.isolate(standby)
     compare(lab, prepare, "commits_blocked")
-
-
-CASES = [switchover, crash, lost_standby]
