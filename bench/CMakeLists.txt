@@ -36,7 +36,7 @@ patroni_bench(directory_by_hand CURL::libcurl simdjson::simdjson)
 patroni_bench(decode patroni_whole patroni_boost benchmark::benchmark)
 patroni_bench(count patroni_whole patroni_boost)
 
-# The C++ writer of tests/servers/leader_lock/run. A build with tests has it already.
+# The C++ writer of tests/servers/leader_lock. A build with tests has it already.
 if(NOT TARGET 09_pool)
     pkg_check_modules(libpqxx REQUIRED IMPORTED_TARGET libpqxx)
     add_executable(09_pool "${PROJECT_SOURCE_DIR}/examples/09_pool.cpp")

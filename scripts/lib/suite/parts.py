@@ -9,18 +9,21 @@ from package_parts import headers, installs, release
 from server_parts import (
     HOST_FILES,
     INTEGRATION_FILES,
+    PYTEST,
     browser,
     chaos,
-    evidence,
     failover,
+    hosts,
     incidents,
-    lease,
+    leader_lock,
     one_host,
     patronis,
+    predictions,
     products,
+    status_reports,
     story,
     systemd,
-    truth,
+    write_checks,
 )
 
 UNIT_FILES = ("README.md", "docs/*", "tests/fuzz/*", "tests/compat/*", "tests/docs/*", "tests/simulation/*", "tests/support/*", "tests/unit/*")
@@ -37,13 +40,14 @@ Part = Callable[[Options], list[Step]]
 # ---------------------------------------------------------------- the default parts
 
 def source(_options: Options) -> list[Step]:
-    """includes between directories; the scripts; the judges of the random test"""
+    """includes between directories; the scripts; the judges of the tests with servers"""
     files = ("scripts/*", "tests/scripts/*")
     return [Step("source/scripts", "tests/scripts/run", Load.WAITS, reads=files),
             Step("source/suite", "python3 -B tests/scripts/test_suite.py", Load.WAITS, reads=files),
             Step("source/tools", "python3 -B tests/scripts/test_tools.py", Load.WAITS, reads=files),
             Step("source/cache", "tests/scripts/compiler_cache", Load.WAITS, reads=files),
-            Step("source/chaos", "tests/servers/chaos/self_test", Load.WAITS, reads=(*HOST_FILES, "tests/servers/chaos/*")),
+            Step("source/judges", "scripts/lib/pytest tests/servers/{lab,chaos} --deselect=chaos/test_seeds.py::test_seed", Load.WAITS,
+                 (PYTEST,), (*HOST_FILES, "tests/servers/chaos/*")),
             Step("source/layers", "scripts/check-layers && scripts/check-layers --self-test", Load.WAITS, reads=EVERYTHING)]
 
 
@@ -55,12 +59,11 @@ def unit(options: Options) -> list[Step]:
 
 
 def recorded(options: Options) -> list[Step]:
-    """recorded runs of patronictl and check_patroni; the manual; promises of releases; predictions, judged by Patroni's code"""
+    """recorded runs of patronictl and check_patroni; the manual; promises of releases"""
     built = (options.short_build,)
-    golden, oracle = (*LAB_FILES, "tests/recorded/drop_ins/*"), (*LAB_FILES, "tests/servers/predictions/*")
+    golden = (*LAB_FILES, "tests/recorded/drop_ins/*")
     return [Step("recorded/patronictl", f"{options.offline} tests/recorded/drop_ins/run --jobs 4", options.load, built, golden),
             Step("recorded/documents", f'{options.offline} CXX="$PATRONI_DEV_COMPILER" tests/docs/run', options.load, built, EVERYTHING),
-            Step("recorded/oracle", f"{options.offline} tests/servers/predictions/run --count 100", options.load, (*built, needs.SERVERS), oracle),
             Step("recorded/promises", f"{options.offline} tests/compat/run", options.load, built, EVERYTHING),
             Step("recorded/check_patroni", f"{options.offline} tests/recorded/drop_ins/run_check_patroni", options.load, built, golden)]
 
@@ -172,8 +175,8 @@ def day(_options: Options) -> list[Step]:
 
 
 # Earlier parts start first. The full test begins with a part that needs the short build of the programs.
-DEFAULT: list[Part] = [source, unit, story, recorded, simulation, postmortem]
-CI: list[Part] = [source, unit, bindings, products, recorded, simulation, postmortem, story, demo, lint]
-FULL: list[Part] = [descriptors, source, unit, bindings, recorded, simulation, postmortem, demo, lint,  # one_host includes story and products
+DEFAULT: list[Part] = [source, unit, story, recorded, predictions, simulation, postmortem]
+CI: list[Part] = [source, unit, bindings, products, recorded, predictions, simulation, postmortem, story, demo, lint]
+FULL: list[Part] = [descriptors, source, unit, bindings, recorded, predictions, simulation, postmortem, demo, lint,  # one_host includes story and products
                     sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, places,
-                    one_host, browser, day, truth, evidence, lease, failover, patronis, incidents, systemd, chaos]
+                    one_host, browser, day, hosts, status_reports, write_checks, leader_lock, failover, patronis, incidents, systemd, chaos]

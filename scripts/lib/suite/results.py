@@ -14,6 +14,8 @@ COUNTS = re.compile(r"^(\d+) passed, (\d+) failed, (\d+) skipped$", re.MULTILINE
 SKIPPED_TEST = re.compile(r"^(?:SKIP +|SKIPPED \[\d+\] | *--- SKIP: )(.*)$", re.MULTILINE)
 # A count of inaccurate results, which fails no test: "COUNT   1 of 5 rounds with a wrong forecast".
 INACCURACY = re.compile(r"^COUNT +(\d+) of (\d+) (.*)$", re.MULTILINE)
+# tests/servers prints its results below this line. Above it are outputs of the programs under test, which can also begin with FAIL.
+RESULTS_HEADING = re.compile(r"^=+ results =+$", re.MULTILINE)
 HARM = "HARM: "  # marks a failure that neither a second run nor an earlier release excuses
 
 
@@ -45,6 +47,7 @@ def not_run(reason: str) -> Result:
 
 def judge(code: int, output: str, may_skip: tuple[str, ...] = ()) -> Result:
     """A command is one test, unless its output has a line "N passed, N failed, N skipped". The last such line counts."""
+    output = RESULTS_HEADING.split(output)[-1]
     passed, failed, skipped = int(code == 0), 0, 0
     if counts := COUNTS.findall(output):
         passed, failed, skipped = map(int, counts[-1])

@@ -1,26 +1,28 @@
-"""The parts of scripts/test that run tests/servers."""
+"""The parts of scripts/test that run tests/servers. Most have the name of their directory."""
 
 import itertools
 import pathlib
 import shlex
 import subprocess
+import sys
 
 import needs
-from jobs import Load, Step
-from options import LAB_FILES, OFFLINE, Options, offline_with
+from jobs import Job, Load, Step
+from options import LAB_FILES, OFFLINE, Options
 
 MODERN_PATRONI, OLD_PATRONI = "4.1.5", "0.90"
 FURTHER_PATRONIS = ("1.0", "1.1", "1.2.5", "1.4.6", "1.5.6", "1.6.5", "2.0.2", "2.1.7", "3.0.4", "3.1.2", "3.2.2", "3.3.11", "4.0.11")
 TOURS = "build/test-results/tours"
-VENV = "build/server-tests"
-PYTEST = needs.python_tools("pytest for servers", VENV, "tests/servers/requirements.txt")
+PYTEST = needs.python_tools("pytest for servers", "build/server-tests", "tests/servers/requirements.txt")
 INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/servers/hosts/*", "tests/servers/one_host/*.py")
 HOST_FILES = (*LAB_FILES, "bindings/*", "tests/servers/hosts/*")
-# The same for the long integration tests. They run with Patroni 4.1, and with the other kinds of DCS.
+# The long integration tests that do not apply. They run with Patroni 4.1, and with the other kinds of DCS.
 INTEGRATION_SKIPS = ("*Tour33::test_5_demote_and_promote: needs Patroni 4.1", "*: a kubeconfig has only one server")
 # The long integration tests that need the processors. A client of the router loses its slot if its response takes a second.
 # Replicas keep pace with a bulk load only if they get their share.
 BUSY_MODULES = ("test_replica_progress", "test_router_logins")
+# These download packages, and then enter a network of their own.
+DOWNLOADING = ("chaos", "leader_lock", "systemd")
 # These start first. Otherwise the last one would run alone.
 LONGEST_MODULES = ("test_changes", "test_incidents_kubernetes", "test_many_clusters", "test_pager", "test_patronictl_tour", "test_situations")
 PRODUCT_MODULES = ("test_changes", "test_many_clusters", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
@@ -28,17 +30,27 @@ PRODUCT_MODULES = ("test_changes", "test_many_clusters", "test_serve", "test_poo
 
 def pytest(preset: str, tests: str, *arguments: str) -> str:
     """Returns the command for a path below tests/servers, with the programs of this build."""
-    return shlex.join([f"{VENV}/bin/python", "-B", "-m", "pytest", "-v", f"--bindir=build/{preset}/bin", f"tests/servers/{tests}", *arguments])
+    return shlex.join(["scripts/lib/pytest", "-v", "-s", f"--bindir=build/{preset}/bin", f"tests/servers/{tests}", *arguments])
+
+
+def modules_of(directory: str) -> list[str]:
+    return sorted(path.stem for path in pathlib.Path("tests/servers", directory).glob("test_*.py"))
 
 
 def one_host_command(module: str, options: Options, *arguments: str) -> str:
     return f"{OFFLINE} env LAB_TOUR={TOURS} " + pytest(options.preset, f"one_host/{module}.py", *arguments)
 
 
-def listed_by(*command: str) -> list[str]:
-    """Returns the first word of each line that a test program prints with --list."""
-    output = subprocess.run([*command, "--list"], stdout=subprocess.PIPE, text=True, check=True).stdout
-    return [line.split()[0] for line in output.splitlines()]
+def lab_step(name: str, tests: str, *arguments: str, servers: Job = needs.SERVERS, may_skip: tuple[str, ...] = (), plays_faults: bool = False) -> Step:
+    """Returns a step in a lab with several hosts."""
+    directory = name.partition("/")[0]
+    command = pytest("dev", tests, *arguments)
+    if directory not in DOWNLOADING:
+        command = f"{OFFLINE} {command}"
+    files = [*HOST_FILES, f"tests/servers/{directory}/*"]
+    if directory == "leader_lock":
+        files.append("tests/servers/chaos/*")  # for the writers
+    return Step(name, command, Load.LAB, (needs.PROGRAMS, servers, PYTEST), tuple(files), may_skip, plays_faults)
 
 
 def integration_step(module: str, options: Options) -> Step:
@@ -67,7 +79,7 @@ def products(options: Options) -> list[Step]:
 
 def one_host(options: Options) -> list[Step]:
     """every test with real servers on one host; with --full also newer etcds, Consul, Kubernetes and Prometheus"""
-    modules = [path.stem for path in pathlib.Path("tests/servers/one_host").glob("test_*.py")]
+    modules = modules_of("one_host")
     modules.remove("test_versions")  # The part patronis has that one.
     modules.sort(key=lambda module: (module not in LONGEST_MODULES, module))
     return [integration_step(module, options) for module in modules]
@@ -75,10 +87,8 @@ def one_host(options: Options) -> list[Step]:
 
 def browser(options: Options) -> list[Step]:
     """the pages of patctl serve in Chromium; the rules for Prometheus"""
-    variables = (f"CONSOLE_DEMO=$PWD/build/{options.preset}/bin/patctl-console-demo "
-                 'AXE_CORE="$(echo $PWD/build/python-tools/lib/python3*/site-packages/axe_core_python/axe.min.js)"')
-    return [Step("browser/pages", f"{OFFLINE} env {variables} /usr/bin/python3 -B tests/servers/browser/run", Load.LAB,
-                 (options.whole_build, needs.LINTERS), ("tests/servers/browser/*",)),
+    return [Step("browser/pages", f"{OFFLINE} {pytest(options.preset, 'browser')}", Load.LAB,
+                 (options.whole_build, PYTEST), (*LAB_FILES, "tests/servers/browser/*")),
             Step("browser/rules", "cd docs/monitoring && promtool check rules alerts.yml && promtool test rules alerts-test.yml", Load.WAITS)]
 
 
@@ -96,70 +106,70 @@ def patronis(options: Options) -> list[Step]:
             Step("patronis/results", f"scripts/generate/tour_results {TOURS}", Load.WAITS, tuple(tours), INTEGRATION_FILES)]
 
 
-def truth(_options: Options) -> list[Step]:
+def predictions(options: Options) -> list[Step]:
+    """predictions of patctl, judged by the code of Patroni 4.1; with --full also by that of 3.3"""
+    files = (*LAB_FILES, "tests/servers/predictions/*")
+    command = pytest(options.preset, "predictions", "--cases=100")
+    steps = [Step(f"predictions/{MODERN_PATRONI}", f"{OFFLINE} {command}", options.load, (options.short_build, needs.SERVERS, PYTEST), files)]
+    if options.is_full:
+        command = pytest("dev", "predictions", f"--patroni={needs.OLDER_PATRONI}")
+        steps.append(Step(f"predictions/{needs.OLDER_PATRONI}", f"{OFFLINE} {command}", Load.WAITS, (needs.PROGRAMS, needs.HOSTS, PYTEST), files))
+    return steps
+
+
+def hosts(_options: Options) -> list[Step]:
+    """the lab with four hosts itself, and whether its judge finds lost rows"""
+    return [lab_step("hosts", "hosts")]
+
+
+def status_reports(_options: Options) -> list[Step]:
     """reports about a failing cluster, judged by its servers. The situations take turns with Patroni 4.1, 3.3 and 0.90"""
-    versions = (OLD_PATRONI, needs.OLDER_PATRONI, MODERN_PATRONI)
-    possible = {version: listed_by("tests/servers/status_reports/run", "--patroni", version) for version in versions}
-    chosen: dict[str, list[str]] = {version: [] for version in versions}
-    for situation, version in zip(possible[MODERN_PATRONI], itertools.cycle(versions)):
-        chosen[version if situation in possible[version] else MODERN_PATRONI].append(situation)
-    offline, needed = offline_with("dev"), (needs.PROGRAMS, needs.HOSTS)
-    steps = [Step(f"truth/{version}", f"{offline} tests/servers/status_reports/run --patroni {version} {' '.join(situations)}", Load.LAB, needed, (*HOST_FILES, "tests/servers/status_reports/*"))
-             for version, situations in chosen.items()]
-    oracle = f"{offline} tests/servers/predictions/run --patroni {needs.OLDER_PATRONI}"
-    return [*steps, Step("truth/oracle", oracle, Load.WAITS, needed, (*LAB_FILES, "tests/servers/predictions/*"))]
+    return [lab_step(f"status_reports/{version}", "status_reports", "-k", f"[{version}-", servers=needs.HOSTS)
+            for version in (MODERN_PATRONI, needs.OLDER_PATRONI, OLD_PATRONI)]
 
 
-def evidence(_options: Options) -> list[Step]:
+def write_checks(_options: Options) -> list[Step]:
     """what status and the console report about writes, with and without a login, judged by real commits"""
-    return [Step(f"evidence/{group}", f"{offline_with('dev')} tests/servers/write_checks/run {group}", Load.LAB, (needs.PROGRAMS, needs.SERVERS),
-                 (*HOST_FILES, "tests/servers/write_checks/*")) for group in ("faults", "commits", "outages")]
+    return [lab_step(f"write_checks/{module}", f"write_checks/{module}.py") for module in modules_of("write_checks")]
 
 
 def incidents(_options: Options) -> list[Step]:
     """whether patctl names the cause of each incident, and its advice works. The incidents take turns with the versions"""
+    names = subprocess.check_output([sys.executable, "-B", "-m", "incidents.catalog"], cwd="tests/servers", text=True).split()
     # The lengths of the cycles have no common divisor, so that no version always comes with the same other one.
     postgres = itertools.cycle(needs.POSTGRES_VERSIONS)
     variants = itertools.cycle(("", "--ssh", f"--patroni {needs.OLDER_PATRONI}", "", "--ssh"))
     steps = []
-    for name, major, variant in zip(listed_by("tests/servers/incidents/run"), postgres, variants):
+    for name, major, variant in zip(names, postgres, variants):
         if needs.OLDER_PATRONI in variant:
             major = min(major, "17")  # Patroni 3.3 does not support later versions.
-        steps.append(Step(f"incidents/{name}", f"{offline_with('dev')} tests/servers/incidents/run --postgres {major} {variant} {name}", Load.LAB,
-                          (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/servers/incidents/*"), plays_faults=True))
+        steps.append(lab_step(f"incidents/{name}", f"incidents/test_incidents.py::test_incident[{name}]", f"--postgres={major}", *variant.split(),
+                              servers=needs.HOSTS, plays_faults=True))
     return steps
 
 
 def systemd(_options: Options) -> list[Step]:
     """doctor with sudo on hosts with systemd, and each command that it prints; with Debian's Patroni and with 4.1"""
-    # The lab has its own network. It is not offline before that, because it downloads Debian.
-    return [Step(f"systemd/{name}", f"tests/servers/systemd/run --dir build/systemd-lab/{name} test --bindir build/dev/bin {option}", Load.LAB,
-                 (needs.PROGRAMS, needs.SERVERS), (*HOST_FILES, "tests/servers/systemd/*"))
-            for name, option in (("debian", ""), (MODERN_PATRONI, f"--patroni {MODERN_PATRONI}"))]
+    return [lab_step(f"systemd/{name}", "systemd", f"--systemd-dir=build/systemd-lab/{name}", *arguments)
+            for name, arguments in (("debian", []), (MODERN_PATRONI, [f"--patroni={MODERN_PATRONI}"]))]
 
 
-def lease(_options: Options) -> list[Step]:
+def leader_lock(_options: Options) -> list[Step]:
     """no row is lost with member URLs or registrator when Patroni is killed or hung, and no writer is held without need"""
-    steps = []
-    files = (*HOST_FILES, "tests/servers/chaos/*", "tests/servers/leader_lock/*")
-    for version in (MODERN_PATRONI, OLD_PATRONI):
-        # The lab has its own network. It is not offline before that, because the writers need their packages.
-        run, needed = f"tests/servers/leader_lock/run --bindir build/dev/bin --patroni {version}", (needs.PROGRAMS, needs.SERVERS)
-        impossible = ("*Patroni 0.90 cannot be paused", "*urls* cannot write to a healthy cluster of Patroni 0.90")
-        steps += [Step(f"lease/failovers-{version}", f"{run} --times 2 kill hang", Load.LAB, needed, files, impossible),
-                  Step(f"lease/faults-{version}", f"{run} --times 1 restart pause drop alone reject", Load.LAB, needed, files, impossible)]
-    crowd = "tests/servers/leader_lock/run --bindir build/dev/bin --crowd"
-    steps += [Step("lease/crowd", f"{crowd} --times 3", Load.LAB, needed, files),
-              Step("lease/crowd-start", f"{crowd} --times 1 --clients 20 start", Load.LAB, needed, files)]
-    return steps
+    # Each fault is played once, with all sources at the same time. The simulation has the other phases of the HA loop.
+    impossible = ("*Patroni 0.90 cannot be paused", "*urls* cannot write to a healthy cluster of Patroni 0.90")
+    steps = [lab_step(f"leader_lock/{version}", "leader_lock", f"--patroni={version}", "-k", "not test_crowd", may_skip=impossible)
+             for version in (MODERN_PATRONI, OLD_PATRONI)]
+    return [*steps,
+            lab_step("leader_lock/crowd", "leader_lock", "-k", "test_crowd"),
+            lab_step("leader_lock/crowd-start", "leader_lock", "-k", "test_crowd and start", "--clients=20")]
 
 
 def chaos(_options: Options) -> list[Step]:
     """six seeds of random faults on four hosts, which are new after each release; needs micromamba"""
     last_release = pathlib.Path("scripts/lib/released").read_text(encoding="utf-8")
     seeds = [int(last_release[:5], 16) * 10 + number for number in range(1, 7)]
-    return [Step(f"chaos/{seed}", f"tests/servers/chaos/run --bindir build/dev/bin --seed {seed}", Load.LAB,
-                 (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/servers/chaos/*"), plays_faults=True) for seed in seeds]
+    return [lab_step(f"chaos/{seed}", "chaos/test_seeds.py::test_seed", f"--seed={seed}", servers=needs.HOSTS, plays_faults=True) for seed in seeds]
 
 
 def failover(_options: Options) -> list[Step]:
