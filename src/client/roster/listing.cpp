@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <functional>
 #include <map>
 #include <random>
 #include <utility>
@@ -123,7 +124,8 @@ RosterState adopt(Discovery known, Seeds::Kind source) {
 
 void add_keys(Members& members, Seeds::Kind source) {
     if (!lists_addresses(source)) {
-        std::erase_if(members, &RosterEntry::is_found_by_address);  // They are of another source.
+        // They are of another source.
+        std::erase_if(members, std::mem_fn(&RosterEntry::is_found_by_address));
         return;
     }
     std::map<std::optional<std::string>, std::vector<RosterEntry*>> primaries;
