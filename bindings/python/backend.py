@@ -5,6 +5,7 @@ time. Without the compiler and libraries, the build fails. Outside Linux, and fr
 
 `--config-settings program=/PATH` packs another patctl, such as a static or cross-built one. `program=none` creates a wheel without the program.
 The program must have the version of the wheel. A file NOTICES beside the program is packed with it.
+For a program of this checkout, scripts/lib/notices writes that text.
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ BUILD = (
     ["cmake", "--preset", "dev", "-B", "build/wheel", "-DPATRONI_STATIC_DEPENDENCIES=ON", "-DPATRONI_BUILD_SIMULATOR=OFF",
      "-DPATRONI_BUILD_TESTS=OFF", "-DCMAKE_EXE_LINKER_FLAGS="],  # without lld
     ["cmake", "--build", "build/wheel", "--target", "patctl"])
-NEEDED = ("cmake", "ninja", "clang++-19")
+NEEDED = ("cmake", "ninja")
 #: The architectures in platform tags, by the class (1: 32 bits), byte order (1: little-endian) and machine in the ELF header.
 ARCHITECTURES = {(2, 1, 62): "x86_64", (2, 1, 183): "aarch64", (2, 1, 21): "ppc64le", (2, 2, 22): "s390x", (2, 1, 243): "riscv64",
                  (1, 1, 3): "i686", (1, 1, 40): "armv7l"}
@@ -53,8 +54,10 @@ def build_wheel(wheel_directory: str, config_settings: dict[str, str] | None = N
         check_version(program, fields["version"])
         files["libpatroni/bin/patctl"] = program.read_bytes()
         files[info + "entry_points.txt"] = b"[console_scripts]\npatctl = libpatroni.program:main\n"
-        if program.with_name("NOTICES").is_file():
-            licences["NOTICES"] = program.with_name("NOTICES").read_bytes()
+        if notices := notices_of(program):
+            licences["NOTICES"] = notices
+        else:
+            say(f"the wheel lacks the notices of the libraries in {program}. Before you distribute it, put a file NOTICES beside that program")
     files[info + "METADATA"] = metadata(fields, list(licences))
     files.update({f"{info}licenses/{name}": content for name, content in licences.items()})
     tags = "".join(f"Tag: py3-none-{platform}\n" for platform in platforms)
@@ -112,6 +115,16 @@ def find_program(setting: str | None) -> pathlib.Path | None:
     if not is_built:
         raise no_program("patctl could not be built")
     return QUICK
+
+
+def notices_of(program: pathlib.Path) -> bytes | None:
+    """Returns the licences of the libraries in the program, if they are known."""
+    if program.with_name("NOTICES").is_file():
+        return program.with_name("NOTICES").read_bytes()
+    if program not in (RELEASE, QUICK) or not shutil.which("dpkg-query"):
+        return None
+    listed = subprocess.run([PROJECT / "scripts" / "lib" / "notices"], stdout=subprocess.PIPE, check=False)
+    return listed.stdout if listed.returncode == 0 else None
 
 
 def no_program(reason: str) -> SystemExit:
