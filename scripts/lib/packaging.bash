@@ -9,31 +9,29 @@ umask 022
 # Returns the packages that contain these files.
 packages_of() { dpkg-query -S "$@" | sed -E 's/(:[a-z0-9]+)?: .*//' | sort -u; }
 installed_version() { dpkg-query -W -f '${Version}' "$1"; }
-library() { g++ -print-file-name="$1"; }
 
-# The licences of the libraries linked into the programs, from their packages.
-linked() {
-    local name file
-    echo /usr/include/boost/version.hpp
-    for name in stdc++ $(pkg-config --static --libs-only-l libssl libcares yaml-0.1 sqlite3 zlib | sed 's/-l//g'); do
-        file=$(library "lib$name.a")
-        if [[ $file == /* ]]; then readlink -f "$file"; fi
-    done
-}
-notices() { # [PACKAGE...]: of further libraries
-    local package
-    mapfile -t packages < <(packages_of $(linked) | grep -v '^libc6-dev$')
-    packages+=("$@")
-    printf 'These programs contain the libraries below, each under the licence that follows its name.\n'
-    for package in "${packages[@]}"; do
-        printf '\n\n======== %s %s\n\n' "$package" "$(installed_version "$package")"
-        cat "/usr/share/doc/$package/copyright" || return 1
-    done
+# An updated library has the date of its package, which can be older than the programs. Ninja would then not link them again.
+remove_programs() { rm -f "$1"/bin/{patctl,patroni-router}; } # BUILD
+
+# The programs of an archive or a wheel are in $work/programs, with the licence and the notices.
+collect_programs() { # BUILD [OPTION of scripts/lib/notices...]
+    mkdir "$work/programs" && cp -a "$1"/bin/{patctl,patronictl,check_patroni,patroni-router} LICENSE "$work/programs" &&
+        scripts/lib/notices "${@:2}" >"$work/programs/NOTICES"
 }
 
-archive() { # FILE PROGRAM...: with the licence, and $work/NOTICES
-    local file=$1 content
-    shift
-    content=$(mktemp -d -p "$work") && cp -a "$@" LICENSE "$work/NOTICES" "$content" &&
-        tar -C "$content" --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -c "${@##*/}" LICENSE NOTICES | gzip -9n >"$file"
+archive() { # FILE
+    (cd "$work/programs" && export LC_ALL=C && tar --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -c -- *) |
+        gzip -9n >"$1"
+}
+
+wheel() { # DIRECTORY PROGRAM: the path of patctl, or "none"
+    if ! command -v python3 >/dev/null; then
+        say "a wheel is left out, because python3 is missing"
+        return
+    fi
+    PYTHONPATH=bindings/python python3 -B -c 'import sys, backend; backend.build_wheel(sys.argv[1], {"program": sys.argv[2]})' "$@"
+}
+
+write_checksums() { # DIRECTORY
+    (cd "$1" && shopt -s nullglob && sha256sum -- *.deb *.rpm *.tar.gz *.whl | tee SHA256SUMS)
 }
