@@ -9,15 +9,21 @@ import (
 	"testing"
 )
 
-// release makes a git repository of this directory in ~/libpatroni, with the tags of a release.
-const release = `
+// makeClone makes a git repository of this directory in ~/libpatroni.
+const makeClone = `
 mkdir -p ~/libpatroni/bindings && cp -R . ~/libpatroni/bindings/go && cd ~/libpatroni
 git init -q && git add . && git -c user.name=test -c user.email=test@localhost commit -q -m release
-for prefix in "" bindings/go/ bindings/go/pgxhook/; do git tag "$prefix$VERSION"; done
 `
 
-// Installs each module in each way of README.md into an empty directory, and runs the first example there.
+const tagRelease = `for prefix in "" bindings/go/ bindings/go/pgxhook/; do git tag "$prefix$VERSION"; done`
+
 func TestInstall(t *testing.T) {
+	t.Run("with tags", func(t *testing.T) { install(t, true) })
+	t.Run("without tags", func(t *testing.T) { install(t, false) })
+}
+
+// install installs each module in each way of README.md into an empty directory, and runs the first example there.
+func install(t *testing.T, hasTags bool) {
 	s := startSimulator(t)
 	s.do("register postgres")
 	commands, program := blocks(t, "sh"), blocks(t, "go")[0]
@@ -42,13 +48,18 @@ func TestInstall(t *testing.T) {
 		}
 		return string(output)
 	}
-	shell(t, ".", release)
+	shell(t, ".", makeClone)
+	latest := "v0.0.0-" // followed by the time and hash of the commit
+	if hasTags {
+		shell(t, home+"/libpatroni", tagRelease)
+		latest = version + "\n"
+	}
 
 	for _, way := range []struct{ name, commands, module, replacement string }{
 		{"clone", commands[0], "patroni", "/libpatroni/bindings/go\n"},
 		{"clone with pgxhook", commands[1], "patroni/pgxhook", "/libpatroni/bindings/go/pgxhook\n"},
-		{"URL", commands[2] + commands[3], "patroni", "source.git/bindings/go " + version + "\n"},
-		{"URL with pgxhook", commands[2] + commands[4], "patroni/pgxhook", "source.git/bindings/go/pgxhook " + version + "\n"},
+		{"URL", commands[2] + commands[3], "patroni", "source.git/bindings/go " + latest},
+		{"URL with pgxhook", commands[2] + commands[4], "patroni/pgxhook", "source.git/bindings/go/pgxhook " + latest},
 	} {
 		t.Run(way.name, func(t *testing.T) {
 			directory := t.TempDir()

@@ -14,12 +14,14 @@ def headers(_options: Options) -> list[Step]:
 
 
 def release(_options: Options) -> list[Step]:
-    """the release build with GCC; valgrind; the examples with an installed library; the packages"""
+    """the release build with GCC; valgrind; the examples with an installed library; the packages; needs micromamba"""
     patctl, built = "build/release/bin/patctl", (needs.RELEASE,)
-    return [Step("release/libc", rf"ldd {patctl} && ! ldd {patctl} | grep -vE 'linux-vdso|ld-linux|lib(c|m)\.so'", Load.COMPILES, built),
+    return [Step("release/libc", rf"ldd {patctl} && ! ldd {patctl} | grep -vE 'linux-vdso|ld-linux|lib(c|m|dl|pthread)\.so'", Load.COMPILES, built),
             Step("release/valgrind", f"{OFFLINE} valgrind -q --error-exitcode=99 {patctl} status --members 127.0.0.1:1; [ $? = 5 ]", Load.COMPILES, built),
             Step("release/examples", f"{OFFLINE} tests/packaging/examples/run", Load.COMPILES, built, PACKAGED_FILES),
-            Step("release/packages", f"{OFFLINE} tests/packaging/packages/run", Load.COMPILES, built, (*PACKAGED_FILES, "tests/packaging/packages/*"))]
+            Step("release/versions", "tests/packaging/versions/run", Load.WAITS),
+            Step("release/packages", "tests/packaging/packages/run", Load.COMPILES, (*built, needs.PROGRAMS),
+                 (*PACKAGED_FILES, "tests/packaging/packages/*"))]
 
 
 def installs(_options: Options) -> list[Step]:
