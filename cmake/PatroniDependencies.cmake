@@ -43,6 +43,15 @@ endif()
 find_package(OpenSSL 3.0 REQUIRED)
 find_package(Threads REQUIRED)
 
+# The static OpenSSL of Debian 13 needs zstd. FindOpenSSL adds only that name, for which the linker would take the shared library.
+foreach(library IN ITEMS OpenSSL::SSL OpenSSL::Crypto)
+    get_target_property(needed ${library} INTERFACE_LINK_LIBRARIES)
+    if(PATRONI_STATIC_DEPENDENCIES AND "zstd" IN_LIST needed)
+        list(TRANSFORM needed REPLACE "^zstd$" "-l:libzstd.a")
+        set_target_properties(${library} PROPERTIES INTERFACE_LINK_LIBRARIES "${needed}")
+    endif()
+endforeach()
+
 include(PatroniFindLibrary)
 patroni_find_library(cares ares.h cares)
 patroni_find_library(yaml yaml.h yaml)
