@@ -12,7 +12,9 @@ include(CheckCXXSymbolExists)
 include(CheckPIESupported)
 include(CMakePushCheckState)
 
-check_pie_supported(LANGUAGES CXX) # Without this call, CMake leaves -pie to the default of the compiler.
+if(NOT PATRONI_STATIC_LIBC) # -pie would cancel its -static-pie.
+    check_pie_supported(LANGUAGES CXX) # Without this call, CMake leaves -pie to the default of the compiler.
+endif()
 target_link_options(patroni_compiler INTERFACE LINKER:-z,relro,-z,now,-z,noexecstack)
 
 foreach(flag IN ITEMS -fstack-protector-strong -fstack-clash-protection -fcf-protection -mbranch-protection=standard)
