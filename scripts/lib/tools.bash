@@ -2,9 +2,12 @@
 . scripts/lib/requirements.bash
 
 conda_environment=$root/build/conda
+if [[ $root == *" "* ]]; then # The GCC and pkg-config of conda-forge fail in such a path, so build/conda is only a link.
+    conda_environment=${XDG_CACHE_HOME:-${HOME-}/.cache}/libpatroni-conda/$(cksum <<<"$root" | cut -d ' ' -f 1)
+fi
 no_way_to_install=3 # exit code of scripts/install-dependencies
 
-uses_conda() { [ -e "$conda_environment/.complete" ]; }
+uses_conda() { [ -e "$root/build/conda/.complete" ]; }
 
 use_conda_environment() {
     if [[ :$PATH: != *":$conda_environment/bin:"* ]]; then PATH=$conda_environment/bin:$PATH; fi

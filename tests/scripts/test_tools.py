@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-BASIC_PROGRAMS = ("bash", "cat", "chmod", "comm", "cut", "dirname", "mkdir", "mv", "nproc", "rm", "sed", "sort", "touch")
+BASIC_PROGRAMS = ("bash", "cat", "chmod", "cksum", "comm", "cut", "dirname", "mkdir", "mv", "nproc", "rm", "sed", "sort", "touch")
 
 
 class Ways(unittest.TestCase):
@@ -73,7 +73,7 @@ class Ways(unittest.TestCase):
     def test_each_kind_of_conda(self):
         for name in ("conda", "mamba", "micromamba"):
             self.add_conda(name)
-            self.assertRegex(self.output_of_demo(), f"\n{name} create .*/build/conda --override-channels --channel conda-forge gcc.* etcd")
+            self.assertRegex(self.output_of_demo(), f"\n{name} create .*/libpatroni-conda/[0-9]+ --override-channels --channel conda-forge gcc.* etcd")
 
     def test_conda_if_sudo_refuses(self):
         self.add_apt("debian", "13")
