@@ -8,6 +8,7 @@ import re
 import shutil
 import signal
 import subprocess
+import sys
 import tempfile
 import time
 
@@ -69,6 +70,7 @@ class Run:
         environment = {
             "PATH": f"{programs}:/usr/bin:/bin", "HOME": self.directory, "LC_ALL": "C.UTF-8", "LANG": "C.UTF-8", "TZ": "UTC", "COLUMNS": "80",
             "PYTHONHASHSEED": "0", "CFG": f"{self.directory}/cfg.yml", "WD": self.directory, "ETCD": ETCD.partition("//")[2], "GOLDEN_ETCD": ETCD,
+            "GOLDEN_PYTHON": sys.executable,
             **(case.meta.get("env") or {})}
         command = ("exec " if case.meta.get("exec", True) else "") + case.command
         child = subprocess.Popen(["/bin/sh", "-c", command], cwd=self.directory, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
