@@ -12,8 +12,9 @@ include(CheckCXXSymbolExists)
 include(CheckPIESupported)
 include(CMakePushCheckState)
 
-if(NOT PATRONI_STATIC_LIBC) # -pie would cancel its -static-pie.
-    check_pie_supported(LANGUAGES CXX) # Without this call, CMake leaves -pie to the default of the compiler.
+# After this call, CMake links with -pie, which would cancel -static-pie. With the preset dev, it would link with -no-pie.
+if(CMAKE_POSITION_INDEPENDENT_CODE AND NOT PATRONI_STATIC_LIBC)
+    check_pie_supported(LANGUAGES CXX)
 endif()
 target_link_options(patroni_compiler INTERFACE LINKER:-z,relro,-z,now,-z,noexecstack)
 
