@@ -19,11 +19,11 @@
 #pragma GCC diagnostic ignored "-Wreturn-type"
 namespace copied {
 namespace libpq {
-#include "../../compat/v0.2.0/examples/08_always_write.cpp"
+#include "../../../compat/v0.2.0/examples/08_always_write.cpp"
 }
 #if PQXX_VERSION_MAJOR < 8  // It has never compiled with a later one.
 namespace libpqxx {
-#include "../../compat/v0.2.0/examples/09_pool.cpp"
+#include "../../../compat/v0.2.0/examples/09_pool.cpp"
 }
 #else
 namespace libpqxx {
