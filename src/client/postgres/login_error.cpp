@@ -43,9 +43,12 @@ LoginError login_error_of(std::string_view verbose_message) {
         (has_sqlstate("08P01") && contains(verbose_message, "authentication failed"))) {
         return LoginError::wrong_password;
     }
-    // The limit of this role does not concern other clients.
-    if (has_sqlstate("53300") && !is_from("InitializeSessionUserId")) {
-        return LoginError::no_free_connection;
+    if (has_sqlstate("53300")) {
+        const bool is_limit_of_role = is_from("InitializeSessionUserId");
+        return is_limit_of_role ? LoginError::denied : LoginError::no_free_connection;
+    }
+    if (has_sqlstate("28000") || has_sqlstate("3D000") || has_sqlstate("42501")) {
+        return LoginError::denied;
     }
     if (has_sqlstate("57P03")) {
         return LoginError::not_ready;

@@ -15,6 +15,7 @@ enum class LoginError {
     not_ready,  ///< The server is starting or shutting down.
     no_free_connection,
     wrong_password,
+    denied,  ///< This role or database is unknown or not allowed. Other clients can log in.
 };
 
 /// It does not depend on the language of the server. The message can have several attempts.

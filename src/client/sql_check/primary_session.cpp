@@ -177,6 +177,7 @@ bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evid
             next_login_at_ = steady_now() + k_password_pause;
             password_error_ = evidence.error;
             break;
+        case postgres::LoginError::denied:
         case postgres::LoginError::other:
             break;
     }

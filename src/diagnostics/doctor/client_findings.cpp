@@ -39,7 +39,8 @@ Finding refusal(const ClusterFacts& cluster, const std::string& member, const st
 
 void add_refusals(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     for (const ServerFacts& server : cluster.servers) {
-        if (server.failure && is_about_server(server.failure->text)) {
+        const bool has_usual_reason = server.login_error != postgres::LoginError::other;
+        if (server.failure && !has_usual_reason && is_about_server(server.failure->text)) {
             findings.push_back(refusal(cluster, server.member, "", server.failure->text));
         }
     }

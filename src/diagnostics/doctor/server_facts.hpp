@@ -82,6 +82,8 @@ struct ServerFacts {
     std::string member;
     /// Why there is no connection. Then the other fields are empty.
     std::optional<postgres::QueryFailure> failure = {};
+    /// Only known for a direct login, since psql shows no SQLSTATE.
+    postgres::LoginError login_error = postgres::LoginError::other;
 
     std::string user = {};
     bool is_superuser = false;

@@ -395,7 +395,9 @@ ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
         return {.member = member.name, .failure = {{{}, connection.error().message}}};
     }
     if (!connection->is_open()) {
-        return {.member = member.name, .failure = connection->failure()};
+        return {.member = member.name,
+                .failure = connection->failure(),
+                .login_error = connection->login_error()};
     }
     return read_server(member.name, std::bind_front(&postgres::Connection::query, &*connection),
                        depth);

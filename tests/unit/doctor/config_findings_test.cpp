@@ -51,6 +51,15 @@ TEST_F(Findings, ARefusalOfEveryClientIsAFailure) {
     EXPECT_THAT(findings[1].cause, HasSubstr("database shop"));
 }
 
+TEST_F(Findings, ATranslatedRefusalOfOneLoginIsNoFailure) {
+    for (const std::string sqlstate : {"28000", "28P01", "3D000", "42501"}) {
+        const std::string message = "FATAL:  " + sqlstate + ": keine Berechtigung";
+        primary().failure = {{"", postgres::plain_login_message(message)}};
+        primary().login_error = postgres::login_error_of(message);
+        EXPECT_THAT(client_findings(cluster), IsEmpty()) << sqlstate;
+    }
+}
+
 TEST_F(Findings, AMemberLooksForItsClusterElsewhere) {
     const auto host = [](const char* member, const char* file) {
         return HostFacts{.member = member, .config = config_with(file)};
