@@ -14,7 +14,7 @@ import sys
 import tempfile
 import time
 
-sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ("tests/servers",)]
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/servers"))
 from hosts import faults  # type: ignore[import-not-found]
 from hosts.cluster import Lab, programs_in  # type: ignore[import-not-found]
 from hosts.layout import CA, REST_PORT, Setup  # type: ignore[import-not-found]
