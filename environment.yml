@@ -7,6 +7,7 @@ channels:
 dependencies:
   - gcc
   - gxx
+  - binutils
   - cmake
   - ninja
   - pkg-config
