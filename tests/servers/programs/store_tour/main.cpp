@@ -22,7 +22,7 @@ namespace {
 /// STORE_TOUR_MS, or 1.5 s.
 std::chrono::milliseconds time_limit() {
     const char* wanted = std::getenv("STORE_TOUR_MS");
-    return std::chrono::milliseconds(wanted != nullptr ? std::atoi(wanted) : 1500);
+    return std::chrono::milliseconds(wanted != nullptr ? std::stoi(wanted) : 1500);
 }
 
 Value current_of(const std::optional<StoredKey>& key) {
