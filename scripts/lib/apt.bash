@@ -29,14 +29,18 @@ absent_packages() { # PACKAGE...: prints those that are not installed
     if [ $# != 0 ]; then comm -23 <(printf '%s\n' "$@" | sort -u) <(installed_packages); fi
 }
 
-apt_update() { as_root apt-get -q update || die "apt-get could not update its lists of packages"; }
+# One broken repository fails the update, although the others may have the packages.
+apt_update() { as_root apt-get -q update || say "apt-get could not update all of its lists of packages" >&2; }
 
 apt_offers() { apt-get --simulate install "$@" >/dev/null 2>&1; }
 
 apt_install() { # ARGUMENT of apt-get install...
     local libc_before
     libc_before=$(dpkg-query -W libc6-dev 2>/dev/null || true)
-    as_root scripts/lib/install_packages "$@" || die "apt-get could not install: $*"
+    if ! as_root scripts/lib/install_packages "$@"; then
+        say "apt-get could not install: $*" >&2
+        return 1
+    fi
     # A package can need a newer libc. Its headers have old dates, so Ninja would keep precompiled headers that clang refuses.
     if [ "$(dpkg-query -W libc6-dev 2>/dev/null)" != "$libc_before" ]; then rm -f build/*/CMakeFiles/patroni_precompiled.dir/*.pch; fi
 }
