@@ -20,9 +20,13 @@ inline std::minstd_rand& random_engine() {
     return engine;
 }
 
-/// From 0 to 1.
+/// From 0 to 1. With std::uniform_real_distribution, a seed of the simulation would give another
+/// run with GCC 16 than with GCC 12.
 inline double random_fraction() {
-    return std::uniform_real_distribution<double>(0, 1)(random_engine());
+    constexpr double k_range = std::minstd_rand::max() - std::minstd_rand::min() + 1;
+    const auto low = static_cast<double>(random_engine()() - std::minstd_rand::min());
+    const auto high = static_cast<double>(random_engine()() - std::minstd_rand::min());
+    return (low + high * k_range) / (k_range * k_range);
 }
 
 inline std::chrono::milliseconds random_part_of(std::chrono::milliseconds time) {
