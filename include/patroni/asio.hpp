@@ -98,6 +98,7 @@ private:
 };
 
 /// A Member with completion tokens. asio.hpp describes threads and lifetime.
+/// @ingroup raw_requests
 class AsioMember {
 public:
     using executor_type = boost::asio::any_io_executor;
@@ -242,6 +243,7 @@ private:
 };
 
 /// A Store with completion tokens.
+/// @ingroup raw_requests
 class AsioStore {
 public:
     using executor_type = boost::asio::any_io_executor;

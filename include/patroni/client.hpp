@@ -50,7 +50,7 @@ struct ClientOptions {
     /// The result of `Client::known` in the last run of the program. `status` queries these members
     /// if the source does not respond, and reports those that it no longer lists.
     Discovery known = {};
-    /// If true, `status` names members from registrator as Patroni and `Operations` do. Otherwise
+    /// If true, `status` names members from registrator as Patroni and Maintenance do. Otherwise
     /// they have the names of their containers.
     bool uses_member_names = false;
     /// Receives events with a level, including one for each request.

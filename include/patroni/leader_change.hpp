@@ -13,6 +13,8 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// Unchecked: prefer the action SwitchLeader or FailOver, which Maintenance checks first.
+///
 /// A switchover or failover for `Operations::change_leader`. `Operations::prepare` creates one
 /// (`OperationPlan::leader_request`). Create it yourself only if your program has read the cluster
 /// itself.
@@ -20,6 +22,7 @@ namespace [[gnu::visibility("default")]] patroni {
 /// The request goes to a member first. If no member responds, it is written to the key `failover`
 /// in the DCS, which Patroni reads in each HA loop. `leader` and `replaces` prevent that write if
 /// the cluster has changed since the decision.
+/// @ingroup deprecated_parts
 struct LeaderRequest {
     enum class Kind {
         switchover,  ///< From a running leader, now or at a scheduled time.
@@ -54,6 +57,7 @@ struct LeaderRequest {
 /// - If no member responded and the DCS was not written, `kind` is `unknown` if a member may have
 ///   received the request, otherwise `rejected`. The leader may have changed, another request may
 ///   exist, or the DCS could not be read.
+/// @ingroup deprecated_parts
 struct LeaderResult : Outcome {
     std::string body;            ///< The member's response, untrusted.
     bool through_store = false;  ///< The request was written to the DCS instead.

@@ -46,11 +46,11 @@ struct CallOptions {
     int attempts = 1;
 };
 
-/// The REST API of one member, for Patroni 0.90 to 4.1.
+/// The REST API of one member, for Patroni 0.90 to 4.1. Its commands are unchecked: prefer
+/// Maintenance for a change.
 ///
 ///     patroni::Member member{"http://10.0.0.1:8008", {.user = "admin", .password = secret}};
-///     auto status = member.call(patroni::GetStatus{}).data;                  // MemberStatus
-///     auto outcome = member.call(patroni::Restart{.only_if_pending = true}).data;  // Outcome
+///     auto status = member.call(patroni::GetStatus{}).data;  // MemberStatus
 ///
 /// The requests are the structs in member_queries.hpp and member_commands.hpp. Paths and parameters
 /// depend on the member's version. The library queries the version if a request needs it.
@@ -63,6 +63,7 @@ struct CallOptions {
 /// be used only on the Runtime's thread.
 ///
 /// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
+/// @ingroup raw_requests
 class Member {
 public:
     /// `url` is `host[:port]` or a URL. The default port is 8008. Throws Failure (config) if it is

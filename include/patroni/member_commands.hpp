@@ -18,30 +18,42 @@ namespace [[gnu::visibility("default")]] patroni {
 /// nullopt are not sent. Values that Patroni has renamed, such as `master`, are chosen by the
 /// member's version.
 
+/// Unchecked: prefer the action ChangeConfig, which Maintenance checks first.
+///
 /// `PATCH /config` (Patroni >= 1.0): merges an object into the dynamic configuration. A null
 /// deletes a key. All members apply the result within `loop_wait`. Rejected with `conflict` if the
 /// configuration was changed concurrently. Safe to repeat.
+/// @ingroup raw_requests
 struct PatchConfig {
     using Data = Outcome;
     Value patch = {};  ///< A non-empty object.
 };
 
+/// Unchecked: prefer the action ChangeConfig, which Maintenance checks first.
+///
 /// `PUT /config` (Patroni >= 1.0): replaces the whole dynamic configuration. Concurrent changes are
 /// lost. Safe to repeat.
+/// @ingroup raw_requests
 struct PutConfig {
     using Data = Outcome;
     Value config = {};  ///< A non-empty object.
 };
 
+/// Unchecked: prefer the action ReloadMembers, which Maintenance checks first.
+///
 /// `POST /reload` (Patroni >= 1.0): rereads the member's configuration file. Safe to repeat.
+/// @ingroup raw_requests
 struct Reload {
     using Data = Outcome;
 };
 
+/// Unchecked: prefer the action RestartMembers, which Maintenance checks first.
+///
 /// `POST /restart`: restarts the member's PostgreSQL, now or later. Conditions need Patroni >= 1.1.
 /// An immediate restart returns after PostgreSQL has stopped and started again. Patroni keeps a
 /// scheduled restart in memory, one for each member. Never repeat an unknown outcome: PostgreSQL
 /// could restart twice.
+/// @ingroup raw_requests
 struct Restart {
     using Data = Outcome;
     enum class Role {
@@ -62,23 +74,32 @@ struct Restart {
 
 std::string_view to_string(Restart::Role role) noexcept;
 
+/// Unchecked: prefer the action CancelRestarts, which Maintenance checks first.
+///
 /// `DELETE /restart` (Patroni >= 1.1): cancels the scheduled restart. Safe to repeat.
+/// @ingroup raw_requests
 struct CancelRestart {
     using Data = Outcome;
 };
 
+/// Unchecked: prefer the action ReinitializeMembers, which Maintenance checks first.
+///
 /// `POST /reinitialize`: deletes the replica's data and copies it again in the background. `done`
 /// means that it has started. Never repeat an unknown outcome: a finished copy would be deleted
 /// again.
+/// @ingroup raw_requests
 struct Reinitialize {
     using Data = Outcome;
     bool force = false;        ///< Cancels the member's current action first (Patroni >= 1.4).
     bool from_leader = false;  ///< Copies only from the leader (Patroni >= 4.1.0).
 };
 
+/// Unchecked: prefer the action SwitchLeader, which Maintenance checks first.
+///
 /// `POST /switchover` (Patroni >= 1.4, earlier `/failover` with a leader): promotes another member
 /// while the leader is running. Any member accepts it, and responds when the switchover is
 /// complete. Never repeat an unknown outcome before you have checked the leader with `GetCluster`.
+/// @ingroup raw_requests
 struct Switchover {
     using Data = Outcome;
     std::string leader = {};                              ///< The current leader.
@@ -86,13 +107,19 @@ struct Switchover {
     std::optional<WallTime> schedule = std::nullopt;      ///< Replaces an earlier schedule.
 };
 
+/// Unchecked: prefer the action CancelScheduledSwitchover, which Maintenance checks first.
+///
 /// `DELETE /switchover` (Patroni >= 2.0.0): cancels the scheduled switchover. Safe to repeat.
+/// @ingroup raw_requests
 struct CancelSwitchover {
     using Data = Outcome;
 };
 
+/// Unchecked: prefer the action FailOver (with a capital O), which Maintenance checks first.
+///
 /// `POST /failover`: promotes a member, even without a healthy leader. Transactions that the
 /// candidate has not received are lost. Never repeat an unknown outcome.
+/// @ingroup raw_requests
 struct Failover {
     using Data = Outcome;
     std::string candidate = {};  ///< The member to promote.
@@ -103,6 +130,7 @@ struct Failover {
 /// `POST /failsafe` (Patroni >= 3.0.0): a leader without a connection to the DCS asks the other
 /// members for permission to remain primary. The receiver treats it as the leader for one `ttl`.
 /// `done` means accepted.
+/// @ingroup raw_requests
 struct AnnounceFailsafe {
     using Data = Outcome;
     std::string name = {};
@@ -114,6 +142,7 @@ struct AnnounceFailsafe {
 /// `POST /citus` (Patroni >= 3.0.0) or `POST /mpp` (>= 3.3.0, without access check): a Citus worker
 /// notifies the coordinator of a leader change. `done` does not mean that it had an effect.
 /// `before_demote` can block indefinitely.
+/// @ingroup raw_requests
 struct NotifyCoordinator {
     using Data = Outcome;
     enum class Event { before_demote, before_promote, after_promote };
@@ -131,6 +160,7 @@ std::string_view to_string(NotifyCoordinator::Event event) noexcept;
 
 /// `POST /sigterm` (Patroni >= 2.1.5): every server responds, but it only stops Patroni in its own
 /// tests on Windows.
+/// @ingroup raw_requests
 struct RequestSigterm {
     using Data = Outcome;
 };

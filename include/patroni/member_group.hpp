@@ -44,6 +44,7 @@ struct GroupReply : Reply<T> {
 /// response cancels the other requests. Each member is queried at most once.
 ///
 /// Threads, event loops, exceptions and `fork` work as for Member.
+/// @ingroup raw_requests
 class MemberGroup {
 public:
     /// Duplicate members are ignored. Throws Failure (config) if `members` is empty.

@@ -25,6 +25,7 @@ namespace [[gnu::visibility("default")]] patroni {
 /// Error is of kind `unsupported`.
 
 /// `GET /patroni`: the member's own status. The library also learns the member's version from it.
+/// @ingroup raw_requests
 struct GetStatus {
     using Data = MemberStatus;
 };
@@ -32,22 +33,26 @@ struct GetStatus {
 /// `GET /cluster` (Patroni >= 1.6.1): the cluster as published in the DCS. Since 2.0.0 the member
 /// reads the DCS for each call. If it cannot, it closes the connection without a response: an Error
 /// of kind `reset`.
+/// @ingroup raw_requests
 struct GetCluster {
     using Data = ClusterOverview;
 };
 
 /// `GET /history` (Patroni >= 1.6.1): the past timelines, oldest first.
+/// @ingroup raw_requests
 struct GetHistory {
     using Data = History;
 };
 
 /// `GET /config` (Patroni >= 1.0): the dynamic configuration, an object. Error `not_found` if the
 /// DCS has none. Servers before 3.3.8, 4.0.7 and 4.1.0 may return `{}` instead.
+/// @ingroup raw_requests
 struct GetConfig {
     using Data = Value;
 };
 
 /// `GET /metrics` (Patroni >= 2.1.0): the metrics for Prometheus.
+/// @ingroup raw_requests
 struct GetMetrics {
     using Data = Metrics;
 };
@@ -55,6 +60,7 @@ struct GetMetrics {
 /// `GET /failsafe` (Patroni >= 3.0.0): the members that a leader must reach to remain primary if
 /// the DCS fails. The value is a member's REST API; nullopt if its URL is invalid. Error
 /// `not_found` if the DCS has no key `failsafe`.
+/// @ingroup raw_requests
 struct GetFailsafe {
     using Data = std::map<std::string, std::optional<Origin>>;
 };
@@ -82,6 +88,7 @@ std::string_view path_of(HealthCheck check) noexcept;
 
 /// A health check, as sent by load balancers. Status 200 means healthy and 503 unhealthy; neither
 /// is an Error. `head` and `options` return no document.
+/// @ingroup raw_requests
 struct CheckHealth {
     enum class Method {
         get,
@@ -109,6 +116,7 @@ std::string_view to_string(CheckHealth::Method method) noexcept;
 
 /// `GET /liveness` (Patroni >= 2.0.0): true if Patroni's HA loop is running. A supervisor such as
 /// Kubernetes restarts Patroni otherwise. Always true before 2.1.5.
+/// @ingroup raw_requests
 struct CheckLiveness {
     /// The result of the check.
     struct Data {
@@ -118,6 +126,7 @@ struct CheckLiveness {
 
 /// `GET /readiness` (Patroni >= 2.0.0): true if PostgreSQL accepts clients. Since 4.1.0 a replica
 /// must also be streaming, and its lag must be below the limit.
+/// @ingroup raw_requests
 struct CheckReadiness {
     enum class Mode { apply, write };
 
@@ -131,9 +140,12 @@ struct CheckReadiness {
 
 std::string_view to_string(CheckReadiness::Mode mode) noexcept;
 
+/// Unchecked: prefer a Change, which Maintenance checks first.
+///
 /// Any request, for calls without a struct or to get the original response. The Reply has its
 /// status, headers and body. An HTTP error status is not an Error. The member's version is not
 /// checked. Patroni before 2.0.0 treats a query as part of the path.
+/// @ingroup raw_requests
 struct RawRequest {
     std::string method = "GET";
     std::string target = "/";  ///< Path and query, percent-encoded.

@@ -26,6 +26,7 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 /// The credentials and limits of an Operations object.
+/// @ingroup deprecated_parts
 struct OperationsOptions {
     /// Credentials and TLS of the REST API. `trace` and `log` also cover the DCS.
     MemberOptions member = {};
@@ -60,6 +61,7 @@ struct OperationsOptions {
 /// a thread of their own, for which the destructor waits. Not thread-safe.
 ///
 /// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
+/// @ingroup deprecated_parts
 class Operations {
 public:
     /// `seeds` of a DCS support all actions. Seeds of members (`api`, `members`, `registrator`) use
@@ -104,6 +106,8 @@ public:
     Outcome verify(const OperationPlan& plan, const OperationResult& result,
                    std::chrono::milliseconds timeout);
 
+    /// Unchecked: prefer the action SwitchLeader or FailOver, which Maintenance checks first.
+    ///
     /// Sends one switchover or failover without a plan. `timeout` is the limit for the whole call:
     /// three quarters for the member, the rest for the DCS. 0: the limits in the options apply to
     /// each part.

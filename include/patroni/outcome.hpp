@@ -86,7 +86,7 @@ std::string_view to_string(OutcomeKind kind) noexcept;
 std::string_view to_string(Reason reason) noexcept;
 
 /// The result of one write. It is the response to every request in member_commands.hpp, and the
-/// result of the writes of Operations and Store.
+/// result of the writes of Maintenance and Store.
 ///
 /// A write can be carried out even if its response is lost. Its outcome is then `unknown`: check
 /// the cluster before you repeat it. If nothing was sent, there is an Error instead of an Outcome.

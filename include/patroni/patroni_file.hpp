@@ -15,7 +15,7 @@ namespace [[gnu::visibility("default")]] patroni {
 ///
 ///     const auto file = patroni::PatroniFile::read("/etc/patroni.yml").value();
 ///     patroni::Client client{file.seeds, {.member_tls = file.members.tls}};
-///     patroni::Operations operations{file.seeds, {.member = file.members}};
+///     patroni::Maintenance maintenance{file.seeds, {.member = file.members}};
 struct PatroniFile {
     Seeds seeds;            ///< The DCS with the namespace and scope of the file.
     MemberOptions members;  ///< TLS and credentials of the members' REST API.

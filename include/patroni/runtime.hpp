@@ -8,7 +8,7 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 /// The event loop for asynchronous functions. Create a Runtime, then a Client, Member, Store or
-/// Operations on it, start operations and call `run()`. The runtime must outlive these objects.
+/// Maintenance on it, start operations and call `run()`. The runtime must outlive these objects.
 /// Blocking functions do not need it.
 ///
 /// Only one thread at a time may run it. All callbacks are called on that thread, so they need no

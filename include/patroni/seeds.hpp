@@ -29,7 +29,7 @@ struct MemberAddress {
 Result<MemberAddress> parse_member_address(std::string_view text);
 
 /// Where to find clusters: the addresses and credentials of a DCS, of one Patroni, or of the
-/// members. Every Client, Monitor, Store and Operations needs them.
+/// members. Every Client, Monitor, Store and Maintenance needs them.
 ///
 /// Create them with a function at the end, such as `Seeds::etcd3("10.0.0.1,10.0.0.2", "demo")`, and
 /// set more fields if needed. Comments name the kinds that use a field; other kinds ignore it.

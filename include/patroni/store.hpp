@@ -33,8 +33,8 @@ struct StoreOptions {
     Log log = {};
 };
 
-/// Access to Patroni's keys in etcd, Consul, ZooKeeper or Kubernetes. Use it only if the REST API
-/// does not support a task, or if no member responds. Otherwise use a Client or Operations.
+/// Access to Patroni's keys in etcd, Consul, ZooKeeper or Kubernetes. Its writes are unchecked:
+/// prefer Maintenance for a change, and Client for the status.
 ///
 ///     patroni::Store store{seeds, {.writable = true}};
 ///     const auto clusters = store.clusters("demo");
@@ -50,6 +50,7 @@ struct StoreOptions {
 /// which may be used only on the Runtime's thread.
 ///
 /// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
+/// @ingroup raw_requests
 class Store {
 public:
     /// Calls use this if their timeout is omitted or zero.
@@ -95,6 +96,8 @@ public:
     /// them, because the keys must expire when their member dies.
     StoreOutcome write(StoreWrite write, std::chrono::milliseconds timeout = default_timeout);
 
+    /// Unchecked: prefer the action RemoveCluster, which Maintenance checks first.
+    ///
     /// Removes all keys below `path(scope, group)`. Without a group, this includes all groups. Stop
     /// the members first, because running members write their keys again. Throws like `write`.
     StoreOutcome remove_cluster(std::string_view scope, std::optional<int> group = std::nullopt,

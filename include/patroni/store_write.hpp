@@ -11,9 +11,12 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// Unchecked: prefer an action such as ChangeConfig, which Maintenance checks first.
+///
 /// A write for `Store::write`: one key, or all keys of a cluster. Create it with the functions
 /// below. Prefer `put_if` with the revision that you read. A concurrent change then causes a
 /// conflict instead of being overwritten.
+/// @ingroup raw_requests
 struct StoreWrite {
     enum class Kind { put, remove, remove_prefix };
 

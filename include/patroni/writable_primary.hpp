@@ -12,6 +12,7 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 /// The result of `Client::writable_primary`. Replaced by `Selection` of a Monitor.
+/// @ingroup deprecated_parts
 struct WritablePrimary {
     std::string scope;   ///< Empty if unknown.
     std::string member;  ///< Its name, or `host:port` of its REST API if the name is unknown.
