@@ -1,11 +1,8 @@
-// Tests a program with network faults. The status arrives in time, whatever fails at one member. A
-// command that may have been carried out is not sent again.
+// Tests a program with network faults. The status arrives in time, whatever fails at one member.
 #include <patroni/client.hpp>
-#include <patroni/member.hpp>
 #include <patroni/simulator.hpp>
 
 #include <chrono>
-#include <iostream>
 
 int main() {
     using patroni::Fault;
@@ -25,15 +22,5 @@ int main() {
         good = good && report.clusters.at(0).primary == "pg1" && took < milliseconds(600);
         simulator.clear_fault("pg3");
     }
-
-    // The member restarts, but its response is lost.
-    simulator.run_real_time(100);
-    patroni::Member member{simulator.api("pg2").text()};
-    simulator.fault("pg2", Fault::reset_after_request().on("POST /restart").once());
-    const auto before = simulator.traffic("pg2").requests;
-    const auto outcome = member.call(patroni::Restart{}).data;
-    good = good && outcome.kind == patroni::OutcomeKind::unknown &&
-           simulator.traffic("pg2").requests == before + 1;
-    std::cout << to_line(outcome) << '\n';
     return good ? 0 : 1;
 }

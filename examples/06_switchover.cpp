@@ -27,7 +27,7 @@ int main(int argc, char** argv) {
             options.member.user = argv[4];
             options.member.password = patroni::Secret(argv[5]);
         }
-        patroni::Maintenance maintenance{patroni::Seeds::from_url(argv[1]).value(), options};
+        patroni::Maintenance maintenance{argv[1], options};
         const auto report =
             maintenance.run(patroni::Change{.action = patroni::SwitchLeader{.candidate = argv[3]},
                                             .cluster = argv[2],
