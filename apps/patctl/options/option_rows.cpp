@@ -254,7 +254,7 @@ constexpr std::array k_rows = {
          k_own, "status,doctor,serve,follow"}},
     Row{&put<&Options::test_write>,
         {"test-write", "--test-write", k_switch,
-         "like --sql, and commit an empty message to the WAL", "", "", k_own,
+         "like --sql, and commit a transaction that changes no data", "", "", k_own,
          "status,doctor,serve,follow"}},
     Row{&put<&Options::explained>,
         {"explain", "--explain", k_text, "show where a setting comes from; change nothing", "",
