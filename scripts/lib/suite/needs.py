@@ -2,7 +2,7 @@
 
 from jobs import Job, Load
 
-# Labs need these versions beside the usual ones, which are Patroni 4.1.5 and 0.90, the system's PostgreSQL, and 9.6.
+# Labs need these versions beside the usual ones, which are Patroni 4.1.6 and 0.90, the system's PostgreSQL, and 9.6.
 OLDER_PATRONI = "3.3.11"
 POSTGRES_VERSIONS = ("13", "14", "15", "16", "17", "18")
 

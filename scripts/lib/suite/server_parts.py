@@ -10,7 +10,7 @@ import needs
 from jobs import Job, Load, Step
 from options import LAB_FILES, OFFLINE, Options
 
-MODERN_PATRONI, OLD_PATRONI = "4.1.5", "0.90"
+MODERN_PATRONI, OLD_PATRONI = "4.1.6", "0.90"
 FURTHER_PATRONIS = ("1.0", "1.1", "1.2.5", "1.4.6", "1.5.6", "1.6.5", "2.0.2", "2.1.7", "3.0.4", "3.1.2", "3.2.2", "3.3.11", "4.0.11")
 TOURS = "build/test-results/tours"
 PYTEST = needs.python_tools("pytest for servers", "build/server-tests", "tests/servers/requirements.txt")

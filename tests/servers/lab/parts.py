@@ -10,7 +10,7 @@ import socket
 import subprocess
 import sys
 
-MODERN = "4.1.5"
+MODERN = "4.1.6"
 OLD = "0.90"
 ETCD_OF_KUBERNETES = "3.6.16"
 REPOSITORY = pathlib.Path(__file__).resolve().parents[3]
