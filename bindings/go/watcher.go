@@ -105,7 +105,7 @@ func Addresses(addresses map[string]string) WatchOption {
 // See docs/operations/write-checks.md.
 func SQL() WatchOption { return Arguments("--sql") }
 
-// TestWrite implies SQL, and makes Status also commit an empty message to the WAL.
+// TestWrite implies SQL, and makes Status also commit a transaction that changes no data.
 func TestWrite() WatchOption { return Arguments("--test-write") }
 
 // Scope is the name of a cluster. Watch then follows this one only, and Select chooses it from several.
