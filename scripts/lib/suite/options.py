@@ -27,7 +27,7 @@ class Options:
     def short_build(self) -> Job:
         """Returns the build for the default parts."""
         if self.preset == "dev":
-            return needs.build("dev", "tests", f"patctl {needs.UNIT_TESTS} capability_table")
+            return needs.build("dev", "tests", f"patctl patroni-router {needs.UNIT_TESTS} capability_table")
         return self.whole_build
 
     @property
