@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""Checks that docs/operations/doctor.md explains each kind of finding of `patctl doctor`."""
+"""Checks that docs/schema/doctor-1.json explains each kind of finding of `patctl doctor`."""
 
+import json
 import re
 import sys
 
-from documents import ROOT, Report, read, section
+from documents import ROOT, Report, read
 
 found = {"certificate_expires"}  # a problem of `status`
 found |= set(re.findall(r'k_quorum_lost = "([a-z_]+)"', read("src/diagnostics/doctor/doctor.hpp")))
@@ -17,8 +18,9 @@ for path in sorted(ROOT.glob("src/diagnostics/doctor/*.cpp")):
 if len(found) < 20:
     sys.exit("check_findings: too few kinds found in src/diagnostics/doctor. Adapt the patterns to the code")
 
-document = section(read("docs/operations/doctor.md"), "Causes")
-explained = {kind for line in document.splitlines() if line.startswith("| `") for kind in re.findall(r"`([a-z_]+)`", line.split("|")[1])}
+groups = json.loads(read("docs/schema/doctor-1.json"))["$defs"]["finding_kinds"]["anyOf"]
+entries = [entry for group in groups for entry in group["anyOf"] if entry["description"]]
+explained = {kind for entry in entries for kind in entry.get("enum") or [entry["const"]]}
 report = Report("check_findings")
 report.same("finding", found, explained)
 report.end()
