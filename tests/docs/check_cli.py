@@ -9,6 +9,17 @@ document = read("docs/operations/cli.md")
 formats = read("docs/reference/output-formats.md")
 report = Report("check_cli")
 
+
+def documented_columns(command):
+    """Returns {column: [explanation]}. Without a table for the command, its row or its schema must name each column."""
+    others = rows(section(formats, "Columns of other commands"))
+    if command not in others:
+        return rows(section(formats, f"Columns of `{command} -f tsv`"))
+    remark, names, link = others[command]
+    schema = read("docs/" + re.search(r"schema/[\w-]+\.json", link)[0])
+    return {name: [link] if f'"{name}": {{' in schema or f"`{name}`" in remark else [] for name in re.findall(r"`(\w+)`", names)}
+
+
 overview, _, of_patronictl = patctl("-h").stdout.partition("\nThe commands of patronictl")
 commands = re.findall(r"^  ([a-z-]+(?: [a-z]+)?) {2,}", overview, re.MULTILINE)
 for title, names, text in (("the first section", commands, document.split("\n## ")[0]),
@@ -27,7 +38,7 @@ for command in commands:
         continue
     source = ["--logs", "/dev/null"] if command == "postmortem" else ["--members", "127.0.0.1:1"]
     columns = LINES.get(command) or patctl(command, *source, "-f", "tsv").stdout.split("\n")[0].split("\t")
-    table = rows(section(formats, f"Columns of `{command} -f tsv`"))
+    table = documented_columns(command)
     report.filled(f"column of {command}", table)
     if list(table) != columns:
         report.errors.append(f"{command} -f tsv has the columns {' '.join(columns)}, but these are documented: {' '.join(table)}")
