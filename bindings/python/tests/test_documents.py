@@ -22,7 +22,8 @@ def test_the_first_example_runs(simulator, patctl, monkeypatch, capsys):
 
 def test_the_examples_of_the_client_run(simulator, patctl, monkeypatch, capsys):
     monkeypatch.setenv("PATCTL", patctl)
-    exec(example("monitor.events()").replace("etcd3://10.0.0.1", simulator.source).replace("cluster.writable)", "cluster.writable); break"), {})  # noqa: S102
+    program = example("monitor.events()").replace("etcd3://10.0.0.1", simulator.source).replace("batman", "demo")
+    exec(program.replace("cluster.writable)", "cluster.writable); break"), {})  # noqa: S102
     assert re.match(r"writes go to 127.0.0.1 \d+\ncurrent pg1\n", capsys.readouterr().out)
 
 

@@ -341,10 +341,10 @@ def fake_cluster(cluster, monitor, monkeypatch):
     with psycopg.connect(f"{primary.conninfo} {LOGIN}", autocommit=True) as connection:
         if not connection.execute("SELECT 1 FROM pg_roles WHERE rolname = 'app'").fetchone():
             connection.execute("CREATE USER app PASSWORD 'app-pass'")
-            connection.execute("CREATE DATABASE app OWNER app")
-    with psycopg.connect(f"{primary.conninfo} user=app") as connection:
+            connection.execute("CREATE DATABASE shop OWNER app")
+    with psycopg.connect(f"{primary.conninfo} dbname=shop user=app") as connection:
         connection.execute("DROP TABLE IF EXISTS visits; CREATE TABLE visits (id serial)")
-    with FakeCluster(address=(primary.host, primary.port)) as made:
+    with FakeCluster(scope="batman", address=(primary.host, primary.port)) as made:
         yield made
 
 
@@ -429,7 +429,7 @@ def test_the_example_repeats_an_interrupted_transaction(fake_cluster):
             return super().execute(*arguments)
 
     with libpatroni.Monitor(fake_cluster.source) as monitor, \
-            ConnectionPool(monitor, "user=app", connection_class=Interrupted, min_size=1, open=True) as pool:
+            ConnectionPool(monitor, "dbname=shop user=app", connection_class=Interrupted, min_size=1, open=True) as pool:
         names = {"pool": pool}
         exec(example("is_retryable"), names)  # noqa: S102
         with pool.connection() as connection:
