@@ -5,7 +5,7 @@ import "time"
 // readTime is for waiting lines, before a connection is closed. This process may have been suspended itself.
 const readTime = 250 * time.Millisecond
 
-// writePermission says how long write connections stay valid without news from patctl: docs/library/follow.md, "When `patctl follow` is silent".
+// writePermission says how long write connections stay valid without news from patctl: docs/contributors/follow-protocol.md, "When `patctl follow` is silent".
 // The lock of the Watcher protects it.
 type writePermission struct {
 	last     grant                // From the last "alive".

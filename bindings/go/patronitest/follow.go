@@ -16,7 +16,7 @@ const heartbeat = 5 * time.Second
 
 type fields map[string]any
 
-// question is a line of input of `patctl follow`: docs/library/follow.md.
+// question is a line of input of `patctl follow`: docs/contributors/follow-protocol.md.
 type question struct {
 	ID          uint64
 	Ask         string

@@ -222,7 +222,7 @@ class Follower:
                        postgres={"host": selection.host, "port": selection.port}, system_identifier=identifier)
 
     def is_current(self, selection: Selection) -> bool:
-        """Whether a connection is still valid, by the rules in docs/library/follow.md, "A pool"."""
+        """Whether a connection is still valid, by the rules in docs/contributors/follow-protocol.md, "A pool"."""
         notice_fork()
         if self._permission.has_ended(selection) or _is_forgotten(selection):
             return False

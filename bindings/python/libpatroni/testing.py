@@ -237,7 +237,7 @@ class FakeCluster:
             client.send("clear", scope=self._scope,
                         clear={"target": pool, "postgres": address, "generation": client.generations[pool, address], "cut_in_use": cut_in_use})
 
-    # ---- the protocol of docs/library/follow.md
+    # ---- the protocol of docs/contributors/follow-protocol.md
 
     def _serve(self) -> None:
         with selectors.PollSelector() as selector:

@@ -1,4 +1,4 @@
-"""How long write connections stay valid without news from `patctl follow`: docs/library/follow.md, "When `patctl follow` is silent"."""
+"""How long write connections stay valid without news from `patctl follow`: docs/contributors/follow-protocol.md, "When `patctl follow` is silent"."""
 
 from __future__ import annotations
 
