@@ -30,6 +30,44 @@ void flatten(const Value& value, const std::string& name, std::vector<ConfigChan
     }
 }
 
+/// The options of a rule in pg_hba can have a password, so their values are left out.
+std::string shown_entry(const Value& entry) {
+    const std::string* text = entry.if_string();
+    if (text == nullptr) {
+        return shown(entry);
+    }
+    const std::size_t sign = text->find('=');
+    const std::string visible = sign == std::string::npos ? *text : text->substr(0, sign) + "=...";
+    return '"' + escape_untrusted(visible, 120) + '"';
+}
+
+/// Lists the entries that `other` lacks.
+std::string entries_only_in(const Value::Array& list, const Value::Array& other) {
+    constexpr std::size_t k_max_shown = 10;
+    std::vector<std::string> entries;
+    for (const Value& entry : list) {
+        if (std::ranges::find(other, entry) != other.end()) {
+            continue;
+        }
+        if (entries.size() == k_max_shown) {
+            return joined(entries) + " and more";
+        }
+        entries.push_back(shown_entry(entry));
+    }
+    return joined(entries);
+}
+
+std::string list_difference(const Value::Array& before, const Value::Array& now) {
+    std::vector<std::string> parts;
+    if (const std::string added = entries_only_in(now, before); !added.empty()) {
+        parts.push_back("add " + added);
+    }
+    if (const std::string removed = entries_only_in(before, now); !removed.empty()) {
+        parts.push_back("remove " + removed);
+    }
+    return parts.empty() ? "rearrange its entries" : joined(parts, "; ");
+}
+
 }  // namespace
 
 std::string shown(const Value& value) {
@@ -81,7 +119,11 @@ bool is_same_value(const ConfigChange& change) {
 }
 
 std::string ConfigChange::text() const {
-    return escape_untrusted(setting, 128) + " " + shown(before) + " -> " + shown(now);
+    const std::string name = escape_untrusted(setting, 128);
+    if (before.if_array() != nullptr && now.if_array() != nullptr) {
+        return name + " (" + list_difference(*before.if_array(), *now.if_array()) + ")";
+    }
+    return name + " " + shown(before) + " -> " + shown(now);
 }
 
 std::vector<ConfigChange> config_changes(const Value& before, const Value& now) {

@@ -17,7 +17,7 @@ struct ConfigChange {
     Value before;         ///< null: not set.
     Value now;            ///< null: removed.
 
-    /// "ttl 30 -> 20", escaped.
+    /// "ttl 30 -> 20", escaped. For a list, it has the added and removed entries.
     std::string text() const;
 };
 

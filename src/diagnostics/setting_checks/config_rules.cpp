@@ -8,6 +8,7 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/postgres_settings.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "setting_checks/hba_lines.hpp"
 #include "setting_checks/slot_rules.hpp"
 #include "setting_checks/value_rules.hpp"
 
@@ -257,6 +258,16 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
     return faults;
 }
 
+/// With an empty or removed list, Patroni leaves pg_hba.conf as it is.
+bool locks_out_replicas(const ConfigChange& change) {
+    const Value::Array* before = change.before.if_array();
+    const Value::Array* now = change.now.if_array();
+    if (change.setting != "postgresql.pg_hba" || before == nullptr || now == nullptr) {
+        return false;
+    }
+    return !now->empty() && may_admit_replicas(*before) && !may_admit_replicas(*now);
+}
+
 }  // namespace
 
 std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
@@ -271,6 +282,11 @@ std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
                !(fault.is_harmless &&
                  std::ranges::count(changes, fault.setting, &ConfigChange::setting) > 0);
     });
+    if (std::ranges::any_of(changes, locks_out_replicas)) {
+        faults.push_back({"postgresql.pg_hba",
+                          "would lock out the replicas, because no rule for replication is left. "
+                          "The new list replaces the old one, so give all rules"});
+    }
     return faults;
 }
 

@@ -162,7 +162,29 @@ bool depends_on_host(const std::vector<HbaField>& fields, std::int64_t version) 
     });
 }
 
+/// The database `all` does not match a replica. An included file can have any rule.
+bool may_admit_replica(std::string_view line) {
+    const std::vector<HbaField> fields = hba_fields(line);
+    if (fields.size() < 2) {
+        return false;
+    }
+    const std::string& type = fields[0].front().text;
+    if (type.starts_with("include")) {
+        return true;
+    }
+    return type != "local" && std::ranges::any_of(fields[1], [](const HbaToken& database) {
+               return database.text == "replication" || database.text.starts_with('@');
+           });
+}
+
 }  // namespace
+
+bool may_admit_replicas(const Value::Array& lines) {
+    return std::ranges::any_of(lines, [](const Value& entry) {
+        const std::string* text = entry.if_string();
+        return text != nullptr && std::ranges::any_of(split(*text, '\n'), may_admit_replica);
+    });
+}
 
 std::string hba_fault(const Value::Array& lines, std::int64_t version) {
     constexpr std::int64_t k_first_with_continuation = 140000;

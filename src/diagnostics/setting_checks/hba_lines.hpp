@@ -13,4 +13,7 @@ namespace patroni::settings {
 /// be secret.
 std::string hba_fault(const Value::Array& lines, std::int64_t version);
 
+/// False if no line can admit a replica on another host.
+bool may_admit_replicas(const Value::Array& lines);
+
 }  // namespace patroni::settings

@@ -141,6 +141,33 @@ TEST(ConfigFaults, IgnoreEarlierFaults) {
                 IsEmpty());
 }
 
+Value config_with_hba(const std::string& lines) {
+    return json(R"({"postgresql":{"pg_hba":[)" + lines + "]}}");
+}
+
+TEST(ConfigFaults, TheLastRuleForReplicationMustStay) {
+    const auto faults = [](const std::string& lines) {
+        return settings::config_faults(config_with_hba(lines),
+                                       config_with_hba(R"("host replication all all md5")"));
+    };
+    EXPECT_THAT(faults(R"("host all all all md5")").at(0).problem, HasSubstr("lock out"));
+    EXPECT_FALSE(faults(R"("local replication all peer")").at(0).is_harmless);
+    EXPECT_THAT(faults(R"("hostssl shop,replication all all md5")"), IsEmpty());
+    EXPECT_THAT(faults(R"("include more.conf")"), IsEmpty());
+    EXPECT_THAT(faults(""), IsEmpty());
+}
+
+TEST(ConfigChanges, OfAListNameTheEntriesButNoPassword) {
+    const auto text = [](const std::string& lines) {
+        return settings::config_changes(config_with_hba(R"("a","b")"), config_with_hba(lines))
+            .at(0)
+            .text();
+    };
+    EXPECT_EQ(text(R"("a","c ldapbindpasswd=tiger")"),
+              R"(postgresql.pg_hba (add "c ldapbindpasswd=..."; remove "b"))");
+    EXPECT_EQ(text(R"("b","a")"), "postgresql.pg_hba (rearrange its entries)");
+}
+
 TEST(ConfigChanges, HaveFullSettingNames) {
     std::vector<std::string> lines;
     const auto changes = settings::config_changes(
