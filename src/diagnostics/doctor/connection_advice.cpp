@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "discovery/cluster_keys.hpp"
 #include "topology/member_notes.hpp"
 #include "topology/problem_kinds.hpp"
 
@@ -29,7 +30,8 @@ std::string port_advice(const Seeds& seeds) {
 
 std::string consul_rule(const Seeds& seeds) {
     if (seeds.kind != Seeds::Kind::registrator) {
-        return "key_prefix \"" + seeds.name_space + "/\" with policy read";
+        return "key_prefix \"" + discovery::dcs_prefix(seeds.name_space, "").substr(1) +
+               "\" with policy read";
     }
     const std::string name = seeds.directory.substr(seeds.directory.find_first_not_of('/'));
     return seeds.registry == Seeds::Registry::consul_kv
@@ -102,8 +104,8 @@ std::string unauthorized_advice(const EndpointDiagnosis& diagnosis, const Seeds&
     // The credentials are valid, but the user has no permission for these keys.
     if (error.http_status == 403) {
         return "Ask an administrator to grant the prefix to the role of this user: etcdctl role "
-               "grant-permission ROLE read --prefix=true /" +
-               seeds.name_space + "/";
+               "grant-permission ROLE read --prefix=true " +
+               discovery::dcs_prefix(seeds.name_space, "");
     }
     return "Check the user and password" + at(place) + ": etcdctl --user NAME user get NAME";
 }
