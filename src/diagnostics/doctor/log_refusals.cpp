@@ -160,6 +160,27 @@ bool can_end_with_reload(const Refusals& refusals) {
            refusals.reason == Refusals::Reason::read_only;
 }
 
+/// After a refusal, libpq tries again without TLS, which a `hostssl` line does not admit.
+bool is_second_attempt(const Refusals& first, const Refusals& second) {
+    if (first.request != Refusals::Request::login || first.reason == Refusals::Reason::pg_hba ||
+        second.reason != Refusals::Reason::pg_hba || first.user != second.user) {
+        return false;
+    }
+    const auto pause = time_between(first.time, second.time);
+    return pause && *pause < std::chrono::seconds(2);
+}
+
+/// `later` has the newest refusal first. Other clients can have come between the two attempts.
+void remove_second_attempt(const Refusals& first, std::vector<Refusals>& later) {
+    constexpr std::ptrdiff_t k_max_between = 100;
+    const auto nearest = later.end() - std::min(std::ssize(later), k_max_between);
+    const auto second = std::find_if(
+        nearest, later.end(), [&](const Refusals& one) { return is_second_attempt(first, one); });
+    if (second != later.end()) {
+        later.erase(second);
+    }
+}
+
 void add_earlier(Refusals earlier, std::vector<Refusals>& groups) {
     const auto group = std::ranges::find_if(groups, [&](const Refusals& one) {
         return one.request == earlier.request && one.reason == earlier.reason &&
@@ -181,15 +202,20 @@ std::vector<Refusals> count_refusals(std::string_view log) {
     const std::vector<LogRecord> records = read_records(log);
     const auto end = std::find_if(records.rbegin(), records.rend(), is_server_start);
     const auto last_reload = std::find_if(records.rbegin(), end, is_reload);
-    std::vector<Refusals> groups;
+    std::vector<Refusals> newest_first;
     for (auto record = records.rbegin(); record != end; ++record) {
         auto refused = refusal_in(*record);
         const bool is_after_reload = record < last_reload;
         if (refused && (is_after_reload || !can_end_with_reload(*refused))) {
             refused->time = record->time;
             refused->zone = record->zone;
-            add_earlier(*std::move(refused), groups);
+            remove_second_attempt(*refused, newest_first);
+            newest_first.push_back(*std::move(refused));
         }
+    }
+    std::vector<Refusals> groups;
+    for (Refusals& refused : newest_first) {
+        add_earlier(std::move(refused), groups);
     }
     std::ranges::stable_sort(groups, std::greater(), &Refusals::count);
     return groups;

@@ -31,17 +31,6 @@ bool may_be_role(const std::string& name, const ServerFacts& server) {
     return !server.roles || server.roles->contains(name) || contains(name, "\\");
 }
 
-/// After a refusal, libpq tries again without TLS, which a `hostssl` line does not admit.
-bool are_second_attempts(const Refusals& refusals, const LogSummary& log) {
-    return refusals.reason == Refusals::Reason::pg_hba &&
-           std::ranges::any_of(log.refusals, [&](const Refusals& first) {
-               const auto pause = time_between(first.time, refusals.time);
-               return first.request == Refusals::Request::login &&
-                      first.reason != Refusals::Reason::pg_hba && first.user == refusals.user &&
-                      2 * first.count > refusals.count && pause && *pause < std::chrono::seconds(2);
-           });
-}
-
 bool affects_application(const Refusals& refusals, const ServerFacts& server,
                          const ClusterFacts& cluster) {
     if (refusals.request != Refusals::Request::login) {
@@ -136,8 +125,7 @@ std::vector<Finding> refusal_findings(const ClusterFacts& cluster) {
         }
         for (const Refusals& refusals : log->refusals) {
             if (is_repeated_now(refusals, server) &&
-                affects_application(refusals, server, cluster) &&
-                !are_second_attempts(refusals, *log)) {
+                affects_application(refusals, server, cluster)) {
                 findings.push_back(refusal_finding(refusals, server));
             }
         }

@@ -67,6 +67,15 @@ TEST_F(RepeatedRefusals, OfAWrongPasswordAreANote) {
     EXPECT_FALSE(found_in(logged({password, no_entry("app")})).at(0).severity);
 }
 
+TEST_F(RepeatedRefusals, DoNotIncludeTheSecondAttemptWithoutTls) {
+    const std::string expired = R"(DETAIL:  User "app" has an expired password.)";
+    const std::string wrong = logged({password, no_entry("app")});
+    const auto findings = found_in(wrong + logged({password, expired, no_entry("app")}));
+    ASSERT_EQ(findings.size(), 2U);
+    EXPECT_THAT(findings[0].evidence, HasSubstr("expired"));
+    EXPECT_THAT(found_in(wrong + logged({no_entry("app")})).at(0).evidence, HasSubstr("pg_hba"));
+}
+
 TEST_F(RepeatedRefusals, OfAMissingDatabaseAreANote) {
     EXPECT_FALSE(found_in(logged({R"(FATAL:  database "app" does not exist)"})).at(0).severity);
 }
