@@ -258,14 +258,15 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
     return faults;
 }
 
-/// With an empty or removed list, Patroni leaves pg_hba.conf as it is.
-bool locks_out_replicas(const ConfigChange& change) {
-    const Value::Array* before = change.before.if_array();
-    const Value::Array* now = change.now.if_array();
-    if (change.setting != "postgresql.pg_hba" || before == nullptr || now == nullptr) {
-        return false;
-    }
-    return !now->empty() && may_admit_replicas(*before) && !may_admit_replicas(*now);
+/// Without a list, or with an empty one, Patroni leaves pg_hba.conf as it is.
+bool locks_out_replicas(const Value& pg_hba) {
+    const Value::Array* rules = pg_hba.if_array();
+    return rules != nullptr && !rules->empty() && !may_admit_replicas(*rules);
+}
+
+bool begins_lockout(const ConfigChange& change) {
+    return change.setting == "postgresql.pg_hba" && locks_out_replicas(change.now) &&
+           !locks_out_replicas(change.before);
 }
 
 }  // namespace
@@ -282,10 +283,10 @@ std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
                !(fault.is_harmless &&
                  std::ranges::count(changes, fault.setting, &ConfigChange::setting) > 0);
     });
-    if (std::ranges::any_of(changes, locks_out_replicas)) {
+    if (std::ranges::any_of(changes, begins_lockout)) {
         faults.push_back({"postgresql.pg_hba",
-                          "would lock out the replicas, because no rule for replication is left. "
-                          "The new list replaces the old one, so give all rules"});
+                          "would lock out the replicas, because it has no rule for replication. "
+                          "The list replaces all of pg_hba.conf, so give all rules"});
     }
     return faults;
 }

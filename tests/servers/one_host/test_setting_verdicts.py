@@ -125,7 +125,7 @@ class Verdicts:
         found = []
         for rule in judged:
             line = lines[rule["line_number"] - 1]
-            found += self.disagreement(line, {"pg_hba": ["local all all trust", line]}, bool(rule["type"]))
+            found += self.disagreement(line, {"pg_hba": ["host replication all all trust", line]}, bool(rule["type"]))
         self.assertEqual(found, [])
 
     def test_settings(self):

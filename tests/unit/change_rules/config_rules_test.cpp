@@ -112,7 +112,7 @@ TEST(ConfigFaults, AcceptValuesThatPatroniReadsAsWritten) {
          std::string(
              R"({"pause":"yes","failsafe_mode":"1","synchronous_mode":"Quorum","check_timeline":"n"})"),
          std::string(
-             R"({"postgresql":{"use_slots":"on","use_pg_rewind":"on","pg_hba":["local all all peer"]}})"),
+             R"({"postgresql":{"use_slots":"on","use_pg_rewind":"on","pg_hba":["host replication all all md5"]}})"),
          std::string(R"({"postgresql":{"pgbackrest":{"command":"x"},"basebackup":["v"]}})"),
          parameter(R"("wal_log_hints":"off","hot_standby":"on","wal_keep_size":"1GB")")}) {
         EXPECT_EQ(fault(config), "") << config;
@@ -155,6 +155,14 @@ TEST(ConfigFaults, TheLastRuleForReplicationMustStay) {
     EXPECT_THAT(faults(R"("hostssl shop,replication all all md5")"), IsEmpty());
     EXPECT_THAT(faults(R"("include more.conf")"), IsEmpty());
     EXPECT_THAT(faults(""), IsEmpty());
+}
+
+TEST(ConfigFaults, AFirstListNeedsARuleForReplication) {
+    const auto faults = [](const std::string& lines) {
+        return settings::config_faults(config_with_hba(lines), json(R"({"ttl":30})"));
+    };
+    EXPECT_THAT(faults(R"("host shop app all md5")").at(0).problem, HasSubstr("lock out"));
+    EXPECT_THAT(faults(R"("host shop app all md5","host replication all all md5")"), IsEmpty());
 }
 
 TEST(ConfigChanges, OfAListNameTheEntriesButNoPassword) {
@@ -282,7 +290,7 @@ TEST(ConfigFaults, RefuseValuesThatStopPostgres) {
 
 TEST(ConfigFaults, RefuseInvalidLinesOfPgHba) {
     const auto hba = [](const std::string& line) {
-        return fault(R"({"postgresql":{"pg_hba":["local all all peer",")" + line + R"("]}})");
+        return fault(R"({"postgresql":{"pg_hba":["host replication all all md5",")" + line + R"("]}})");
     };
     for (const char* line : {"host all all 127.0.0.0/8 scram-sha256", "hots all all all md5",
                              "host all all md5", "host all all all ldpa ldapbindpasswd=secret"}) {
@@ -478,7 +486,7 @@ TEST(ConfigFaults, CoverTheSectionsOfOneRole) {
 
 TEST(ConfigFaults, AreOnlyWarningsForANewerPostgres) {
     for (const std::int64_t version : {180004, 190000}) {
-        EXPECT_THAT(faults_of_postgresql(R"("pg_hba":["host all all all novel"])", version),
+        EXPECT_THAT(faults_of_postgresql(R"("pg_hba":["host replication all all novel"])", version),
                     one_fault("pg_hba", version == 190000));
         EXPECT_THAT(faults_of_postgresql(R"("parameters":{"wal_sync_method":"novel"})", version),
                     one_fault("parameters.wal_sync_method", version == 190000));
