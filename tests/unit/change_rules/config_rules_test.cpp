@@ -290,7 +290,8 @@ TEST(ConfigFaults, RefuseValuesThatStopPostgres) {
 
 TEST(ConfigFaults, RefuseInvalidLinesOfPgHba) {
     const auto hba = [](const std::string& line) {
-        return fault(R"({"postgresql":{"pg_hba":["host replication all all md5",")" + line + R"("]}})");
+        return fault(R"({"postgresql":{"pg_hba":["host replication all all md5",")" + line +
+                     R"("]}})");
     };
     for (const char* line : {"host all all 127.0.0.0/8 scram-sha256", "hots all all all md5",
                              "host all all md5", "host all all all ldpa ldapbindpasswd=secret"}) {
