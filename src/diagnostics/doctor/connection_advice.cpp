@@ -238,8 +238,7 @@ std::string silence_advice(const MemberHealth& member) {
     }
     if (member.error->delivery != Delivery::not_sent) {
         return "It accepts connections, but has not answered in time. If a longer --timeout does "
-               "not "
-               "help, Patroni or its PostgreSQL is hung. Check the Patroni log on that host.";
+               "not help, Patroni or its PostgreSQL is hung. Check the Patroni log on that host.";
     }
     const std::string test = "curl -m 3 " + member.discovered.api->text() + "/patroni";
     return member.postgres_listens == true

@@ -48,8 +48,7 @@ const char* refusal_remedy(Refusals::Reason reason) {
             return "If that client is yours, correct its password. Scanners also cause this error";
         case Refusals::Reason::pg_hba:
             return "If that client should connect, add a line for it to postgresql.pg_hba. If "
-                   "there "
-                   "is no such list yet, first copy all lines of pg_hba.conf into it";
+                   "there is no such list yet, first copy all lines of pg_hba.conf into it";
         case Refusals::Reason::account:
             return "If that client should connect, correct what the error names, usually with "
                    "ALTER ROLE, ALTER DATABASE or GRANT";
