@@ -128,6 +128,8 @@ public:
     /// a member without a response. Throws Failure (config) if it had several.
     bool forget(std::string_view member, std::string_view scope = {});
 
+    /// Deprecated: use Monitor::select.
+    ///
     /// Waits for a primary in the cluster `scope`. Empty: `Seeds::scope`, or the only cluster. Each
     /// attempt waits for unresponsive members, as `status` does. Throws like `discover`;
     /// `not_found` and `conflict` describe each member.

@@ -129,7 +129,7 @@ enum class NamedIn {
 /// A member without a member key that is still named elsewhere. Its key has expired or was removed.
 struct GoneMember {
     std::string name;
-    /// The source of the name: a key such as "/service/demo/failsafe", or "GET /history".
+    /// The source of the name: a key such as "/service/batman/failsafe", or "GET /history".
     std::string named_by;
     std::optional<Origin> api;              ///< Its last known REST API.
     std::optional<HostPort> postgres = {};  ///< Its last known PostgreSQL address.
@@ -181,7 +181,7 @@ struct SyncState {
 /// themselves.
 struct Cluster {
     std::string scope;
-    std::string path;  ///< The key prefix, such as "/service/demo/" or "/service/demo/0/".
+    std::string path;  ///< The key prefix, such as "/service/batman/" or "/service/batman/0/".
     /// The group of a Citus cluster (Patroni >= 3.0.0). 0 is the coordinator.
     std::optional<int> group;
     /// The cluster's system identifier, which PostgreSQL creates in `initdb`. Empty while the first
@@ -215,7 +215,7 @@ struct Cluster {
     /// All keys below `path`, by relative name: "config", "members/pg1". Set only by `Store`.
     std::map<std::string, StoredKey, std::less<>> keys;
     /// On Kubernetes, the objects that Patroni created for this cluster, such as "ConfigMap
-    /// default/demo-config". `remove_cluster` deletes them. Set only by `Store`.
+    /// default/batman-config". `remove_cluster` deletes them. Set only by `Store`.
     std::optional<std::vector<std::string>> objects = {};
     /// On Kubernetes: the IP addresses to which the Service with the name of the cluster routes.
     std::optional<std::vector<std::string>> service_addresses = {};

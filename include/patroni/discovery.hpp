@@ -72,8 +72,8 @@ struct DiscoveredMember {
         std::string key = {};
         std::string patroni_name = {};  ///< Only with a `key`. Empty if it is unknown.
         bool was_primary = false;       ///< Only with a `key`: the role in its last response.
-        FactSource cluster_source = FactSource::none;   ///< Of `scope` and `system_identifier`.
-        FactSource name_source = FactSource::none;      ///< Of `patroni_name`.
+        FactSource cluster_source = FactSource::none;   ///< Origin of the scope and identifier.
+        FactSource name_source = FactSource::none;      ///< Origin of `patroni_name`.
         FactSource postgres_source = FactSource::none;  ///< `none`: the source has listed it.
         std::optional<WallTime> responded_at = {};      ///< The time of its last response.
         std::optional<WallTime> forgotten_at = {};      ///< A later response ends `is_forgotten`.

@@ -12,7 +12,7 @@ namespace [[gnu::visibility("default")]] patroni {
 /// A cause of trouble, a risk or a note. All texts but `scope` and `member` are escaped. All but
 /// the first two can be empty.
 struct DoctorFinding {
-    std::string kind;   ///< A stable identifier: docs/operations/doctor.md.
+    std::string kind;   ///< A stable identifier; docs/schema/doctor-1.json lists them.
     std::string cause;  ///< Continues the name of the member: "cannot log in to pg1 ...".
     std::optional<Severity> severity = Severity::warning;  ///< nullopt: a risk or a note.
     std::string scope = {};
@@ -52,7 +52,7 @@ struct DoctorReport {
     /// The search for the cluster.
     struct Scope {
         std::string name;                   ///< Empty for all clusters.
-        std::string name_space;             ///< Of the DCS.
+        std::string name_space;             ///< Patroni's `namespace` in the DCS.
         std::optional<bool> found;          ///< nullopt if the DCS is not readable.
         std::vector<std::string> clusters;  ///< Those found, or else all existing names.
         std::string message;                ///< What is wrong; empty if nothing is.
@@ -72,7 +72,7 @@ struct DoctorReport {
     std::string store_message;        ///< A problem of all endpoints together, or empty.
     std::string store_advice;         ///< The next step for it.
     Scope scope;
-    std::vector<Member> members;          ///< Of all clusters that were found.
+    std::vector<Member> members;          ///< The members of all clusters that were found.
     std::vector<DoctorFinding> findings;  ///< Causes first, then risks, then notes.
     std::vector<Unexamined> unexamined;   ///< Empty if the report is complete.
 

@@ -34,7 +34,7 @@ struct FleetCluster {
     std::optional<bool> paused;  ///< nullopt without a valid configuration.
     bool standby_cluster = false;
 
-    /// "demo" or "demo/0".
+    /// "batman" or "batman/0".
     std::string name() const { return group ? scope + "/" + std::to_string(*group) : scope; }
 };
 

@@ -97,7 +97,7 @@ struct RunOptions {
 /// Changes clusters as `patctl` does, with the same checks: a switchover or another single action,
 /// a rolling restart, a drain. The tasks are the structs in maintenance_tasks.hpp.
 ///
-///     patroni::Maintenance maintenance{patroni::Seeds::etcd3("10.0.0.1", "demo").value()};
+///     patroni::Maintenance maintenance{patroni::Seeds::etcd3("10.0.0.1", "batman").value()};
 ///     const auto report = maintenance.run(patroni::RollingRestart{});
 ///     if (const auto* refusal = find_refusal(report.findings)) { log(refusal->message); }
 ///

@@ -80,8 +80,8 @@ struct Change {
     using Report = ChangeReport;
 
     Action action = detail::default_action();
-    /// "demo", or "demo/0" for a group of a Citus cluster. Empty: `Seeds::scope`, or the cluster of
-    /// the members. The same applies to the other tasks.
+    /// "batman", or "batman/0" for a group of a Citus cluster. Empty: `Seeds::scope`, or the
+    /// cluster of the members. The same applies to the other tasks.
     std::string cluster = {};
     /// For RestartMembers: restarts only one of the selected members. It is chosen at random, or by
     /// `RunOptions::approved_plans`.

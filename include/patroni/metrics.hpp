@@ -13,7 +13,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
-/// One line of `GET /metrics`: `patroni_primary{scope="demo",name="pg1"} 1`.
+/// One line of `GET /metrics`: `patroni_primary{scope="batman",name="pg1"} 1`.
 struct MetricSample {
     using Label = std::pair<std::string, std::string>;  ///< A name and its value.
 

@@ -49,7 +49,7 @@ struct MonitorOptions {
 /// Keeps a live view of one cluster, or of all clusters in a DCS, and selects members to connect
 /// to:
 ///
-///     patroni::Monitor monitor{patroni::Seeds::etcd3("10.0.0.1,10.0.0.2", "demo").value()};
+///     patroni::Monitor monitor{patroni::Seeds::etcd3("10.0.0.1,10.0.0.2", "batman").value()};
 ///     patroni::Selection primary = monitor.select({}, std::chrono::seconds(30));
 ///     connect(primary.postgres);
 ///

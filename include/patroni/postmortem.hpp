@@ -39,7 +39,7 @@ struct Incident {
     std::optional<std::chrono::milliseconds> two_primaries = {};
     /// The old leader had WAL that was then removed; nullopt if it is unknown.
     std::optional<bool> wal_discarded = {};
-    std::string explanation = {};                 ///< Of the cause.
+    std::string explanation = {};                 ///< The cause, in words.
     std::string data = {};                        ///< What happened to commits.
     std::vector<std::string> prevention = {};     ///< One sentence for each measure.
     std::vector<Step> timeline = {};              ///< The oldest first.

@@ -19,7 +19,7 @@ namespace [[gnu::visibility("default")]] patroni {
 /// ports of a container on its Docker host. See `Seeds::addresses`.
 struct MemberAddress {
     std::optional<HostPort> postgres = {};  ///< nullopt: the published address.
-    std::optional<HostPort> api = {};       ///< Of the REST API; nullopt: the published address.
+    std::optional<HostPort> api = {};       ///< The REST API; nullopt: the published address.
 
     friend bool operator==(const MemberAddress&, const MemberAddress&) = default;
 };
@@ -31,8 +31,8 @@ Result<MemberAddress> parse_member_address(std::string_view text);
 /// Where to find clusters: the addresses and credentials of a DCS, of one Patroni, or of the
 /// members. Every Client, Monitor, Store and Maintenance needs them.
 ///
-/// Create them with a function at the end, such as `Seeds::etcd3("10.0.0.1,10.0.0.2", "demo")`, and
-/// set more fields if needed. Comments name the kinds that use a field; other kinds ignore it.
+/// Create them with a function at the end, such as `Seeds::etcd3("10.0.0.1,10.0.0.2", "batman")`,
+/// and set more fields if needed. Comments name the kinds that use a field; other kinds ignore it.
 struct Seeds {
     enum class Kind {
         registrator,  ///< registrator's `host:port` entries; see `Registry`.
@@ -102,7 +102,7 @@ struct Seeds {
     std::string directory;
     /// For a DCS: Patroni's `namespace`, the prefix of its keys, with or without slashes around it.
     /// For Kubernetes: the namespace of the objects, several ("a,b"), or "*" for all. With several,
-    /// cluster names have the form "demo@default".
+    /// cluster names have the form "batman@default".
     std::string name_space = "service";
     /// The cluster name; empty: all clusters. `discover` and `status` use it only with a DCS.
     std::string scope;

@@ -37,7 +37,7 @@ struct StoreOptions {
 /// prefer Maintenance for a change, and Client for the status.
 ///
 ///     patroni::Store store{seeds, {.writable = true}};
-///     const auto clusters = store.clusters("demo");
+///     const auto clusters = store.clusters("batman");
 ///     const auto& config = clusters.at(0).keys.at("config");
 ///     auto outcome = store.write(StoreWrite::put_if(clusters[0].path + "config", text,
 ///                                                   config.revision));
@@ -66,7 +66,7 @@ public:
     Store(Store&&) noexcept;
     Store& operator=(Store&&) noexcept;
 
-    /// The key prefix of a cluster: "/service/demo/", or "/service/demo/0/" for a Citus group.
+    /// The key prefix of a cluster: "/service/batman/", or "/service/batman/0/" for a Citus group.
     /// Throws Failure (config) for an invalid scope ("", ".", "a/../b").
     std::string path(std::string_view scope, std::optional<int> group = std::nullopt) const;
 
@@ -89,6 +89,8 @@ public:
     /// `clusters`.
     Fleet fleet(std::chrono::milliseconds timeout = default_timeout);
 
+    /// Unchecked: prefer an action of Maintenance, such as ChangeConfig.
+    ///
     /// Writes or removes one key of the namespace. The result is a StoreOutcome if the write was
     /// refused or may have been carried out. Throws Failure like `clusters` if nothing was changed.
     ///

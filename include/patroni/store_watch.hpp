@@ -15,7 +15,7 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// A change of one key.
 struct KeyChange {
-    std::string key;                  ///< The absolute name: "/service/demo/leader".
+    std::string key;                  ///< The absolute name: "/service/batman/leader".
     std::optional<StoredKey> before;  ///< nullopt if the key is new.
     std::optional<StoredKey> now;     ///< nullopt if the key was removed.
 };
@@ -55,7 +55,7 @@ struct StoreEvent {
     std::string endpoint;
     /// Why the endpoint failed, or why the watch ended.
     std::optional<Error> error;
-    /// Of a `current` event. With "partial_view", clusters or members can be missing.
+    /// Set in a `current` event. With "partial_view", clusters or members can be missing.
     std::vector<Problem> problems = {};
 };
 

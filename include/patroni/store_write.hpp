@@ -21,7 +21,7 @@ struct StoreWrite {
     enum class Kind { put, remove, remove_prefix };
 
     Kind kind = Kind::put;
-    /// Absolute: "/service/demo/config". For `remove_prefix` it ends with a slash.
+    /// Absolute: "/service/batman/config". For `remove_prefix` it ends with a slash.
     std::string key;
     /// Only for `put`.
     std::string value;
