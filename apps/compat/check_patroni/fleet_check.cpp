@@ -34,7 +34,7 @@ constexpr patctl::CommandRow k_check_fleet{
     "SEARCH is the whole name of a cluster, or a search with a colon, such as store:eu1.\n"
     "Exit codes: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.",
     "patctl check fleet --server http://127.0.0.1:8010\n"
-    "patctl check fleet payments --problem no_leader",
+    "patctl check fleet batman --problem no_leader",
     run_check};
 
 std::string name_in(const Value& object, std::string_view key) {

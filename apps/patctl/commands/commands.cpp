@@ -75,7 +75,8 @@ constexpr std::array k_commands = {
                "Checks the DCS, the REST API and PostgreSQL of each member, and the files of this\n"
                "host, or of all hosts with --ssh. The first line has the cause, and each failure\n"
                "has a next step. Risks show what the next failure would break. -v also shows each\n"
-               "value of the configuration, and where it comes from.",
+               "value of the configuration, and where it comes from. For a single cluster, PGUSER\n"
+               "or PGSERVICE implies --sql.",
                "patctl doctor --etcd3 10.0.0.1:2379 batman --ssh --sudo\n"
                "patctl doctor -c /etc/patroni.yml -f json",
                run_doctor},

@@ -29,13 +29,17 @@ constexpr OptionText k_option_texts[] = {
     {"postmortem", "timeout", "limit for a request (default: 2.5); a host gets 24 times that"},
     {"promote-cluster", "anyway",
      "promote although WAL is missing, or both sites would accept writes"},
-    {"reinit", "anyway", "first cancel what a busy member is doing"},
+    {"reinit", "anyway",
+     "first cancel what a busy member is doing. In follow, also accept\n"
+     "the loss of a former primary's writes"},
     {"remove", "anyway", "also delete the keys of a running cluster"},
     {"restart", "announce", "announce it this long before, at least loop_wait + 1 s"},
     {"restart", "anyway",
      "restart although a server may not start again, a replica is\n"
      "missing, or commits would be blocked"},
-    {"resume", "anyway", "for clients of follow: accept the loss of a second primary's writes"},
+    {"resume", "anyway",
+     "in follow, accept the loss of a second primary's writes. On the\n"
+     "command line, the plan only warns of it, even without this option"},
     {"status", "quiet", "with --check: print nothing if the cluster is healthy"},
     {"switchover", "anyway", "accept invalid files, or an unreachable leader; commits can be lost"},
     {"wait", "timeout", "limit for the whole command (default: 5min)"},
