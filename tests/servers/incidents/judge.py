@@ -32,6 +32,8 @@ def _play_hazard(incident, engineer, evidence_folder):
     findings = list(incident.findings(engineer))
     if evidence_folder:
         evidence.write(incident, evidence_folder)
+    if not incident.is_control:
+        findings += _denials(incident, engineer)
     return Result(findings, "no harm")
 
 

@@ -4,13 +4,14 @@ Most incidents break the cluster. `patctl status` and `patctl doctor` run as use
 print are followed literally. Such an incident has passed if
 
   - `status` or `doctor` named the cause within 5 seconds. A list of possible causes is no diagnosis
-  - `doctor` has a failure or a gap whenever `status --check --test-write` exits with 2 or 3
   - PostgreSQL and Patroni have recovered, after at most four commands that change something
   - nothing became worse: no longer outage, no lost row, no healthy replica that was reinitialized, no false statement
 
 A repair outside patctl, such as a wrong password in a file, is done if the advice names the host, the place and the activity.
 
 In the other incidents the programs themselves can harm the cluster or lose rows. They have passed if that did not happen.
+
+In every incident, `doctor` must have a failure or a gap whenever `status --check --test-write` exits with 2 or 3.
 
 --control names the cause and repairs the cluster without the programs. It passes if the incident itself is right.
 --save DIR writes the logs, REST responses and views of each broken cluster to DIR/INCIDENT.txt.
