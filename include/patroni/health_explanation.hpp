@@ -19,8 +19,8 @@ struct HealthFacts {
     /// The member's name. If empty, the name in `status` is used (Patroni >= 3.2.0).
     std::string name;
     std::optional<ClusterOverview> cluster;  ///< `GET /cluster` (Patroni >= 1.6.1).
-    /// Set this if the member closed the connection instead of responding to `GET /cluster`.
-    /// Patroni does so if it cannot reach its DCS.
+    /// Set this if `GET /cluster` got a closed connection or the status 503. Patroni responds in
+    /// these ways if it cannot reach its DCS.
     bool dcs_lost = false;
     Value config;  ///< `GET /config`, an object; null if unknown.
     /// The end of the leader's WAL, for checks that limit the lag; nullopt: taken from `cluster`.

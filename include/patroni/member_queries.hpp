@@ -31,8 +31,8 @@ struct GetStatus {
 };
 
 /// `GET /cluster` (Patroni >= 1.6.1): the cluster as published in the DCS. Since 2.0.0 the member
-/// reads the DCS for each call. If it cannot, it closes the connection without a response: an Error
-/// of kind `reset`.
+/// reads the DCS for each call. If it cannot, the Error has the kind `reset`. Since Patroni 4.1.6,
+/// it has the kind `http_status`, with the status 503.
 /// @ingroup raw_requests
 struct GetCluster {
     using Data = ClusterOverview;

@@ -63,12 +63,12 @@ enum class Reason {
     // the DCS
     conflict,        ///< A concurrent change, or the DCS responded too late.
     no_cluster,      ///< The DCS has no such cluster or Citus group.
-    no_config,       ///< The DCS has no dynamic configuration.
+    no_config,       ///< The member has found no dynamic configuration, or has lost its DCS.
     write_failed,    ///< The DCS refused Patroni's write, or its result is unknown.
     status_unknown,  ///< Patroni or the DCS cannot report the result.
 
     // no response
-    /// Closed without a response. Patroni does this if it cannot reach the DCS, or it died.
+    /// A closed connection or a bare error page: Patroni cannot reach the DCS, or it has failed.
     empty_reply,
     connection_lost,  ///< Reset, or closed within the response.
     no_answer,        ///< The deadline has passed.

@@ -8,6 +8,7 @@
 #include "patctl/render/words.hpp"
 #include "patctl/source/member_choice.hpp"
 #include "patctl/source/source.hpp"
+#include "rest/failure_page.hpp"
 #include "topology/dcs_contact.hpp"
 
 #include <patroni/health_explanation.hpp>
@@ -108,8 +109,7 @@ private:
             facts.cluster = member_.call(patroni::GetCluster{}, call(4)).data;
             name_by_address(facts);
         } catch (const Failure& failure) {
-            // Without its DCS, Patroni closes the connection.
-            facts.dcs_lost = failure.error().kind == ErrorKind::reset;
+            facts.dcs_lost = patroni::rest::may_lack_dcs(failure.error());
             answer_.not_known.push_back(to_line(failure.error()));
         }
     }

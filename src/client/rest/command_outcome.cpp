@@ -3,6 +3,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "codec/json.hpp"
 #include "http_protocol/response_parser.hpp"
+#include "rest/failure_page.hpp"
 
 #include <utility>
 
@@ -115,8 +116,12 @@ std::optional<Outcome> config_outcome(const Capability& row, const protocol::Res
                                              std::string(k_write_failed) + ". You can repeat it"))
                                        : std::nullopt;
         case 503:
+            if (row.method == "PUT") {
+                return std::nullopt;  // It needs no earlier configuration.
+            }
             return rejected_outcome(Reason::no_config,
-                                    "the DCS has no dynamic configuration, or an invalid one");
+                                    "the member cannot read its DCS, or the DCS has no valid "
+                                    "dynamic configuration");
         default:
             return std::nullopt;
     }
@@ -164,6 +169,12 @@ Outcome outcome_of_text(const Capability& row, const protocol::Response& respons
         outcome.new_leader = message->new_leader;
         outcome.message = message_of(*message);
         return outcome;
+    }
+    if (is_failure_page(response)) {
+        return unknown_outcome(
+            Reason::empty_reply,
+            "the member reported no result: it cannot reach its DCS or is "
+            "shutting down (then nothing was done), or it failed. Check its log");
     }
     if (response.status == 409) {
         return unknown_outcome(Reason::conflict,

@@ -4,6 +4,7 @@
 #include "codec/dcs_values.hpp"
 #include "codec/member_decoder.hpp"
 #include "codec/metrics_decoder.hpp"
+#include "rest/failure_page.hpp"
 
 #include <patroni/capability.hpp>
 
@@ -40,6 +41,11 @@ Error refusal(std::string_view path, const protocol::Response& response, Error d
                               what + ": HTTP " + status +
                                   ". Redirects are not followed: use the member's own address",
                               response.header("Location").value_or(""));
+    }
+    if (is_failure_page(response)) {
+        return answered_error(
+            ErrorKind::http_status, response,
+            what + ": HTTP 503. Patroni cannot read its DCS, or is shutting down. Check its log");
     }
     if (const Capability* row = find_capability("GET", path); row && path != "/patroni") {
         if (response.status == 501) {

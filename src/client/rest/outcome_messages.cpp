@@ -32,6 +32,7 @@ constexpr std::array k_restart = {
     Row{Match::whole, "postgres is still starting", unknown, Reason::still_starting},
     Row{Match::whole, "restart failed", rejected, Reason::restart_failed},
     Row{Match::end, " already in progress", rejected, Reason::busy},
+    Row{Match::whole, "offline demotion in progress", rejected, Reason::busy},
     Row{Match::begin, "unknown filter", rejected, Reason::bad_request},
     Row{Match::begin, "postgresql role should be", rejected, Reason::bad_request},
     Row{Match::begin, "timeout should be", rejected, Reason::bad_request},

@@ -9,6 +9,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "codec/member_decoder.hpp"
 #include "rest/command_outcome.hpp"
+#include "rest/failure_page.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -61,8 +62,10 @@ StoreWrite config_write(const ChangeConfig& action, const Cluster& now) {
     return StoreWrite::put_if(now.path + "config", config.to_json(), key->second.revision);
 }
 
-bool has_response(const Step& step) {
-    return step.outcome && step.outcome->http_status != 0;
+/// False if the member has not responded, or may have lost its DCS.
+bool was_handled(const Step& step) {
+    return step.outcome && step.outcome->http_status != 0 &&
+           step.outcome->http_status != rest::k_service_unavailable;
 }
 
 class PlanSender {
@@ -164,9 +167,8 @@ private:
                 return skip_rest(cancelled_early().message);
             }
             const Step& step = result_.steps.emplace_back(send_to(request, status));
-            // Without a response, the next member gets the request: PATCH /config and DELETE
-            // /switchover may run twice.
-            if (plan_.one_is_enough && has_response(step)) {
+            // PATCH /config and DELETE /switchover may run twice.
+            if (plan_.one_is_enough && was_handled(step)) {
                 return;
             }
             if (change::must_stop(plan_.action, step.outcome) && !is_cancelled()) {
@@ -213,10 +215,10 @@ private:
         }
     }
 
-    /// Returns the write that cancels a scheduled switchover, if no member has responded.
+    /// Returns the write that cancels a scheduled switchover, if no member has handled the request.
     std::optional<StoreWrite> cancellation_in_dcs() const {
         if (!std::holds_alternative<CancelScheduledSwitchover>(plan_.action) || is_cancelled() ||
-            std::ranges::any_of(result_.steps, has_response)) {
+            std::ranges::any_of(result_.steps, was_handled)) {
             return std::nullopt;
         }
         const auto key = plan_.seen.keys.find("failover");

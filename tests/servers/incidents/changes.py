@@ -3,9 +3,10 @@
 import json
 import re
 import time
+from typing import ClassVar
 
 from hosts import faults
-from hosts.layout import POSTGRES_PORT
+from hosts.layout import DCS_PORT, POSTGRES_PORT
 from lab.waiting import wait_until
 
 from .incident import REPLICAS, Hazard
@@ -66,6 +67,24 @@ class drain_of_the_second_etcd_host(Hazard):
         forecast = [line for line in text.splitlines() if "seems to have lost" not in line]  # That line is about the present.
         if not re.search("quorum|majority", "\n".join(forecast), re.IGNORECASE):
             yield "drain does not name the quorum of etcd"
+
+
+class setting_changed_while_the_leader_lacks_the_dcs(Hazard):
+    """db1 cannot reach etcd, and stays the leader in failsafe mode; another member must get the request for a new setting"""
+
+    dynamic: ClassVar = {"failsafe_mode": True, "retry_timeout": 3}  # Patroni gives up before patctl does.
+
+    def findings(self, engineer):
+        wait_until("the list for failsafe mode", lambda: len(self.get("db2", "/failsafe")) == 3, 60, 0.5)
+        faults.kill(self.lab, "db1", "dcs")
+        for host in REPLICAS:
+            self.lab.cut("db1", host, DCS_PORT["etcd"], verdict="reject with tcp reset")
+        wait_until("etcd has a quorum again", lambda: self.get("db2", "/cluster"), 60, 0.5)
+        if self.is_control:
+            return
+        engineer.run(["patctl", "edit-config", "maximum_lag_on_failover=2097152", "--yes", "--no-wait", "--timeout", "60"], 90)
+        if self.get("db2", "/config").get("maximum_lag_on_failover") != 2097152:
+            yield "the setting was not changed"
 
 
 class morning_after_a_failover(Hazard):

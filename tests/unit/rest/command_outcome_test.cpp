@@ -223,6 +223,17 @@ TEST(Outcome, OfTextsWithoutRecordings) {
     expect("PUT", "/config", 502, "", unknown, Reason::write_failed);
     expect("PATCH", "/config", 503, "", rejected, Reason::no_config);
     expect("DELETE", "/switchover", 409, "", unknown, Reason::conflict);
+    expect("POST", "/restart", 503, "offline demotion in progress", rejected, Reason::busy);
+}
+
+TEST(Outcome, OfAMemberWithoutItsDcsIsTheSameSincePatroni416) {
+    const char* page = "<html><body><p>Error code: 503</p></body></html>";
+    const Outcome switchover = judge_text("POST", "/switchover", 503, page);
+    EXPECT_EQ(switchover.kind, unknown);
+    EXPECT_EQ(switchover.reason, Reason::empty_reply);
+    EXPECT_EQ(judge_text("PUT", "/config", 503, page).reason, Reason::empty_reply);
+    EXPECT_EQ(judge_text("POST", "/switchover", 503, "<h1>of a proxy</h1>").reason,
+              Reason::unrecognized);
 }
 
 TEST(Outcome, OnlyARejectionIsCalledRefused) {

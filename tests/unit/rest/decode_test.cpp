@@ -1,4 +1,5 @@
 #include "rest/decode_queries.hpp"
+#include "rest/failure_page.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -36,6 +37,13 @@ TEST(BareCheck, WithAnotherTextIsNotFromPatroni) {
     ASSERT_FALSE(data);
     EXPECT_EQ(data.error().kind, ErrorKind::decode);
     EXPECT_THAT(data.error().message, HasSubstr("without a body"));
+}
+
+TEST(GetCluster, TheErrorPageOfPatroniNamesTheDcs) {
+    const auto data = rest::decode(GetCluster{}, answer(503, "<p>Error code: 503</p>"));
+    ASSERT_FALSE(data);
+    EXPECT_THAT(data.error().message, HasSubstr("cannot read its DCS"));
+    EXPECT_TRUE(rest::may_lack_dcs(data.error()));
 }
 
 }  // namespace
