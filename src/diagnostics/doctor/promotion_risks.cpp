@@ -20,10 +20,13 @@ std::string hba_remedy(const std::string& member) {
 }
 
 std::string login_text(const Login& login) {
-    return "user " + shown_word(login.user) +
-           (login.database.empty() ? " for replication"
-                                   : ", database " + shown_word(login.database)) +
-           ", from " + shown_word(login.address);
+    std::string text = "user " + shown_word(login.user);
+    text +=
+        login.database.empty() ? " for replication" : ", database " + shown_word(login.database);
+    if (!login.address.empty()) {
+        text += ", from " + shown_word(login.address);
+    }
+    return text;
 }
 
 /// Returns the address from which a member connects; empty if it is unknown.
