@@ -34,7 +34,7 @@ bool may_be_role(const std::string& name, const ServerFacts& server) {
 bool affects_application(const Refusals& refusals, const ServerFacts& server,
                          const ClusterFacts& cluster) {
     if (refusals.request != Refusals::Request::login) {
-        return !server.is_standby;
+        return !server.is_standby || refusals.reason == Refusals::Reason::read_only;
     }
     if (refusals.user.empty()) {
         return true;  // PostgreSQL checks the database only after it has accepted the role.
@@ -81,7 +81,8 @@ Finding refusal_finding(const Refusals& refusals, const ServerFacts& server) {
                     .cause = {},
                     .member = server.member,
                     .evidence = quoted("log", refusals.time, refusals.zone, refusals.text),
-                    .effect = "It has logged " + std::to_string(refusals.count) + " such refusals",
+                    .effect = "It has logged " + std::to_string(refusals.count) +
+                              " such refusals. After a repair, they still count for five minutes",
                     .remedy = refusal_remedy(refusals.reason)};
     switch (refusals.request) {
         case Refusals::Request::login:
@@ -102,6 +103,11 @@ Finding refusal_finding(const Refusals& refusals, const ServerFacts& server) {
         refusals.reason == Refusals::Reason::account && contains(refusals.text, "does not exist");
     if (refusals.reason == Refusals::Reason::wrong_password || is_of_probe) {
         finding.severity.reset();
+    }
+    // Clients of a former primary cause this after each switchover, until they reconnect.
+    if (server.is_standby && refusals.reason == Refusals::Reason::read_only) {
+        finding.severity.reset();
+        finding.remedy = "This member is a replica. Connect that client to the primary";
     }
     // Short timeouts can end each wait before this program sees it.
     if (refusals.reason == Refusals::Reason::timeout && server.table_locker) {

@@ -109,6 +109,14 @@ TEST_F(RepeatedRefusals, OfWritesAreAFailureOfThePrimary) {
     EXPECT_THAT(found_in(logged({denied, insert})), IsEmpty());
 }
 
+TEST_F(RepeatedRefusals, OfWritesOnAReplicaAreANoteAboutTheClient) {
+    primary().is_standby = true;
+    const std::string read_only = "ERROR:  cannot execute INSERT in a read-only transaction";
+    const Finding finding = found_in(logged({read_only, insert})).at(0);
+    EXPECT_FALSE(finding.severity);
+    EXPECT_THAT(finding.remedy, HasSubstr("to the primary"));
+}
+
 TEST_F(RepeatedRefusals, DoNotIncludeErrorsOfTheApplication) {
     EXPECT_THAT(found_in(logged({"ERROR:  duplicate key value", insert})), IsEmpty());
     EXPECT_THAT(
