@@ -5,6 +5,7 @@ import time
 
 import pytest
 from hosts import faults
+from hosts.layout import POSTGRES_PORT
 from hosts.observer import PostgresObserver
 from lab.rows import pauses
 from lab.waiting import wait_until
@@ -55,8 +56,12 @@ def test_crash(lab):
 
 
 def test_lost_standby(lab):
+    """The etcd node of the standby keeps running, because its loss can make Patroni demote the primary."""
     def prepare(repair):
-        _, standby = lab.set_synchronous()
-        repair(lab.heal)
-        return lambda: lab.isolate(standby)
+        primary, standby = lab.set_synchronous()
+
+        def lose_standby():
+            repair(faults.cut(lab, standby, primary, POSTGRES_PORT).repair)
+            repair(faults.hang(lab, standby, "patroni").repair)
+        return lose_standby
     compare(lab, prepare, "commits_blocked")
