@@ -75,7 +75,8 @@ class Testbed(contextlib.ExitStack):
     @contextlib.contextmanager
     def hung_patroni(self, leader):
         """Within the context its Patroni is stopped, and the programs do not use its URL."""
-        self.hung, self.lock_expiry = leader, (time.time() + TTL - LOOP_WAIT - 1, time.time() + ALERT)
+        ttl = self.lab.setup.dynamic["ttl"]
+        self.hung, self.lock_expiry = leader, (time.time() + ttl - LOOP_WAIT - 1, time.time() + ALERT)
         with faults.hang(self.lab, leader, "patroni"):
             yield
         self.hung = None
