@@ -34,6 +34,12 @@ public:
         timer_.cancel();
         socket_.close(ignored);
     }
+    void speed_up() {
+        if (is(FaultKind::slow)) {
+            fault_.reset();
+            send(std::exchange(slow_, {}));
+        }
+    }
 
 private:
     bool is(FaultKind kind) const { return fault_ && fault_->kind == kind; }
@@ -150,6 +156,11 @@ Seeds FaultyZookeeper::seeds() const {
 void FaultyZookeeper::fault(std::optional<WireFault> fault) {
     loop_.run([&] {
         fault_ = std::move(fault);
+        for (const auto& link : links_) {
+            if (const auto open = link.lock(); open && !fault_) {
+                open->speed_up();
+            }
+        }
         if (fault_ && fault_->kind == FaultKind::refuse) {
             acceptor_.reset();
         } else if (!acceptor_) {

@@ -41,7 +41,7 @@ public:
     FaultyZookeeper& operator=(const FaultyZookeeper&) = delete;
 
     Seeds seeds() const;
-    /// Applies to new connections.
+    /// Applies to new connections. Without a fault, a slow connection gets its normal speed too.
     void fault(std::optional<WireFault> fault);
     std::size_t connections();
     /// The maximum number of simultaneous connections.
