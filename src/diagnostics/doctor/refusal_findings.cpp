@@ -82,7 +82,7 @@ Finding refusal_finding(const Refusals& refusals, const ServerFacts& server) {
                     .member = server.member,
                     .evidence = quoted("log", refusals.time, refusals.zone, refusals.text),
                     .effect = "It has logged " + std::to_string(refusals.count) +
-                              " such refusals. After a repair, they can count for five more minutes",
+                              " such refusals. After a repair, they still count for five minutes",
                     .remedy = refusal_remedy(refusals.reason)};
     switch (refusals.request) {
         case Refusals::Request::login:
