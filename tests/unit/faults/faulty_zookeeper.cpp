@@ -20,7 +20,7 @@ public:
         : socket_(std::move(socket)),
           timer_(socket_.get_executor()),
           server_(tree),
-          fault_(std::move(fault)) {}
+          fault_(fault) {}
 
     void start() {
         if (is(FaultKind::reset_on_accept)) {
@@ -155,7 +155,7 @@ Seeds FaultyZookeeper::seeds() const {
 
 void FaultyZookeeper::fault(std::optional<WireFault> fault) {
     loop_.run([&] {
-        fault_ = std::move(fault);
+        fault_ = fault;
         for (const auto& link : links_) {
             if (const auto open = link.lock(); open && !fault_) {
                 open->speed_up();
