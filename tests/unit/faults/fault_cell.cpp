@@ -1,7 +1,5 @@
 #include "unit/faults/fault_cell.hpp"
 
-#include "support/descriptors.hpp"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -16,11 +14,6 @@ using ::testing::AnyOf;
 constexpr std::chrono::milliseconds k_overrun(500);
 #else
 constexpr std::chrono::milliseconds k_overrun(50);
-#endif
-#ifdef PATRONI_TEST_ADDRESS_SANITIZER
-constexpr std::chrono::milliseconds k_release_of_a_flood(500);
-#else
-constexpr std::chrono::milliseconds k_release_of_a_flood(0);
 #endif
 constexpr int k_max_runs = 4;
 
@@ -52,10 +45,6 @@ void expect_reason(const Outcome& outcome, const Error& error) {
 }
 
 }  // namespace
-
-std::chrono::milliseconds latest_end(const Expected& expected) {
-    return expected.is_flooded ? time_for(expected) + k_release_of_a_flood : time_for(expected);
-}
 
 void count_cell() {
     ++k_count->cells;

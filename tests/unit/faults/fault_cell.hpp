@@ -17,7 +17,6 @@ struct Expected {
     std::optional<ErrorKind> or_kind = std::nullopt;
     std::optional<Delivery> or_delivery = std::nullopt;
     bool by_deadline = false;  ///< The call ends only at its deadline.
-    bool is_flooded = false;   ///< Until then, it receives as much as the machine can send.
 };
 
 constexpr auto k_not_sent = Delivery::not_sent;
@@ -37,9 +36,6 @@ inline constexpr Expected k_reset_at_once{
 inline std::chrono::milliseconds time_for(const Expected& expected) {
     return std::chrono::milliseconds(expected.by_deadline ? 120 : 10'000);
 }
-
-/// `time_for`, and the time that the address sanitizer needs to poison a flood that is freed.
-std::chrono::milliseconds latest_end(const Expected& expected);
 
 /// The result of a call to one member: a failure, the outcome of a write, or neither for a
 /// successful read.

@@ -37,7 +37,7 @@ protected:
                 Client client(seeds);
                 const IdleClock watch;
                 error = read(client, total);
-                timed.expect_within(watch.elapsed(), latest_end(expected));
+                timed.expect_within(watch.elapsed(), total);
             }
             EXPECT_TRUE(lab_->all_connections_ended());
             EXPECT_EQ(open_descriptors(), descriptors);

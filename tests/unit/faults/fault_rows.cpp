@@ -23,8 +23,7 @@ const std::vector<FaultRow>& fault_rows() {
     static constexpr Expected flood{.kind = ErrorKind::timeout,
                                     .delivery = k_answered,
                                     .or_kind = ErrorKind::limit,
-                                    .by_deadline = true,
-                                    .is_flooded = true};
+                                    .by_deadline = true};
     static const std::vector<FaultRow> table = {
         both("refuse", Fault::refuse(), ends(ErrorKind::connect_refused, k_not_sent)),
         both("silent", Fault::silent(), times_out(k_perhaps)),

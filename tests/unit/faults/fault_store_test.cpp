@@ -58,7 +58,7 @@ void ask_in_a_cell(const Question& question, const Seeds& seeds, const Expected&
         const milliseconds total = time_for(expected);
         const IdleClock watch;
         const auto error = thrown_by([&] { question.ask(seeds, total); });
-        timed.expect_within(watch.elapsed(), latest_end(expected));
+        timed.expect_within(watch.elapsed(), total);
         EXPECT_TRUE(all_connections_ended());
         EXPECT_EQ(open_descriptors(), descriptors);
         ASSERT_EQ(error.has_value(), expected.kind.has_value())
