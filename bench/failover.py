@@ -174,7 +174,8 @@ class Lab:
             "guard": ("connect_timeout=2", "etcd3://" + self.etcd.addresses(), "demo"), "router": (f"host=127.0.0.1 port={router}",),
             "tested": (f"host=127.0.0.1 port={router}", "tested"),
             "pgbouncer": (f"host=127.0.0.1 port={bouncer}",), "controlled_haproxy": (f"host=127.0.0.1 port={controlled}",),
-            "hosts": (f"{hosts} connect_timeout=2 target_session_attrs=read-write",),
+            # If the response to a statement is lost in `isolate`, only a keepalive ends the wait for it. The default is two hours.
+            "hosts": (f"{hosts} connect_timeout=2 keepalives_idle=30 keepalives_interval=10 target_session_attrs=read-write",),
             "haproxy": (f"host=127.0.0.1 port={port} connect_timeout=10",)}
         for name in writers:
             primary.sql(f"CREATE TABLE {name} (n bigint)")
