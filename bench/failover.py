@@ -333,13 +333,20 @@ def isolate(lab):
     """The primary's host is disconnected from the network for 60 s"""
     alone = lab.cluster.primary()
     ports = f"{{ {alone.postgres_port}, {alone.rest_port} }}"
-    subprocess.run(["nft", "-f", "-"], text=True, check=True, input=f"""table inet cut_off {{ chain to_all {{
+    replication_ports = alone.sql("SELECT string_agg(client_port::text, ', ') FROM pg_stat_replication")
+    subprocess.run(["nft", "-f", "-"], text=True, check=True, input=f"""table inet cut_off {{
+    set replication {{ type inet_service; elements = {{ {replication_ports} }} }}
+    chain to_all {{
         type filter hook input priority 0;
+        tcp dport @replication accept
+        tcp sport @replication accept
         tcp dport {ports} drop
         tcp sport {ports} drop
     }}
     }}""")
     try:
+        time.sleep(0.1)  # As in `hang`, the replicas get the commits that were confirmed before the fault.
+        subprocess.run(["nft", "flush", "set", "inet", "cut_off", "replication"], check=True)
         with alone.etcd.interrupted():
             time.sleep(60)
     finally:
