@@ -1,5 +1,5 @@
 // The libc++ of the system is built without the thread sanitizer, which therefore misses the atomic
-// counts of weak pointers and of `future<void>`, and reports a race. These definitions of the
+// counts of weak pointers and of futures of `void`, and reports a race. These definitions of the
 // functions that lower a count are visible to it.
 #include <future>
 #include <memory>
@@ -16,6 +16,12 @@ void __shared_weak_count::__release_weak() noexcept {
 }
 
 future<void>::~future() {
+    if (valid()) {
+        __state_->__release_shared();
+    }
+}
+
+shared_future<void>::~shared_future() {
     if (valid()) {
         __state_->__release_shared();
     }
