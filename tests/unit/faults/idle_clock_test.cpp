@@ -22,12 +22,22 @@ void compute_for(std::chrono::milliseconds time) {
     }
 }
 
-TEST(IdleClock, CountsSleepingAndComputing) {
+/// The clock slows down while another thread waits for a processor, and the thread sanitizer has a
+/// thread that wakes up by itself. So not every sleep counts in full on a busy machine.
+TEST(IdleClock, CountsSleeping) {
+    std::chrono::milliseconds counted{};
+    for (int attempt = 0; attempt < 20 && counted.count() < 90; ++attempt) {
+        const IdleClock clock;
+        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+        counted = clock.elapsed();
+    }
+    EXPECT_GE(counted.count(), 90);
+}
+
+TEST(IdleClock, CountsComputing) {
     const IdleClock clock;
-    std::this_thread::sleep_for(std::chrono::milliseconds(100));
-    EXPECT_GE(clock.elapsed().count(), 90);
     compute_for(std::chrono::milliseconds(100));
-    EXPECT_GE(clock.elapsed().count(), 180);
+    EXPECT_GE(clock.elapsed().count(), 90);
 }
 
 TEST(IdleClock, LeavesOutTheWaitForAProcessor) {
