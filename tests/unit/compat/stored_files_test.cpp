@@ -343,4 +343,41 @@ TEST_F(StoredBy040, HistoryKeepsAMeasuredOutageAndTheLeader) {
     EXPECT_EQ(shop.leadership.leader, "node3");
 }
 
+/// The files describe a cluster of Patroni 4.1, whose primary node2 was killed and then forgotten
+/// with `status --forget`. The console ran with `--test-write`.
+class StoredBy050 : public StoredCopy {
+protected:
+    StoredBy050() : StoredCopy("v0.5.0") {}
+};
+
+TEST_F(StoredBy050, CacheKeepsAForgottenContainer) {
+    const auto seeds =
+        patroni::Seeds::registrator("etcd://127.0.0.1:26407/dingo-postgresql95-8008").value();
+    const auto known = patroni::config::load_known_members(seeds, with_cache());
+
+    const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
+    ASSERT_THAT(lines_of(known.members),
+                ElementsAre(prefix + "000000000001 http://127.0.0.1:15793 127.0.0.1:31438",
+                            prefix + "000000000002 http://127.0.0.1:27121 127.0.0.1:18389",
+                            prefix + "000000000003 http://127.0.0.1:29856 127.0.0.1:31965"));
+    EXPECT_TRUE(known.members[0].notes.was_primary);
+    EXPECT_TRUE(known.members[1].is_forgotten);
+    EXPECT_FALSE(known.members[2].is_forgotten);
+    EXPECT_EQ(known.members[2].led_by, "node1");
+}
+
+TEST_F(StoredBy050, HistoryKeepsAnOutageAndAnOpenProblem) {
+    const auto history = open_history();
+
+    const console::Outage outage = history->read_outages({}, 10).at(0).facts.outage.value();
+    EXPECT_EQ(outage.old_leader, "node2");
+    EXPECT_EQ(outage.limits.at_least.count(), 19'711);
+    EXPECT_EQ(outage.limits.at_most.value().count(), 20'830);
+    const auto shop = console::decode_cluster_memory(history->read_states().at({"etcd3", "shop"}));
+    EXPECT_EQ(shop.leadership.leader, "node1");
+    ASSERT_EQ(shop.problems.size(), 1U);
+    EXPECT_EQ(shop.problems.front().what.kind, "gone");
+    EXPECT_EQ(shop.problems.front().what.member, "node2");
+}
+
 }  // namespace
