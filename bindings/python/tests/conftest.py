@@ -17,7 +17,7 @@ REPOSITORY = PACKAGE.parents[1]
 
 def program(variable, name):
     """Returns the path of a program. Skips the test if there is none."""
-    built = sorted(REPOSITORY.glob(f"build/*/**/{name}"), key=lambda path: path.stat().st_mtime)
+    built = sorted(REPOSITORY.glob(f"build/*/bin/{name}"), key=lambda path: path.stat().st_mtime)
     path = os.environ.get(variable) or (built[-1] if built else None)
     if not path:
         pytest.skip(f"no {name}. Set ${variable} to its path, or run scripts/build dev")
