@@ -20,9 +20,8 @@ void SqlWatch::update(const std::map<Name, std::unique_ptr<WatchedCluster>>& clu
         return !clusters.contains(watch.first) && !watch.second.worker->is_busy();
     });
     for (const auto& [name, cluster] : clusters) {
-        if (cluster->checked_at() &&
-            !patroni::settings::is_standby_cluster(cluster->published().config)) {
-            check(name, cluster->status());
+        if (!patroni::settings::is_standby_cluster(cluster->published().config)) {
+            check(name, cluster->status_for_login());
         }
     }
 }

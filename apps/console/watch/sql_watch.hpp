@@ -24,6 +24,7 @@ public:
     SqlWatch(patroni::CallLoop& loop, patroni::SqlOptions options, Found found)
         : loop_(loop), options_(std::move(options)), found_(std::move(found)) {}
 
+    bool is_enabled() const noexcept { return options_.is_enabled(); }
     /// Starts the checks that are due. Call it several times a second.
     void update(const std::map<Name, std::unique_ptr<WatchedCluster>>& clusters);
 

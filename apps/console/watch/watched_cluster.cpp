@@ -318,6 +318,11 @@ void WatchedCluster::on_poll(patroni::Census polled,
     is_store_down = is_store_down || is_remembered_;
     const bool has_keys = !is_store_down && !has_lost_keys();
     update_status(std::move(polled), responses, has_keys);
+    if (awaits_first_login()) {
+        status_before_login_ = std::exchange(status_, {});
+        return;
+    }
+    status_before_login_ = {};
     remove_store_problems(status_, has_keys);
     if (!has_keys && has_read_keys_) {  // An earlier run does not store the key `sync`.
         apply_last_sync_key(status_, *published_);
@@ -342,6 +347,11 @@ void WatchedCluster::on_poll(patroni::Census polled,
     update_problems(now);
     update_write_outage(now);
     checked_at_ = now;
+}
+
+bool WatchedCluster::awaits_first_login() const {
+    return expects_evidence_ && !evidence_ && !checked_at_ && status_.primary &&
+           !patroni::settings::is_standby_cluster(published_->config);
 }
 
 bool WatchedCluster::on_evidence(const patroni::sql::Evidence& evidence) {

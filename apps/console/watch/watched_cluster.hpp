@@ -128,8 +128,15 @@ public:
                  const std::vector<patroni::topology::Observation>& responses,
                  patroni::WallTime now, bool is_store_down = false,
                  const Compare& compare = nullptr);
+    /// Polls that show a primary then do not count before the first `on_evidence`. They would end
+    /// the problems of an earlier run that only a login finds.
+    void expect_evidence() { expects_evidence_ = true; }
     /// Later polls include it. Returns true if the members should be polled immediately.
     bool on_evidence(const patroni::sql::Evidence& evidence);
+    /// Names the primary to log in to, also before a poll has counted.
+    const patroni::ClusterStatus& status_for_login() const noexcept {
+        return checked_at_ ? status_ : status_before_login_;
+    }
 
     const patroni::Cluster& published() const { return *published_; }
     /// Only valid after the first poll.
@@ -161,6 +168,7 @@ private:
     patroni::RosterEntry discovered(const patroni::PublishedMember& published) const;
     void update_status(patroni::Census polled,
                        const std::vector<patroni::topology::Observation>& responses, bool has_keys);
+    bool awaits_first_login() const;
     void add_write_sample(patroni::WallTime now);
     void add_lasting_problems(patroni::WallTime now);
     void update_lost_members(patroni::WallTime now);
@@ -183,6 +191,8 @@ private:
     /// Members whose keys have expired. PostgreSQL may still run there if Patroni is hung.
     std::unique_ptr<patroni::roster::Roster> roster_ = std::make_unique<patroni::roster::Roster>();
     patroni::ClusterStatus status_;
+    patroni::ClusterStatus status_before_login_;
+    bool expects_evidence_ = false;
     std::optional<patroni::sql::Evidence> evidence_;  ///< The latest.
     std::optional<patroni::WallTime> checked_at_;
     std::vector<TimedProblem> problems_;

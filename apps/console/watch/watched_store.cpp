@@ -121,9 +121,17 @@ void WatchedStore::poll_soon(const WatchedCluster& cluster) {
     }
 }
 
-void WatchedStore::add_remembered(const Name& name) {
+std::unique_ptr<WatchedCluster> WatchedStore::make_cluster(const Name& name) const {
     auto cluster = std::make_unique<WatchedCluster>(name.first, name.second);
+    if (sql_.is_enabled()) {
+        cluster->expect_evidence();
+    }
     restore_(*this, *cluster);
+    return cluster;
+}
+
+void WatchedStore::add_remembered(const Name& name) {
+    auto cluster = make_cluster(name);
     if (cluster->is_remembered() && clusters_.try_emplace(name, std::move(cluster)).second) {
         next_polls_[name] = steady_clock::time_point::max();
     }
@@ -218,8 +226,7 @@ void WatchedStore::on_cluster(const StoreEvent& event) {
     auto& cluster = clusters_[name];
     const bool is_new = cluster == nullptr || cluster->is_remembered();
     if (cluster == nullptr) {
-        cluster = std::make_unique<WatchedCluster>(event.scope, event.group);
-        restore_(*this, *cluster);
+        cluster = make_cluster(name);
     }
     cluster->leadership().set_sees_requests(backend_ != nullptr);
     const bool is_relevant = cluster->on_published(event.cluster, patroni::wall_now());

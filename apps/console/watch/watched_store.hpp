@@ -101,6 +101,7 @@ public:
 private:
     struct Poll;
 
+    std::unique_ptr<WatchedCluster> make_cluster(const Name& name) const;
     void watch();
     void on_event(const patroni::StoreEvent& event);
     void on_cluster(const patroni::StoreEvent& event);

@@ -35,12 +35,13 @@ class SqlCheck(LabTestCase):
         return result.exit, [problem["kind"] for problem in result.cluster()["problems"]]
 
     def start_console(self, *options, **variables):
-        """Returns a function that reads its status."""
+        """Returns a function that reads its status, or another path of its API."""
         address = f"127.0.0.1:{free_port()}"
         home = {"HOME": str(self.workspace.folder(address))}
         command = [parts.patctl(), "serve", self.source, "--test-write", "--listen", address, *options]
-        self.addCleanup(processes.kill, processes.start(command, self.workspace.path / "console.log", LOGIN | home | variables))
-        return lambda: http_client.request("GET", f"http://{address}/api/v1/clusters/etcd3/demo")[1]
+        self.console = processes.start(command, self.workspace.path / "console.log", LOGIN | home | variables)
+        self.addCleanup(processes.kill, self.console)
+        return lambda path="clusters/etcd3/demo": http_client.request("GET", f"http://{address}/api/v1/{path}")[1]
 
     def change(self, statement, undo):
         self.primary.sql(statement)
@@ -74,6 +75,19 @@ class SqlCheck(LabTestCase):
         self.assertEqual(self.status(PGOPTIONS="-c default_transaction_read_only=on"), (0, []))
         self.change("ALTER DATABASE shop SET default_transaction_read_only = on", "ALTER DATABASE shop RESET ALL")
         self.assertEqual(self.status(), (2, ["read_only"]))
+
+    def test_4_a_restart_of_the_console_ends_no_problem(self):
+        history = ("--history", self.workspace.path / "history.db")
+        console = self.start_console(*history)
+        wait_until("a test write", lambda: '"test_write"' in console(), 60)
+        self.change("ALTER DATABASE shop SET default_transaction_read_only = on", "ALTER DATABASE shop RESET ALL")
+        wait_until("the event", lambda: '"read_only"' in console("events"), 90)
+        processes.stop(self.console, limit=60)
+
+        console = self.start_console(*history)
+        wait_until("the first login", lambda: '"login"' in console(), 60)
+        events = json.loads(console("events"))["events"]
+        self.assertEqual([(event["kind"], event["ended"]) for event in events], [("read_only", None)])
 
     def test_5_through_pgbouncer(self):
         program = shutil.which("pgbouncer", path="/usr/sbin:/usr/bin")

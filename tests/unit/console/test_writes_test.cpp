@@ -1,5 +1,6 @@
 #include "unit/console/cluster_script.hpp"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 namespace console {
@@ -7,6 +8,7 @@ namespace {
 
 using patroni::sql::TestResult;
 using std::chrono::seconds;
+using ::testing::ElementsAre;
 
 /// One test each second, counted from the last poll.
 void add_tests(ClusterScript& script, int first, int last, TestResult result) {
@@ -28,6 +30,14 @@ ClusterScript tested_cluster() {
     return script;
 }
 
+void restart_console(ClusterScript& script) {
+    const ClusterMemory memory = script.cluster.memory(script.now());
+    script.cluster = WatchedCluster("demo", std::nullopt);
+    script.cluster.expect_evidence();
+    script.cluster.restore(memory.problems, {});
+    script.cluster.restore(memory);
+}
+
 TEST(TestWrites, MeasureAnOutageBetweenTwoPolls) {
     ClusterScript script = tested_cluster();
     add_tests(script, 1, 10, TestResult::committed);
@@ -46,6 +56,50 @@ TEST(TestWrites, WithoutAResultAreNoOutage) {
     add_tests(script, 6, 10, TestResult::committed);
     script.advance(seconds(10));
     EXPECT_TRUE(script.cluster.leadership().pop_finished_changes().empty());
+}
+
+TEST(FirstLogin, ContinuesAProblemAndItsOutageAfterARestart) {
+    ClusterScript script = tested_cluster();
+    for (int poll = 0; poll < 12; ++poll) {
+        add_tests(script, 1, 5, TestResult::waited);
+        script.advance(seconds(5));
+    }
+    ASSERT_THAT(script.open(), ElementsAre("writes_wait"));
+    const patroni::WallTime since = script.cluster.problems().front().since;
+
+    restart_console(script);
+    script.advance(seconds(1));
+    EXPECT_FALSE(script.cluster.checked_at());
+    EXPECT_EQ(script.cluster.status_for_login().primary, "pg1");
+
+    add_tests(script, 2, 2, TestResult::waited);
+    script.advance(seconds(2));
+    ASSERT_THAT(script.open(), ElementsAre("writes_wait"));
+    EXPECT_EQ(script.cluster.problems().front().since, since);
+    EXPECT_TRUE(script.cluster.leadership().pop_finished_changes().empty());
+
+    add_tests(script, 1, 2, TestResult::committed);
+    script.advance(seconds(2));
+    EXPECT_TRUE(script.open().empty());
+    EXPECT_EQ(script.cluster.leadership().pop_finished_changes().size(), 1U);
+}
+
+TEST(FirstLogin, IsAlsoAResultIfItFails) {
+    ClusterScript script = healthy_cluster();
+    restart_console(script);
+    script.advance(seconds(1));
+    EXPECT_TRUE(script.cluster.on_evidence({.member = "pg1", .error = "no response in time"}));
+    script.advance(seconds(5));
+    EXPECT_TRUE(script.cluster.status().has_problem(patroni::problem_kind::sql_unread));
+}
+
+TEST(FirstLogin, IsNotAwaitedWithoutAPrimary) {
+    ClusterScript script = healthy_cluster();
+    restart_console(script);
+    script.remove("leader");
+    script.member("pg1", "replica");
+    script.advance(seconds(1));
+    EXPECT_EQ(script.cluster.checked_at(), script.now());
 }
 
 }  // namespace
