@@ -82,11 +82,16 @@ Report judge(const Value& fleet, const patctl::Options& options) {
     std::vector<std::string> urgent;
     std::vector<std::string> warned;
     std::size_t newer = 0;
+    std::size_t unchecked = 0;
     for (const Value& cluster : list_in(fleet, "clusters")) {
         if (is_namesake(cluster, options.scope.value_or(""))) {
             continue;
         }
         ++clusters.value;
+        if (text_field(cluster, "urgency") == "not_asked") {
+            ++unchecked;
+            continue;  // Its problems are from an earlier run, and lack their severity.
+        }
         std::string critical_kind;
         std::string warning_kind;
         for (const Value& problem : list_in(cluster, "problems")) {
@@ -136,6 +141,10 @@ Report judge(const Value& fleet, const patctl::Options& options) {
     if (clusters.value == 0 && critical.value == 0) {
         throw Unknown("no cluster matches " + patroni::in_quotes(options.scope.value_or("")) +
                       ". Use the whole name of a cluster, and --problem for a kind of problem");
+    }
+    if (unchecked > 0 && wrong.empty()) {
+        throw Unknown("the console has not checked " + std::to_string(unchecked) + " of " + all +
+                      " clusters yet. Try again in a few seconds");
     }
     return {{critical, warning, clusters},
             newer > 0

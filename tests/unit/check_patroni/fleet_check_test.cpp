@@ -53,6 +53,17 @@ TEST(FleetCheck, CountsProblemsWithinTheirAlertDelay) {
     EXPECT_EQ(check(cluster("demo")), "FLEET OK - no open problems in 1 cluster");
 }
 
+TEST(FleetCheck, AnUncheckedClusterIsNotOk) {
+    const std::string unchecked = R"({"scope":"db","urgency":"not_asked","problems":[]},)";
+    EXPECT_THAT(check(unchecked + cluster("demo")),
+                StartsWith("FLEET UNKNOWN - the console has not checked 1 of 2 clusters"));
+    EXPECT_EQ(check(unchecked + cluster("demo", open_problem("restless", "warning"))),
+              "FLEET WARNING - 1 of 2: demo restless");
+    EXPECT_THAT(check(R"({"scope":"db","urgency":"not_asked","problems":[)" +
+                      open_problem("read_only", "warning") + "]}"),
+                StartsWith("FLEET UNKNOWN"));
+}
+
 TEST(FleetCheck, ANameMeansThatCluster) {
     const std::string test = cluster("payments-test", open_problem("no_leader", "critical"));
     const std::string both = cluster("payments") + "," + test;
