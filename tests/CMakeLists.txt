@@ -15,7 +15,6 @@ target_include_directories(patroni_test_support PRIVATE
     ${patroni_private_headers} "${CMAKE_CURRENT_SOURCE_DIR}")
 target_compile_definitions(patroni_test_support PRIVATE
     PATRONI_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
-target_compile_options(patroni_test_support PRIVATE -O0)
 target_link_libraries(patroni_test_support PUBLIC patroni_whole PRIVATE patroni_compiler patroni_boost)
 # support/idle_clock.cpp replaces steady_clock::now.
 set(wrap_steady_clock "LINKER:--wrap=_ZNSt6chrono3_V212steady_clock3nowEv,--wrap=_ZNSt3__16chrono12steady_clock3nowEv")

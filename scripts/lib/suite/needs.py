@@ -27,6 +27,8 @@ UNIT_TESTS = "test_unit test_descriptors"
 # The labs with several hosts use no sanitizer, which would take the time of their servers. This build is short, so they start early.
 PROGRAMS = build("dev", "programs", "test_programs test_descriptors")
 RELEASE = build("release")
+# It computes ten times faster than in the build dev, but takes six processor minutes to compile.
+SIMULATION = build("simulation", targets="simulation")
 
 SERVERS = lab("servers", "--only 4.1 --patroni 0.90")
 FURTHER_DCS = lab("further DCS", "--only 4.1 --consul --etcd --kubernetes")

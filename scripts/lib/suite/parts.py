@@ -78,16 +78,16 @@ def simulation(options: Options) -> list[Step]:
     """many clients in virtual time: 99 seeds; with --sanitize, as in CI, 199; with --full 1,000, and three faults seen on real servers"""
     runs = {"start-in-outage": "--scenario start-in-outage --seeds 1-6", "containers": "--scenario containers --seeds 1-12"}
     if options.is_full:
-        options, built = options.for_long_tests, needs.PROGRAMS
+        preset, built = "simulation", needs.SIMULATION
         runs |= {name: f"--scenario {name} --seeds 1-3" for name in ("killed-patroni", "hung-dcs")}
         runs |= {"containers": "--scenario containers --seeds 1-300", "many-containers": "--scenario many-containers --seeds 1-4"}
         runs |= {name: f"--scenario {name} --clients 500" for name in ("switchover-etcd", "switchover-api", "failover-api")}
         ranges = ["1-250", "251-500", "501-750", "751-1000"]
     else:
-        built = options.short_build
+        preset, built = options.preset, options.short_build
         ranges = ["1-99"] if options.preset == "dev" else ["1-99", "100-199"]
     runs |= {seeds: f"--seeds {seeds}" for seeds in ranges}
-    return [Step(f"simulation/{name}", f"{OFFLINE} build/{options.preset}/bin/simulation {arguments}", Load.LAB, (built,),
+    return [Step(f"simulation/{name}", f"{OFFLINE} build/{preset}/bin/simulation {arguments}", Load.LAB, (built,),
                  ("tests/simulation/*pp", "tests/support/*")) for name, arguments in runs.items()]
 
 
