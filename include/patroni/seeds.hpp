@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -27,6 +28,8 @@ struct MemberAddress {
 /// Parses `HOST:POSTGRES_PORT[:REST_PORT]`, such as "localhost:5433:8009". Returns an Error of kind
 /// `config` for any other text.
 Result<MemberAddress> parse_member_address(std::string_view text);
+
+class CredentialFile;
 
 /// Where to find clusters: the addresses and credentials of a DCS, of one Patroni, or of the
 /// members. Every Client, Monitor, Store and Maintenance needs them.
@@ -148,6 +151,9 @@ struct Seeds {
     /// Replaces the addresses that members have published, for status, selections and changes. The
     /// key is the name of a member, or "SCOPE/NAME" if several clusters have that name.
     std::map<std::string, MemberAddress> addresses = {};
+    /// Internal: the file that the credentials came from. It is read again when the DCS rejects
+    /// them, unless you have changed them in this object.
+    std::shared_ptr<CredentialFile> credential_file = nullptr;
 
     /// Parses a source URL. Separate several hosts with commas. The scheme selects the kind:
     /// - `http://HOST`, `https://HOST` or no scheme: `api`;

@@ -146,7 +146,8 @@ bool is_same_store(const Seeds& left, const Seeds& right) {
         const auto& [kind, registry, endpoints, directory, name_space, scope, user, password, token,
                      datacenter, chroot, auth_data, acl, srv_domain, srv_suffix, exhibitors,
                      exhibitor_poll_interval, exhibitor_names_tls, found_with_tls, kubernetes, tls,
-                     uses_proxies, system_identifier, members_use_tls, addresses] = seeds;
+                     uses_proxies, system_identifier, members_use_tls, addresses, credential_file] =
+            seeds;
         const auto& [labels, scope_label, uses_endpoints, token_file, token_command,
                      token_environment, through_api_server, path, login, login_place, node, context,
                      kubeconfig, uses_kubectl, selector, impersonation] = kubernetes;
@@ -158,6 +159,7 @@ bool is_same_store(const Seeds& left, const Seeds& right) {
                         uses_proxies);
     };
     return fields(left) == fields(right) &&
+           (left.credential_file == nullptr) == (right.credential_file == nullptr) &&
            std::ranges::equal(left.auth_data, right.auth_data, [](const auto& a, const auto& b) {
                return a.first == b.first && a.second.reveal() == b.second.reveal();
            });
