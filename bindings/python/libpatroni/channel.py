@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import abc
 import contextlib
+import fcntl
 import os
 import selectors
 import socket
+import termios
 import threading
 import time
 from collections.abc import Iterator
@@ -29,7 +31,7 @@ class Unresponsive(Exception):
 
 
 class Channel(abc.ABC):
-    """`send` and `stop` are thread-safe. Only the thread that reads can call the other functions."""
+    """`send`, `stop` and `has_unhandled_output` are thread-safe. Only the thread that reads can call the other functions."""
 
     @abc.abstractmethod
     def send(self, line: bytes) -> None:
@@ -42,6 +44,10 @@ class Channel(abc.ABC):
     @abc.abstractmethod
     def lines(self) -> Iterator[bytes]:
         """Yields the output until it ends or `stop` is called. Raises Unresponsive."""
+
+    def has_unhandled_output(self) -> bool:
+        """Whether output has arrived that the thread that reads has not finished with."""
+        return False
 
     @abc.abstractmethod
     def end(self, *, is_hung: bool) -> PatroniError:
@@ -71,6 +77,7 @@ class Stream(Channel):
         self._unsent = bytearray()
         self._is_stopped = False
         self._is_closed = False
+        self._is_handling_output = False
 
     def send(self, line: bytes) -> None:
         with self._lock:
@@ -100,6 +107,7 @@ class Stream(Channel):
                 if self._error_output is not None and self._error_output in ready and not self._read_errors():
                     selector.unregister(self._error_output)
                 if self._output in ready:
+                    self._is_handling_output = True
                     text = b""
                     with contextlib.suppress(ConnectionResetError):  # A socket was closed with unread questions.
                         text = os.read(self._output, 65536)
@@ -113,8 +121,16 @@ class Stream(Channel):
                         yield from map(bytes, lines)
                     elif len(rest) > LONGEST_LINE:
                         raise ValueError("a line of more than 256 MiB")
-                elif time.monotonic() - last_output >= SILENCE_LIMIT:
+                    self._is_handling_output = False
+                elif time.monotonic() - last_output >= SILENCE_LIMIT and not self.has_unhandled_output():
                     raise Unresponsive
+
+    def has_unhandled_output(self) -> bool:
+        with self._lock:
+            if self._is_closed:
+                return False
+            unread_bytes = fcntl.ioctl(self._output, termios.FIONREAD, bytes(4))
+        return any(unread_bytes) or self._is_handling_output
 
     def abandon(self) -> None:
         # gevent aborts the process if a greenlet is waiting for a closed descriptor. So that greenlet closes them when it wakes up.

@@ -26,7 +26,7 @@ from .model import Cluster, Event, Member, Selection, time_from
 from .request import Request
 from .subscription import Subscription
 from .watched import LINK_CHECK_INTERVAL, Watched
-from .write_permission import READ_TIME, WritePermission
+from .write_permission import MAX_READ_TURNS, READ_TIME, READ_TURN, WritePermission
 
 #: Seconds before a restart. The delay doubles after each restart, and is reset after the process has run for RESET_AFTER seconds.
 FIRST_DELAY, LONGEST_DELAY, RESET_AFTER = 0.1, 10.0, 60.0
@@ -262,7 +262,21 @@ class Follower:
         """Waits for a permission that ends before the next check, and closes its connections unless it was renewed."""
         left = min((self._permission.seconds_left(one.selection) for one in self._all(self._watched) if not one.is_cut), default=LINK_CHECK_INTERVAL)
         if left < LINK_CHECK_INTERVAL and not self._closing.wait(max(left, 0) + READ_TIME):
-            self._close_connections(self._permission.has_ended)
+            checked_at = self._await_handled_output()
+            self._close_connections(lambda one: self._permission.end(one) <= checked_at)
+
+    def _await_handled_output(self) -> float:
+        """Returns a time up to which all output was handled. A busy greenlet, or a thread that holds the GIL, delays the reader for any time.
+
+        If the reader does not catch up, this returns the time of the call. So a reader that is stuck in a log handler keeps no connection open.
+        """
+        called_at = time.monotonic()
+        for _ in range(MAX_READ_TURNS):
+            now, channel = time.monotonic(), self._channel
+            if not channel or not channel.has_unhandled_output():
+                return now
+            self._closing.wait(READ_TURN)
+        return called_at
 
     def _report_hung(self, selection: Selection) -> None:
         self.report(selection, "08001", 0)

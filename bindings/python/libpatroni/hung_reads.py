@@ -16,6 +16,7 @@ from typing import Any, Callable
 from .log import log
 from .model import Selection
 from .watched import Watched
+from .write_permission import READ_TIME, READ_TURN
 
 
 class HungReads:
@@ -46,7 +47,11 @@ class HungReads:
                     return
             start = time.monotonic()
             delay = half - silence if silence < half else half
-            if silence >= half and not responds(server, half) and (self._silence(server) or 0) >= time.monotonic() - start:
+            if silence < half or responds(server, half):
+                continue
+            waited = time.monotonic() - start
+            was_process_busy = waited > self._limit + READ_TIME  # The probe has then missed its response.
+            if not was_process_busy and (self._silence(server) or 0) >= waited:
                 self._cut(server)
 
     def _connections(self, server: Any) -> list[Watched]:
@@ -76,7 +81,7 @@ def responds(server: Any, limit: float) -> bool:
     try:
         with socket.create_connection(server[:2], limit) as probe:
             probe.shutdown(socket.SHUT_WR)
-            probe.settimeout(max(0.001, deadline - time.monotonic()))
+            probe.settimeout(max(READ_TURN, deadline - time.monotonic()))
             probe.recv(1)
     except OSError as error:  # A refusal is a response, and a lack of descriptors is not the fault of the server.
         return not isinstance(error, socket.timeout) and error.errno not in (errno.ETIMEDOUT, errno.EHOSTUNREACH, errno.ENETUNREACH)

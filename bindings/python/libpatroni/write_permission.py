@@ -10,6 +10,8 @@ from .model import Selection
 
 #: Seconds to read waiting lines before a connection is closed. This process may have been suspended itself.
 READ_TIME = 0.25
+#: While lines are still waiting after that, their reader gets up to MAX_READ_TURNS further turns, of READ_TURN seconds each.
+READ_TURN, MAX_READ_TURNS = 0.05, 10
 
 
 class WritePermission:
@@ -43,11 +45,15 @@ class WritePermission:
     def on_process_ended(self) -> None:
         self._followed.clear()
 
-    def seconds_left(self, selection: Selection) -> float:
-        """Zero or less if the permission has ended."""
+    def end(self, selection: Selection) -> float:
+        """Returns a time of `time.monotonic`."""
         if not selection.is_for_writes:
             return math.inf
-        return self._ends.get((selection.scope, selection.group), math.inf) - time.monotonic()
+        return self._ends.get((selection.scope, selection.group), math.inf)
+
+    def seconds_left(self, selection: Selection) -> float:
+        """Zero or less if the permission has ended."""
+        return self.end(selection) - time.monotonic()
 
     def has_ended(self, selection: Selection) -> bool:
         return self.seconds_left(selection) <= 0
