@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import re
 
-from .errors import sqlstate_of
+from .errors import PatroniError, sqlstate_of
 
 #: libpq puts two spaces after the severity of a server's message, in any language.
 FROM_SERVER = re.compile(r"(?:^|: )[^\W\d]+:  \S")
+#: The name of a host, a user, a database or a file.
+QUOTED_NAME = re.compile(r'"[^"]*"')
 #: Messages of PostgreSQL and PgBouncer, by the SQLSTATE that they stand for.
 MESSAGES = {
     "28000": ("authentication failed", "no password supplied", "pg_hba.conf", "not permitted to log in", "permission denied for database",
@@ -44,7 +46,7 @@ def _known_sqlstate(error: BaseException) -> str | None:
     reported = sqlstate_of(error) or (sqlstate_of(error.__cause__) if error.__cause__ else "")
     if reported and reported != PROTOCOL_VIOLATION:
         return reported
-    text = str(error)
+    text = _own_text(error)
     if "Timeout" in type(error).__name__ or "timeout expired" in text:
         return "08001"
     for sqlstate, messages in MESSAGES.items():
@@ -65,4 +67,9 @@ def is_parameter_error(error: BaseException) -> bool:
 
 def is_wrong_password(error: BaseException) -> bool:
     """Whether the server has rejected the password or the user name. A translated message is not recognized."""
-    return "authentication failed" in str(error)
+    return "authentication failed" in _own_text(error)
+
+
+def _own_text(error: BaseException) -> str:
+    """Returns what the driver or PostgreSQL has reported, without what it only quotes. An error of patctl can quote the DCS."""
+    return "" if isinstance(error, PatroniError) else QUOTED_NAME.sub('""', str(error))

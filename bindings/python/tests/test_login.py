@@ -2,7 +2,8 @@
 
 import pytest
 
-from libpatroni.login import may_be_full, sqlstate_of_login
+from libpatroni import PatroniTimeout
+from libpatroni.login import is_wrong_password, may_be_full, sqlstate_of_login
 
 BEGIN = 'connection to server at "10.0.0.1", port 5432 failed: '
 
@@ -21,6 +22,7 @@ BEGIN = 'connection to server at "10.0.0.1", port 5432 failed: '
     ('server certificate for "db1" does not match host name "db2"', "28000"),
     ("FATAL:  connection requires a valid client certificate", "28000"),
     ('connection to server at "certificates-db1", port 5432 failed: Connection refused', ""),
+    ('FATAL:  too many connections for role "does not exist"', "53300"),
     ("timeout expired", "08001"),
     ("Connection refused\n\tIs the server running on that host and accepting TCP/IP connections?", ""),
     ("server closed the connection unexpectedly", "")])
@@ -43,3 +45,8 @@ def test_pgbouncer_has_one_sqlstate_for_everything(text, sqlstate):
     ("timeout expired", False)])
 def test_a_translated_rejection_may_mean_a_full_server(text, expected):
     assert may_be_full(Exception(BEGIN + text)) == expected
+
+
+def test_only_postgresql_rejects_the_password_of_a_pool():
+    assert is_wrong_password(Exception(BEGIN + 'FATAL:  password authentication failed for user "app"'))
+    assert not is_wrong_password(PatroniTimeout("no primary. The source cannot be read: etcdserver: authentication failed", "timeout"))
