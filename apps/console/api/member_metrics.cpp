@@ -1,7 +1,7 @@
 #include "base/wall_now.hpp"
 #include "console/api/api_documents.hpp"
 #include "daemon_support/metrics_page.hpp"
-#include "topology/lag.hpp"
+#include "topology/member_kind.hpp"
 
 #include <patroni/metrics.hpp>
 #include <patroni/version.hpp>
@@ -31,10 +31,6 @@ std::uint64_t position(const std::optional<patroni::Lsn>& lsn) {
 
 std::uint64_t seconds_of(const std::optional<patroni::Timestamp>& time) {
     return time && time->time ? patroni::epoch_seconds(*time->time) : 0;
-}
-
-bool is_standby(Role role) {
-    return role == Role::replica || role == Role::sync_standby || role == Role::quorum_standby;
 }
 
 /// 40104 for 4.1.4.
@@ -92,7 +88,9 @@ constexpr std::array k_member_metrics{
                      return MemberNumber(one.health.role == Role::standby_leader);
                  }},
     MemberMetric{"replica", "Whether the member is a replica.",
-                 [](const PolledMember& one) { return MemberNumber(is_standby(one.health.role)); }},
+                 [](const PolledMember& one) {
+                     return MemberNumber(patroni::topology::is_replica(one.health.role));
+                 }},
     MemberMetric{"sync_standby", "Whether the member is a synchronous standby.",
                  [](const PolledMember& one) {
                      return MemberNumber(one.health.role == Role::sync_standby);

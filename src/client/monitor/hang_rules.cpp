@@ -1,6 +1,7 @@
 #include "monitor/hang_rules.hpp"
 
 #include "monitor/read_servers.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -35,10 +36,9 @@ KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool ha
         return KeyState::unknown;
     }
     // The last leader remains a member after its key has expired.
-    const bool has_key = member->holds_lock || topology::is_standby(member->role);
-    const bool is_running = member->state == "running" || member->state == "streaming" ||
-                            member->state == "in archive recovery";
-    return has_key && is_running ? KeyState::renewed : KeyState::unknown;
+    const bool has_key = member->holds_lock || topology::is_replica(member->role);
+    return has_key && topology::serves_queries(member->state) ? KeyState::renewed
+                                                              : KeyState::unknown;
 }
 
 bool HangRules::is_due(const Facts& facts, Time now) const {

@@ -4,6 +4,7 @@
 #include "monitor/monitor_impl.hpp"
 #include "pool/pool_position.hpp"
 #include "pool/pool_use.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -173,7 +174,7 @@ PoolEntry* PoolReads::find_replica(PoolCall& call, PoolQueue::Turn& turn, const 
     untried.or_primary = false;
     untried.names.clear();
     for (const TopologyMember* member : topology::matching_members(*now, selector_)) {
-        if (topology::is_standby(member->role) && member->timeline == primary.timeline) {
+        if (topology::is_replica(member->role) && member->timeline == primary.timeline) {
             const bool needs_address =
                 member->api && !codec::check_unambiguous(now->members, member->name);
             untried.names.push_back(needs_address ? member->api->address.text() : member->name);

@@ -5,6 +5,7 @@
 #include "rest/member_api.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/replica_judgement.hpp"
 
 #include <algorithm>
@@ -60,8 +61,8 @@ bool may_be_streaming(const MemberStatus& standby) {
     if (!standby.standby_position() || standby.role == Role::standby_leader) {
         return false;
     }
-    return standby.replication_state == "streaming" ||
-           !topology::tells_replication(standby.patroni_version, standby.server_version);
+    const topology::WalSource source = topology::kind_of(standby).wal_source;
+    return source == topology::WalSource::unknown || topology::is_stream(source);
 }
 
 bool has_fresh_commit(const Observation& standby, const MemberStatus& leader) {

@@ -6,7 +6,7 @@
 #include "cluster_settings/upstream.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
-#include "topology/selection.hpp"
+#include "topology/member_kind.hpp"
 
 #include <algorithm>
 

@@ -8,6 +8,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/member_notes.hpp"
 
 #include <algorithm>

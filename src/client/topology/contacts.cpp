@@ -96,11 +96,6 @@ StopSign stop_sign(const Error& error) {
     return StopSign::none;
 }
 
-bool runs_as_leader(const MemberStatus& status) {
-    return status.state == "running" &&
-           (status.role == Role::primary || status.role == Role::standby_leader);
-}
-
 std::set<Standby> standbys_of(const MemberStatus& status) {
     std::set<Standby> standbys;
     for (const ReplicationConnection& connection : status.replication) {

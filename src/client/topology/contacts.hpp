@@ -1,6 +1,7 @@
 #pragma once
 
 #include "topology/grouping.hpp"
+#include "topology/member_kind.hpp"
 
 #include <patroni/member_status.hpp>
 #include <patroni/url.hpp>
@@ -25,9 +26,6 @@ enum class StopSign {
     refused,      ///< Patroni may have been killed.
 };
 StopSign stop_sign(const Error& error);
-
-/// True if the member runs as primary or as standby leader.
-bool runs_as_leader(const MemberStatus& status);
 
 struct Standby {
     std::string name;

@@ -1,5 +1,6 @@
 #include "topology/fleet_summary.hpp"
 
+#include "topology/member_kind.hpp"
 #include "topology/published_health.hpp"
 
 #include <algorithm>
@@ -40,8 +41,9 @@ FleetCluster summarize(const Cluster& cluster, std::string scope) {
     std::set<std::string> reasons;
     for (const PublishedMember& member : cluster.members) {
         ++summary.members;
-        summary.running += is_running(member) ? 1 : 0;
-        if (leader != nullptr && is_running(member)) {
+        const bool is_running = kind_of(member, cluster).serves_queries;
+        summary.running += is_running ? 1 : 0;
+        if (leader != nullptr && is_running) {
             summary.lag_bytes = std::max(summary.lag_bytes, member.lag);
         }
     }

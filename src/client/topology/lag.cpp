@@ -1,8 +1,6 @@
 #include "topology/lag.hpp"
 
-#include "cluster_settings/member_tags.hpp"
-#include "topology/member_identity.hpp"
-#include "topology/selection.hpp"
+#include "topology/member_kind.hpp"
 
 #include <algorithm>
 
@@ -70,76 +68,10 @@ void set_published_lag(MemberHealth& member, const PublishedMember& published,
     }
 }
 
-bool has_connection_of(const MemberHealth& upstream, const MemberHealth& standby) {
-    return std::ranges::any_of(upstream.replication, [&](const ReplicationConnection& connection) {
-        return has_name_of(connection, standby) &&
-               (connection.state == "streaming" || connection.state == "catchup");
-    });
-}
-
 }  // namespace
-
-bool knows_replication(std::string_view patroni_version) {
-    const auto version = Version::parse(patroni_version);
-    return version && *version >= Version{3, 0, 4};
-}
-
-bool lists_connections(const MemberHealth& upstream) {
-    const auto version = Version::parse(upstream.patroni_version);
-    return upstream.role_source == FactSource::live && upstream.state == "running" && version &&
-           *version >= Version{1, 1, 0};
-}
 
 bool is_synchronous(const ReplicationConnection& standby) {
     return standby.sync_state == "sync" || standby.sync_state == "quorum";
-}
-
-bool tells_replication(const MemberHealth& member) {
-    return tells_replication(member.patroni_version, member.server_version);
-}
-
-bool tells_replication(std::string_view patroni_version,
-                       std::optional<std::int64_t> server_version) {
-    return server_version >= 90600 && knows_replication(patroni_version);
-}
-
-bool reports_wal_source(const PublishedMember& member) {
-    return member.state == "streaming" || member.state == "in archive recovery";
-}
-
-std::optional<bool> is_streaming(const PublishedMember& member, const Cluster& cluster) {
-    if (member.state == "streaming") {
-        return true;
-    }
-    if (knows_replication(member.patroni_version) &&
-        std::ranges::any_of(cluster.members, reports_wal_source)) {
-        return false;
-    }
-    return std::nullopt;
-}
-
-std::optional<bool> is_streaming(const MemberHealth& member, const ClusterStatus& cluster) {
-    if (member.replication_state || tells_replication(member)) {
-        return member.replication_state == "streaming";
-    }
-    const auto is_upstream = [&](const MemberHealth& one) {
-        return has_connection_of(one, member);
-    };
-    if (std::ranges::any_of(cluster.members, is_upstream)) {
-        return true;
-    }
-    const MemberHealth* leader = cluster.leader();
-    if (leader == nullptr || leader == &member || !lists_connections(*leader)) {
-        return std::nullopt;
-    }
-    // A member that does not respond can be the upstream of a cascading replica.
-    const bool may_cascade = !settings::replicates_from(member.tags).empty() &&
-                             !std::ranges::all_of(cluster.members, lists_connections);
-    const bool may_have_other_name = member.patroni_name.empty() && !leader->replication.empty();
-    if (may_cascade || may_have_other_name) {
-        return std::nullopt;
-    }
-    return false;
 }
 
 bool may_have_diverged(const MemberHealth& member, const MemberHealth& primary) {
@@ -149,7 +81,7 @@ bool may_have_diverged(const MemberHealth& member, const MemberHealth& primary) 
 
 void fill_lag(MemberHealth& member, const MemberHealth* leader, const PublishedMember* published,
               const PublishedView& view) {
-    if ((!is_standby(member.role) && member.role != Role::standby_leader) || &member == leader) {
+    if (!is_standby(member.role) || &member == leader) {
         return;
     }
     if (leader != nullptr && (have_different_timelines(member.timeline, leader->timeline) ||

@@ -9,8 +9,8 @@
 #include "topology/cluster_choice.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/possible_successor.hpp"
-#include "topology/selection.hpp"
 #include "topology/topology_members.hpp"
 
 #include <algorithm>
@@ -497,7 +497,7 @@ Topology LiveCluster::build() const {
         member.generation = rules_.generation(member.name);
         member.draining = stops_.reason(member.name);
         // Patroni publishes a primary without the lock as a replica.
-        if (!member.holds_lock && (is_standby(member.role) || member.role == Role::unknown) &&
+        if (!member.holds_lock && (is_replica(member.role) || member.role == Role::unknown) &&
             rules_.runs_as_primary(member.name)) {
             member.role = Role::primary;
         }

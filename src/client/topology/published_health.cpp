@@ -5,7 +5,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
-#include "topology/lag.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/replica_judgement.hpp"
 
 #include <algorithm>
@@ -15,10 +15,9 @@
 namespace patroni::topology {
 namespace {
 
-bool is_leading(const PublishedMember& holder) {
-    const Role role = parse_role(holder.role_reported);
-    return is_running(holder) &&
-           (holder.role_reported.empty() || role == Role::primary || role == Role::standby_leader);
+bool is_leading(const PublishedMember& holder, const Cluster& cluster) {
+    return kind_of(holder, cluster).serves_queries &&
+           (holder.role_reported.empty() || is_leader(parse_role(holder.role_reported)));
 }
 
 const PublishedMember* holder_of_lock(const Cluster& cluster) {
@@ -37,19 +36,18 @@ void check_published(const PublishedMember& member, const Cluster& cluster, std:
     if (member.state.empty()) {
         return add(problem_kind::bad_value, "has published no state");
     }
-    if (!is_running(member)) {
+    const MemberKind kind = kind_of(member, cluster);
+    if (!kind.serves_queries) {
         return add(problem_kind::not_running, "its PostgreSQL is \"" + member.state + "\"");
     }
     if (member.pod && !member.pod->fault.empty()) {
         add(problem_kind::pod_not_ready, codec::pod_problem(*member.pod));
     }
     const PublishedMember* leader = holder_of_lock(cluster);
-    // A standby leader may get its WAL from an archive.
-    if (leader == nullptr ||
-        (&member == leader && (!cluster.standby_cluster || reports_wal_source(member)))) {
+    if (leader == nullptr || !is_standby(member.role)) {
         return;
     }
-    const ReplicaJudgement found = judge_replica({.is_streaming = is_streaming(member, cluster),
+    const ReplicaJudgement found = judge_replica({.kind = kind,
                                                   .timeline = member.timeline,
                                                   .leader_timeline = leader->timeline,
                                                   .receipt = {.pending_bytes = member.lag}},
@@ -103,10 +101,6 @@ bool has_label_of_other_role(const PublishedMember& member, const PublishedMembe
 
 }  // namespace
 
-bool is_running(const PublishedMember& member) {
-    return (member.state == "running" || reports_wal_source(member)) && !codec::is_down(member.pod);
-}
-
 std::vector<ClusterProblem> published_problems(const Cluster& cluster) {
     std::vector<ClusterProblem> problems;
     const auto max_lag = settings::maximum_lag_on_failover(cluster.config);
@@ -119,7 +113,7 @@ std::vector<ClusterProblem> published_problems(const Cluster& cluster) {
     } else if (leader == nullptr || leader->state.empty()) {
         problems.push_back({problem_kind::leader_unseen, *cluster.leader,
                             "holds the leader lock, but has published no state"});
-    } else if (!is_leading(*leader)) {
+    } else if (!is_leading(*leader, cluster)) {
         problems.push_back({problem_kind::lock_without_primary, leader->name,
                             "holds the leader lock, but is not a running primary"});
     } else {
@@ -175,10 +169,12 @@ Verdict published_verdict(const Cluster& cluster, bool has_problem) {
     }
     const PublishedMember* leader = holder_of_lock(cluster);
     if (leader != nullptr && leader->pod && leader->pod->is_running == false &&
-        std::ranges::none_of(cluster.members, is_leading)) {
+        std::ranges::none_of(cluster.members, [&](const PublishedMember& member) {
+            return is_leading(member, cluster);
+        })) {
         return Verdict::no_leader;  // PostgreSQL has ended with its container.
     }
-    if (leader == nullptr || !is_leading(*leader)) {
+    if (leader == nullptr || !is_leading(*leader, cluster)) {
         return Verdict::unknown;
     }
     return has_problem ? Verdict::degraded : Verdict::ok;

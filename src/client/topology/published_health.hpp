@@ -7,9 +7,6 @@
 
 namespace patroni::topology {
 
-/// By its member key and its pod.
-bool is_running(const PublishedMember& member);
-
 /// The problems of the members, and why there is no leader.
 std::vector<ClusterProblem> published_problems(const Cluster& cluster);
 

@@ -9,6 +9,7 @@
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/analysis/severity.hpp"
 #include "topology/commit_path.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/published_health.hpp"
 
 #include <algorithm>
@@ -29,8 +30,9 @@ bool holds_without_response(const ClusterProblem& problem) {
 
 void add_lock_problems(const Cluster& stored, WallTime now, ClusterStatus& cluster) {
     const bool has_candidate =
-        std::ranges::any_of(stored.members, [](const PublishedMember& member) {
-            return is_running(member) && settings::allows_promotion(member.tags);
+        std::ranges::any_of(stored.members, [&](const PublishedMember& member) {
+            return kind_of(member, stored).serves_queries &&
+                   settings::allows_promotion(member.tags);
         });
     if (stored.lock_expired_at && has_candidate && cluster.paused != true) {
         if (auto overdue = overdue_promotion(PublishedView(stored), *stored.lock_expired_at, now)) {

@@ -21,9 +21,16 @@ ReplicaProgress judge_step(const ReplicaEvidence::Step& step, std::uint64_t tole
     return ReplicaProgress::follows;
 }
 
+bool may_read_archive(const MemberKind& kind, const Value& tags) {
+    if (kind.role == Role::standby_leader) {
+        return kind.wal_source == WalSource::archive;
+    }
+    return settings::is_archive_replica(tags);
+}
+
 bool has_diverged(const ReplicaEvidence& evidence, bool is_on_other_timeline) {
     // For one HA loop, Patroni can report a cached timeline with a position of the next one.
-    if (evidence.is_streaming == true) {
+    if (is_stream(evidence.kind.wal_source)) {
         return false;
     }
     if (evidence.has_foreign_wal) {
@@ -54,10 +61,11 @@ ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tag
     found.is_on_other_timeline = evidence.timeline && evidence.leader_timeline &&
                                  evidence.timeline != evidence.leader_timeline;
     ReplicaEvidence::Step receipt = evidence.receipt;
-    if (settings::is_archive_replica(tags)) {
+    const WalSource source = evidence.kind.wal_source;
+    if (may_read_archive(evidence.kind, tags)) {
         receipt.movement = Movement::unknown;  // It waits for whole segments.
     } else {
-        found.lacks_stream = evidence.is_streaming == false;
+        found.lacks_stream = source == WalSource::none || source == WalSource::archive;
     }
     found.receipt = judge_step(receipt, settings::tolerated_lag(tags, max_lag));
     if (!settings::may_be_delayed(tags)) {

@@ -2,6 +2,7 @@
 // ways: status/progress_check and topology/replica_watch.
 #pragma once
 
+#include "topology/member_kind.hpp"
 #include "topology/wal_movement.hpp"
 
 #include <patroni/topology.hpp>
@@ -22,7 +23,7 @@ struct ReplicaEvidence {
         Movement movement = Movement::unknown;
     };
 
-    std::optional<bool> is_streaming = std::nullopt;
+    MemberKind kind = {};
     std::optional<std::int64_t> timeline = std::nullopt;
     std::optional<std::int64_t> leader_timeline = std::nullopt;
     /// Whether it has WAL that is not in the history of the leader.

@@ -2,9 +2,8 @@
 
 #include "base/earlier.hpp"
 #include "cluster_settings/dynamic_config.hpp"
-#include "topology/lag.hpp"
 #include "topology/member_identity.hpp"
-#include "topology/selection.hpp"
+#include "topology/member_kind.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -80,7 +79,7 @@ void ReplicaWatch::on_cluster_replaced() {
 void ReplicaWatch::on_keys(const Cluster& cluster, Time now) {
     leader_.on_keys(cluster, now);
     for (const PublishedMember& key : cluster.members) {
-        if (is_standby(key.role)) {
+        if (is_replica(key.role)) {
             on_replica_key(key, cluster, now);
         }
     }
@@ -88,7 +87,7 @@ void ReplicaWatch::on_keys(const Cluster& cluster, Time now) {
 
 void ReplicaWatch::on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now) {
     Replica& replica = replicas_[key.name];
-    const Report report{key.timeline, key.position, key.replay_lsn, is_streaming(key, cluster)};
+    const Report report{key.timeline, key.position, key.replay_lsn, kind_of(key, cluster)};
     const Report before = std::exchange(replica.report, report);
     if (report != before) {
         replica.reported_at = now;
@@ -103,12 +102,12 @@ void ReplicaWatch::on_status(const ClusterStatus& status, const Contacts& contac
         if (row->holds_lock == true && row->role == Role::primary) {
             leader_.on_listed(row->name, row->timeline);
         }
-        if (!is_standby(row->role) || row->role_source != FactSource::live) {
+        if (!is_replica(row->role) || row->role_source != FactSource::live) {
             continue;
         }
         Replica& replica = replicas_[row->name];
         replica.report = {row->timeline, std::max(row->received_lsn, row->replayed_lsn),
-                          row->replayed_lsn, is_streaming(*row, status)};
+                          row->replayed_lsn, kind_of(*row, status)};
         replica.reported_at = contacts.at(row->discovered.api).responded_at;
     }
 }
@@ -133,13 +132,13 @@ void ReplicaWatch::on_replica_response(const std::string& name, const Contact& c
 void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, Time now) {
     auto earlier_replicas = std::exchange(replicas_, {});
     for (const TopologyMember& member : members) {
-        if (is_standby(member.role)) {
+        if (is_replica(member.role)) {
             replicas_.insert(earlier_replicas.extract(member.name));
         }
     }
     due_.reset();
     for (TopologyMember& member : members) {
-        if (!is_standby(member.role)) {
+        if (!is_replica(member.role)) {
             continue;
         }
         Replica& replica = replicas_[member.name];
@@ -194,7 +193,7 @@ ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
     if (changed_at) {  // A DCS that responds again first repeats the keys from before that change.
         changed_at = std::max(changed_at, watched_since_);
     }
-    ReplicaEvidence evidence{.is_streaming = report.is_streaming,
+    ReplicaEvidence evidence{.kind = report.kind,
                              .timeline = report.timeline,
                              .leader_timeline = leader_.timeline(),
                              .is_leader_new = changed_at > reported_at - 2 * loop_wait_};
@@ -222,8 +221,8 @@ ReplicaProgress ReplicaWatch::progress_of(Replica& replica, const Value& tags,
         return ReplicaProgress::diverged;
     }
     ReplicaEvidence evidence = evidence_of(replica);
-    if (!has_leader && evidence.is_streaming == false) {
-        evidence.is_streaming.reset();  // No replica can stream.
+    if (!has_leader && !is_stream(evidence.kind.wal_source)) {
+        evidence.kind.wal_source = WalSource::unknown;  // No replica can stream.
     }
     const ReplicaProgress progress = judge_replica(evidence, tags, failover_lag_).progress;
     replica.diverged.reset();

@@ -59,7 +59,7 @@ private:
         std::optional<std::int64_t> timeline;
         std::optional<Lsn> received;
         std::optional<Lsn> replayed;
-        std::optional<bool> is_streaming;
+        MemberKind kind;
 
         std::optional<Lsn> position() const { return replayed ? replayed : received; }
         friend bool operator==(const Report&, const Report&) = default;

@@ -2,7 +2,9 @@
 
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "topology/member_kind.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -11,12 +13,6 @@ namespace patroni::topology {
 namespace {
 
 using Target = Selector::Target;
-
-/// Patroni before 3.0.4 publishes "running" for a standby, later versions how it receives its WAL.
-/// A standby that only restores from the archive is late by a whole segment.
-bool has_running_state(const TopologyMember& member) {
-    return member.state == "running" || member.state == "streaming";
-}
 
 /// Patroni compares tags as text, ignoring case.
 bool has_tag(const Value& tags, std::string_view name, std::string_view wanted) {
@@ -38,7 +34,7 @@ std::string role_mismatch(const TopologyMember& member, Target target) {
         case Target::standby_leader:
             return member.role == Role::standby_leader ? "" : "is not a standby leader";
         case Target::replica:
-            return is_standby(member.role) ? "" : "is not a replica";
+            return is_replica(member.role) ? "" : "is not a replica";
         case Target::sync:
             return is_sync(member.role) ? "" : "is not synchronous";
         case Target::async:
@@ -52,13 +48,13 @@ std::string role_mismatch(const TopologyMember& member, Target target) {
 /// Of any member but the primary, whose evidence is newer than its published state.
 std::string state_mismatch(const TopologyMember& member,
                            const std::optional<std::uint64_t>& max_lag_bytes) {
-    if (!has_running_state(member)) {
+    if (!serves_queries(member.state)) {
         return member.state.empty() ? "is not running" : "is " + shown_word(member.state);
     }
     if (member.unreachable) {
         return "accepts no connections";
     }
-    if (!is_standby(member.role)) {
+    if (!is_replica(member.role)) {
         return "";
     }
     if (settings::is_truthy(member.tags.find("noloadbalance"))) {
@@ -98,6 +94,12 @@ std::string own_mismatch(const Topology& topology, const TopologyMember& member,
     return selector.target == Target::primary ? "" : state_mismatch(member, selector.max_lag_bytes);
 }
 
+/// A replica that has fallen back to its archive stands still too. An archive is late by a segment.
+bool is_second_choice(const TopologyMember& member) {
+    return is_replica(member.role) && (member.progress == ReplicaProgress::stands_still ||
+                                       settings::is_archive_replica(member.tags));
+}
+
 }  // namespace
 
 bool is_requested(const Topology& topology, const std::string& name,
@@ -114,26 +116,17 @@ std::string mismatch_reason(const Topology& topology, const TopologyMember& memb
         return reason;
     }
     const auto is_better = [&](const TopologyMember& other) {
-        return is_standby(other.role) && other.progress != ReplicaProgress::stands_still &&
+        return is_replica(other.role) && !is_second_choice(other) &&
                own_mismatch(topology, other, selector).empty();
     };
-    if (member.progress == ReplicaProgress::stands_still && is_standby(member.role) &&
-        std::ranges::any_of(topology.members, is_better)) {
-        return "does not follow the leader, unlike another replica";
+    if (is_second_choice(member) && std::ranges::any_of(topology.members, is_better)) {
+        return "does not follow the leader closely, unlike another replica";
     }
     return "";
 }
 
-bool is_sync(Role role) {
-    return role == Role::sync_standby || role == Role::quorum_standby;
-}
-
-bool is_standby(Role role) {
-    return role == Role::replica || is_sync(role);
-}
-
 bool serves_reads(const TopologyMember& member) {
-    return is_standby(member.role) && state_mismatch(member, std::nullopt).empty();
+    return is_replica(member.role) && state_mismatch(member, std::nullopt).empty();
 }
 
 const TopologyMember* member_at(const Topology& topology, const HostPort& postgres) {

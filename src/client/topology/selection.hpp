@@ -7,9 +7,6 @@
 
 namespace patroni::topology {
 
-bool is_standby(Role role);
-/// True for a synchronous or quorum standby.
-bool is_sync(Role role);
 /// True for a replica that some selector can match.
 bool serves_reads(const TopologyMember& member);
 
@@ -18,7 +15,7 @@ bool serves_reads(const TopologyMember& member);
 /// The writable member comes first, then the lock holder, then one that is not gone.
 const TopologyMember* member_at(const Topology& topology, const HostPort& postgres);
 
-/// A replica that stands still matches only if no other replica does.
+/// A replica that stands still or reads an archive matches only if no other replica does.
 std::vector<const TopologyMember*> matching_members(const Topology& topology,
                                                     const Selector& selector);
 

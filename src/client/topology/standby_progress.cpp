@@ -2,8 +2,8 @@
 
 #include "cluster_settings/member_tags.hpp"
 #include "topology/analysis/severity.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/member_notes.hpp"
-#include "topology/selection.hpp"
 #include "topology/wal_position.hpp"
 
 namespace patroni::topology {

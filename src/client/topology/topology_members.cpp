@@ -2,7 +2,7 @@
 
 #include "base/host.hpp"
 #include "topology/member_identity.hpp"
-#include "topology/selection.hpp"
+#include "topology/member_kind.hpp"
 
 #include <algorithm>
 

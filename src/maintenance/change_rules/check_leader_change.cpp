@@ -7,8 +7,8 @@
 #include "change_rules/catch_up.hpp"
 #include "change_rules/check_parts.hpp"
 #include "codec/pod_text.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/member_notes.hpp"
-#include "topology/selection.hpp"
 #include "topology/standby_progress.hpp"
 
 #include <algorithm>
@@ -184,7 +184,7 @@ std::string why_leader_is_missing(const ClusterStatus& now) {
                          " did not respond, or the source does not list it";
     }
     const bool has_only_replicas = std::ranges::all_of(now.members, [](const MemberHealth& one) {
-        return advice::is_responding(one) && topology::is_standby(one.role);
+        return advice::is_responding(one) && topology::is_replica(one.role);
     });
     return now.lock_source == FactSource::none && has_only_replicas
                ? "the source lists only replicas, and the leader lock was not read"

@@ -3,6 +3,7 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
+#include "topology/member_kind.hpp"
 
 #include <algorithm>
 
@@ -43,7 +44,7 @@ void LossEvidence::on_old_primary(const MemberStatus& status) {
     }
     if (status.role == Role::primary) {
         last_position_ = std::max(last_position_, status.location);
-    } else if (timeline_ && status.replication_state != "streaming") {
+    } else if (timeline_ && !topology::is_stream(topology::kind_of(status).wal_source)) {
         last_position_ = std::max(last_position_, status.replayed_location);
     }
 }

@@ -2,6 +2,7 @@
 
 #include "change_rules/plan_parts.hpp"
 #include "cluster_settings/member_tags.hpp"
+#include "topology/member_kind.hpp"
 
 #include <algorithm>
 
@@ -96,7 +97,8 @@ std::set<std::string> awaited_standbys(const OperationPlan& plan) {
     std::set<std::string> names;
     for (const PublishedMember& member : plan.seen.members) {
         const bool streams_from_leader =
-            member.state == "streaming" && settings::replicates_from(member.tags).empty();
+            topology::kind_of(member, plan.seen).wal_source == topology::WalSource::leader &&
+            settings::replicates_from(member.tags).empty();
         // A delayed replica connects again only after its delay.
         const bool reconnects =
             (has_request(plan, leader->name) || has_request(plan, member.name)) &&

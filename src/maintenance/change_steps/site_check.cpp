@@ -12,6 +12,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/upstream.hpp"
 #include "status/request_budget.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/member_notes.hpp"
 #include "topology/wal_position.hpp"
 
@@ -252,7 +253,8 @@ private:
             return check_second_primary(next);
         }
         // The last segment is archived only when the primary stops.
-        if (site.standby_leader && site.leader()->replication_state == "in archive recovery") {
+        if (site.standby_leader &&
+            topology::kind_of(*site.leader(), site).wal_source == topology::WalSource::archive) {
             return warn(Finding::Kind::not_streaming,
                         name_of(next) + " gets the last WAL from the archive, after the demotion");
         }

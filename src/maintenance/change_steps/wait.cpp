@@ -4,7 +4,7 @@
 #include "base/text.hpp"
 #include "change_rules/awaited_health.hpp"
 #include "codec/member_names.hpp"
-#include "topology/lag.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/member_notes.hpp"
 
 #include <algorithm>
@@ -141,8 +141,8 @@ std::optional<std::string> missing_state(const ClusterStatus& cluster, const std
         return std::nullopt;
     }
     // The upstream can still list the connection of a member that has crashed.
-    if (state == "streaming" && member->state == "running" &&
-        topology::is_streaming(*member, cluster) == true) {
+    const topology::MemberKind kind = topology::kind_of(*member, cluster);
+    if (state == "streaming" && kind.serves_queries && topology::is_stream(kind.wal_source)) {
         return std::nullopt;
     }
     return escape_untrusted(name) + " is \"" + escape_untrusted(member->state) + '"' +

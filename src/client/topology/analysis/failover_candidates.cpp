@@ -9,8 +9,8 @@
 #include "topology/analysis/promotion_rules.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/member_notes.hpp"
-#include "topology/selection.hpp"
 
 #include <algorithm>
 #include <array>
@@ -127,7 +127,7 @@ bool has_streaming_replica(const ClusterStatus& cluster) {
     // Replicas go on streaming from a primary that has demoted itself.
     const auto streams_from_standby = [&](const MemberHealth& member) {
         return std::ranges::any_of(cluster.members, [&](const MemberHealth& upstream) {
-            return is_standby(upstream.role) && upstream.role != Role::standby_leader &&
+            return is_replica(upstream.role) &&
                    std::ranges::any_of(upstream.replication, [&](const auto& standby) {
                        return is_connection_of(member, standby, upstream).value_or(false);
                    });
@@ -163,7 +163,7 @@ void check_promotion(ClusterStatus& cluster, const PublishedView& published,
     });
     // A member releases the lock again if its pre_promote script fails.
     const MemberHealth* holder = cluster.find(cluster.lock_holder.value_or(""));
-    const bool is_attempt = holder != nullptr && holder->observed_at && is_standby(holder->role) &&
+    const bool is_attempt = holder != nullptr && holder->observed_at && is_replica(holder->role) &&
                             holder->state == "running";
     const bool has_store = std::ranges::none_of(
         std::array{problem_kind::store_silent, problem_kind::store_unseen, problem_kind::failsafe},

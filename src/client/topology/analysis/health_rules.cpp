@@ -9,9 +9,9 @@
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/member_notes.hpp"
 #include "topology/replica_judgement.hpp"
-#include "topology/selection.hpp"
 
 #include <string>
 
@@ -138,7 +138,7 @@ private:
         if (member_.state == "running" && member_.role == Role::standby_leader) {
             check_standby_leader();
         }
-        if (member_.state == "running" && is_standby(member_.role)) {
+        if (member_.state == "running" && is_replica(member_.role)) {
             const ReplicaJudgement found = judge_replica(evidence(), member_.tags, max_lag_);
             check_replication(found);
             check_lag(found);
@@ -218,7 +218,7 @@ private:
                                  .receipt = {member_.lag_bytes, notes.receipt},
                                  .replay = {member_.bytes_to_replay(), notes.replay}};
         if (leader_ != nullptr) {
-            evidence.is_streaming = is_streaming(member_, cluster_);
+            evidence.kind = kind_of(member_, cluster_);
             evidence.leader_timeline = leader_->timeline;
         }
         if (notes.is_ahead_of_primary) {

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "codec/partnerships.hpp"
 #include "topology/analysis/severity.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/wal_position.hpp"
 
 #include <algorithm>
@@ -53,7 +54,7 @@ std::optional<std::uint64_t> lag_behind(const ClusterStatus& standby, const Clus
         return std::nullopt;
     }
     // A standby that is ahead was read later, or has another history.
-    const bool is_streaming = standby.leader()->replication_state == "streaming";
+    const bool is_streaming = is_stream(kind_of(*standby.leader(), standby).wal_source);
     if (reached->lsn > end->lsn && !is_streaming) {
         return std::nullopt;
     }

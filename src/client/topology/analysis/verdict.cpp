@@ -5,8 +5,8 @@
 #include "codec/pod_text.hpp"
 #include "codec/public_members.hpp"
 #include "topology/analysis/failover_candidates.hpp"
-#include "topology/lag.hpp"
 #include "topology/member_health.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/member_notes.hpp"
 
 #include <algorithm>
@@ -82,9 +82,8 @@ Verdict add_leader_unseen(ClusterStatus& cluster, const std::string& member,
 /// True if only TLS hides a leader that is running, by its member key and its port.
 bool is_hidden_by_tls(const MemberHealth& member) {
     return has_tls_error(member) && member.holds_lock == true &&
-           member.role_source == FactSource::dcs && member.state == "running" &&
-           (member.role == Role::primary || member.role == Role::standby_leader) &&
-           member.postgres_listens != false;
+           member.role_source == FactSource::dcs && serves_queries(member.state) &&
+           is_leader(member.role) && member.postgres_listens != false;
 }
 
 /// True if the DCS or a port shows a danger that only the members can rule out.

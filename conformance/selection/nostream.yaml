@@ -1,0 +1,14 @@
+description: A replica with the nostream tag gets reads only if no other one streams
+phases:
+  - at: 0s
+    lock: {holder: pg1, revision: 10}
+    position: 1000000
+    keys:
+      pg2: {role: replica, state: running, version: 4.1.5, timeline: 1, xlog_location: 1000000, replay_lsn: 1000000, replication_state: streaming}
+      pg3: {role: replica, state: running, version: 4.1.5, timeline: 1, xlog_location: 1000000, replay_lsn: 1000000, replication_state: in archive recovery, tags: {nostream: true}}
+    answers:
+      pg1: {role: primary, timeline: 1, xlog: {location: 1000000}}
+    expect: {select: {replica: [pg2]}}
+  - at: 10s
+    keys: {pg2: gone}
+    expect: {select: {replica: [pg3]}}

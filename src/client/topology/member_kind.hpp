@@ -1,0 +1,72 @@
+// The one description of a member: what it is, whether it serves queries, and where its WAL comes
+// from. Member keys, responses and the rows of a status use other words for that in each version.
+#pragma once
+
+#include <patroni/cluster.hpp>
+#include <patroni/member_status.hpp>
+#include <patroni/status.hpp>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace patroni::topology {
+
+/// True for a primary or a standby leader.
+bool is_leader(Role role);
+/// True for a standby that is not the leader, synchronous or not.
+bool is_replica(Role role);
+/// True for a member in recovery: a replica or a standby leader.
+bool is_standby(Role role);
+/// True for a synchronous or quorum standby.
+bool is_sync(Role role);
+
+/// True for each state of a running PostgreSQL. Patroni >= 3.0.4 publishes how a standby gets its
+/// WAL instead of "running".
+bool serves_queries(std::string_view state);
+
+enum class WalSource {
+    unknown,           ///< The member does not show it, or is no standby.
+    none,              ///< It does not stream. Before Patroni 3.0.4, it may read an archive.
+    archive,           ///< It has a `restore_command`, and does not stream.
+    leader,            ///< It streams from the leader.
+    other_replica,     ///< It streams from the member in its `replicatefrom` tag.
+    upstream_cluster,  ///< It is a standby leader that streams.
+};
+
+bool is_stream(WalSource source);
+
+struct MemberKind {
+    Role role = Role::unknown;
+    bool serves_queries = false;
+    WalSource wal_source = WalSource::unknown;
+    std::string upstream = {};  ///< For `other_replica`: its name among the other members.
+
+    /// False for a standby leader that does not stream. Patroni then reports the timeline of its
+    /// last restart point, which can be minutes old.
+    bool has_current_timeline() const;
+
+    friend bool operator==(const MemberKind&, const MemberKind&) = default;
+};
+
+/// A response alone does not show the other members, so every replica seems to follow the leader.
+MemberKind kind_of(const MemberStatus& response);
+/// Before Patroni 3.0.4, only the replication connections of the other members show a stream.
+MemberKind kind_of(const MemberHealth& member, const ClusterStatus& cluster);
+/// The PostgreSQL version is not published, so only the key of another member shows that this one
+/// would report a stream.
+MemberKind kind_of(const PublishedMember& member, const Cluster& cluster);
+
+/// True if the member runs as primary or as standby leader.
+bool runs_as_leader(const MemberStatus& response);
+
+/// True if the member reports its timeline and replication state: Patroni >= 3.0.4 with PostgreSQL
+/// >= 9.6.
+bool tells_replication(const MemberHealth& member);
+
+/// True if its response would list each standby that streams from it. Patroni leaves out an empty
+/// list, so only its version shows that.
+bool lists_connections(const MemberHealth& upstream);
+
+}  // namespace patroni::topology
