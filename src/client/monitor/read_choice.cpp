@@ -1,6 +1,7 @@
 #include "monitor/read_choice.hpp"
 
 #include "base/random_engine.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -122,7 +123,7 @@ ReadChoice::Members ReadChoice::update(Rotation& rotation, const Selector& selec
     rotation.nearest.clear();
     for (const TopologyMember* member : members) {
         rotation.nearest.insert(member->name);
-        if (member->writable) {
+        if (topology::is_leader(member->role)) {
             rotation.on_primary_at = facts.now;
         }
     }

@@ -41,7 +41,7 @@ bool has_wrong_data(const Topology& cluster, const TopologyMember& member,
     if (selector.target == Selector::Target::sync && member.role == Role::replica) {
         return cluster.writable.has_value();
     }
-    return topology::is_replica(member.role) && selector.max_lag_bytes &&
+    return topology::is_standby(member.role) && selector.max_lag_bytes &&
            member.lag > selector.max_lag_bytes;
 }
 

@@ -79,7 +79,7 @@ void ReplicaWatch::on_cluster_replaced() {
 void ReplicaWatch::on_keys(const Cluster& cluster, Time now) {
     leader_.on_keys(cluster, now);
     for (const PublishedMember& key : cluster.members) {
-        if (is_replica(key.role)) {
+        if (is_standby(key.role)) {
             on_replica_key(key, cluster, now);
         }
     }
@@ -102,7 +102,7 @@ void ReplicaWatch::on_status(const ClusterStatus& status, const Contacts& contac
         if (row->holds_lock == true && row->role == Role::primary) {
             leader_.on_listed(row->name, row->timeline);
         }
-        if (!is_replica(row->role) || row->role_source != FactSource::live) {
+        if (!is_standby(row->role) || row->role_source != FactSource::live) {
             continue;
         }
         Replica& replica = replicas_[row->name];
@@ -114,6 +114,9 @@ void ReplicaWatch::on_status(const ClusterStatus& status, const Contacts& contac
 
 void ReplicaWatch::on_leader_response(const std::string& name, const Contact& contact) {
     leader_.on_response(name, contact);
+    if (is_standby(contact.response()->role)) {
+        on_replica_response(name, contact);
+    }
 }
 
 void ReplicaWatch::on_replica_response(const std::string& name, const Contact& contact) {
@@ -132,13 +135,13 @@ void ReplicaWatch::on_replica_response(const std::string& name, const Contact& c
 void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, Time now) {
     auto earlier_replicas = std::exchange(replicas_, {});
     for (const TopologyMember& member : members) {
-        if (is_replica(member.role)) {
+        if (is_standby(member.role)) {
             replicas_.insert(earlier_replicas.extract(member.name));
         }
     }
     due_.reset();
     for (TopologyMember& member : members) {
-        if (!is_replica(member.role)) {
+        if (!is_standby(member.role)) {
             continue;
         }
         Replica& replica = replicas_[member.name];

@@ -23,7 +23,8 @@ inline constexpr std::chrono::milliseconds k_sample_interval{5000};
 /// Collects a Monitor's evidence about the replicas of one cluster, for `judge_replica`.
 ///
 /// Member keys and responses arrive at different times. So each position of a replica is compared
-/// with the position that its leader was known to have at that time. No I/O and no clock.
+/// with the position that its leader was known to have at that time. A standby leader counts as its
+/// own replica: it must replay the WAL that it has received. No I/O and no clock.
 class ReplicaWatch {
 public:
     using Time = SampleTime;

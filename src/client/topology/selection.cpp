@@ -54,10 +54,11 @@ std::string state_mismatch(const TopologyMember& member,
     if (member.unreachable) {
         return "accepts no connections";
     }
-    if (!is_replica(member.role)) {
+    if (!is_standby(member.role)) {
         return "";
     }
-    if (settings::is_truthy(member.tags.find("noloadbalance"))) {
+    // As in Patroni's `GET /read-only`, the tag does not apply to a leader.
+    if (is_replica(member.role) && settings::is_truthy(member.tags.find("noloadbalance"))) {
         return "has the noloadbalance tag";
     }
     if (member.progress == ReplicaProgress::diverged) {
@@ -126,7 +127,7 @@ std::string mismatch_reason(const Topology& topology, const TopologyMember& memb
 }
 
 bool serves_reads(const TopologyMember& member) {
-    return is_replica(member.role) && state_mismatch(member, std::nullopt).empty();
+    return is_standby(member.role) && state_mismatch(member, std::nullopt).empty();
 }
 
 const TopologyMember* member_at(const Topology& topology, const HostPort& postgres) {
@@ -142,6 +143,14 @@ const TopologyMember* member_at(const Topology& topology, const HostPort& postgr
     return found;
 }
 
+Selector fallback_of(const Selector& selector, const Topology& topology) {
+    return {.target = topology.standby_cluster ? Target::standby_leader : Target::primary,
+            .max_lag_bytes = selector.max_lag_bytes,
+            .names = selector.names,
+            .scope = selector.scope,
+            .group = selector.group};
+}
+
 std::vector<const TopologyMember*> matching_members(const Topology& topology,
                                                     const Selector& selector) {
     std::vector<const TopologyMember*> matching;
@@ -151,7 +160,7 @@ std::vector<const TopologyMember*> matching_members(const Topology& topology,
         }
     }
     if (matching.empty() && selector.target == Target::replica && selector.or_primary) {
-        return matching_members(topology, {.target = Target::primary, .names = selector.names});
+        return matching_members(topology, fallback_of(selector, topology));
     }
     return matching;
 }
@@ -185,7 +194,10 @@ std::string no_match_reason(const Topology& topology, const Selector& selector) 
         if (lacks_primary && member.holds_lock) {
             continue;  // `why_not_writable` is about it, and newer than its published state.
         }
-        const std::string reason = mismatch_reason(topology, member, selector);
+        const bool is_fallback = selector.target == Target::replica && selector.or_primary &&
+                                 member.role == Role::standby_leader;
+        const std::string reason = mismatch_reason(
+            topology, member, is_fallback ? fallback_of(selector, topology) : selector);
         text += "\n  " + shown_word(member.name) + "  ";
         text += lacks_primary
                     ? std::string(to_string(member.role)) + ", " +

@@ -7,13 +7,16 @@
 
 namespace patroni::topology {
 
-/// True for a replica that some selector can match.
+/// True for a standby that some selector can match.
 bool serves_reads(const TopologyMember& member);
 
 /// Returns the member whose PostgreSQL has this address, or nullptr. Several members can publish
 /// one address: a replica with a copied configuration, or a primary under its old and its new name.
 /// The writable member comes first, then the lock holder, then one that is not gone.
 const TopologyMember* member_at(const Topology& topology, const HostPort& postgres);
+
+/// Selects the leader, for the reads of a `selector` that no replica matches.
+Selector fallback_of(const Selector& selector, const Topology& topology);
 
 /// A replica that stands still or reads an archive matches only if no other replica does.
 std::vector<const TopologyMember*> matching_members(const Topology& topology,
