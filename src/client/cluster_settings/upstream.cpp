@@ -1,6 +1,7 @@
 #include "cluster_settings/upstream.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/quantity.hpp"
 #include "cluster_settings/setting_value.hpp"
 
 namespace patroni::settings {
@@ -13,6 +14,12 @@ std::string upstream_of(const Value& config) {
     }
     const Value* port = section->find("port");
     return scalar_text(*host) + ":" + (port != nullptr ? scalar_text(*port) : "5432");
+}
+
+bool delays_standby_leader(const Value& config) {
+    const Value* section = config.find("standby_cluster");
+    const Value* delay = section != nullptr ? section->find("recovery_min_apply_delay") : nullptr;
+    return delay != nullptr && number_in(scalar_text(*delay), "ms") > 0;
 }
 
 bool is_upstream(std::string_view upstream, const HostPort& server) {

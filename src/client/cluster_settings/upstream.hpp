@@ -13,6 +13,9 @@ namespace patroni::settings {
 /// commas. Empty without a host.
 std::string upstream_of(const Value& config);
 
+/// True if `standby_cluster` has a `recovery_min_apply_delay`.
+bool delays_standby_leader(const Value& config);
+
 /// True if `upstream` names this server. Names are not resolved.
 bool is_upstream(std::string_view upstream, const HostPort& server);
 

@@ -58,7 +58,7 @@ bool may_wait_for(const MemberStatus& primary, const MemberStatus& standby,
 }
 
 bool may_be_streaming(const MemberStatus& standby) {
-    if (!standby.standby_position() || standby.role == Role::standby_leader) {
+    if (!standby.standby_position()) {
         return false;
     }
     const topology::WalSource source = topology::kind_of(standby).wal_source;

@@ -291,7 +291,7 @@ private:
         }
         const auto max_lag = settings::maximum_lag_on_failover(view_.config());
         for (auto& member : status_.members) {
-            check_health(member, leader, status_, max_lag, status_.problems);
+            check_health(member, leader, status_, view_.config(), status_.problems);
         }
         check_candidates(status_, view_, max_lag);
     }

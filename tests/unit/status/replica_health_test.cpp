@@ -82,5 +82,46 @@ TEST_F(PolledReplica, MayStopItsReplayOnlyIfItIsDelayed) {
     EXPECT_EQ(questions_, 0U);
 }
 
+MemberStatus standby_leader_at(std::uint64_t received, std::uint64_t replayed) {
+    MemberStatus leader = replica_at(received, replayed);
+    leader.role = Role::standby_leader;
+    return leader;
+}
+
+class PolledStandbyLeader : public ::testing::Test {
+protected:
+    std::vector<std::string> poll(std::chrono::seconds time, std::uint64_t received,
+                                  std::uint64_t replayed) {
+        Cluster cluster = stored({published("s", Role::standby_leader)}, "s");
+        cluster.standby_cluster = true;
+        cluster.config = Value::object({{"standby_cluster", upstream_}});
+        Picture picture;
+        picture.answers("s", standby_leader_at(received, replayed)).store(cluster);
+        sample_replicas(picture.discovery.members, picture.observations, samples_,
+                        topology::SampleTime(time));
+        return problem_kinds(picture.only());
+    }
+
+    Value upstream_ = Value::object({{"host", "elsewhere"}});
+    SamplesByAddress samples_;
+};
+
+TEST_F(PolledStandbyLeader, MustReplayWhatItHasReceived) {
+    poll(0s, 600, 500);
+    EXPECT_THAT(poll(2s, 700, 500), ElementsAre("replay_lag s"));
+    EXPECT_THAT(poll(4s, 800, 800), IsEmpty());
+}
+
+TEST_F(PolledStandbyLeader, KeepsPaceWithABulkLoad) {
+    poll(0s, k_bulk_bytes, 1);
+    EXPECT_THAT(poll(2s, 3 * k_bulk_bytes, 2 * k_bulk_bytes), IsEmpty());
+}
+
+TEST_F(PolledStandbyLeader, MayBeDelayedOnPurpose) {
+    upstream_.set("recovery_min_apply_delay", "1h");
+    poll(0s, k_bulk_bytes, 500);
+    EXPECT_THAT(poll(2s, k_bulk_bytes, 500), IsEmpty());
+}
+
 }  // namespace
 }  // namespace patroni::testing

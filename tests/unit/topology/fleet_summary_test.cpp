@@ -23,6 +23,7 @@ PublishedMember running(const std::string& name, const std::string& role,
                         const std::string& state) {
     PublishedMember member;
     member.name = name;
+    member.role = parse_role(role);
     member.role_reported = role;
     member.state = state;
     member.patroni_version = "3.3.11";

@@ -3,7 +3,9 @@
 #include "base/byte_size.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/upstream.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/pod_text.hpp"
 #include "topology/lag.hpp"
@@ -47,11 +49,12 @@ std::string published_state(const MemberHealth& member) {
 class HealthCheck {
 public:
     HealthCheck(MemberHealth& member, const MemberHealth* leader, const ClusterStatus& cluster,
-                std::uint64_t max_lag, std::vector<ClusterProblem>& problems)
+                const Value& config, std::vector<ClusterProblem>& problems)
         : member_(member),
           leader_(leader),
           cluster_(cluster),
-          max_lag_(max_lag),
+          config_(config),
+          max_lag_(settings::maximum_lag_on_failover(config)),
           problems_(problems) {}
 
     void run() {
@@ -135,13 +138,17 @@ private:
         if (member_.state == "running" || member_.role != Role::unknown) {
             check_role();
         }
-        if (member_.state == "running" && member_.role == Role::standby_leader) {
-            check_standby_leader();
+        const MemberKind kind = kind_of(member_, cluster_);
+        if (!kind.serves_queries || !is_standby(kind.role)) {
+            return;
         }
-        if (member_.state == "running" && is_replica(member_.role)) {
-            const ReplicaJudgement found = judge_replica(evidence(), member_.tags, max_lag_);
+        const ReplicaJudgement found = judge(member_);
+        if (kind.role == Role::standby_leader) {
+            check_standby_leader(found);
+        } else {
             check_replication(found);
-            check_lag(found);
+            check_receipt(found);
+            check_replay(found);
         }
     }
 
@@ -198,13 +205,16 @@ private:
         }
     }
 
-    void check_standby_leader() {
-        if (tells_replication(member_) && !member_.replication_state) {
+    void check_standby_leader(const ReplicaJudgement& found) {
+        if (found.lacks_stream) {
             add_reason(problem_kind::not_streaming,
                        "receives no WAL from its upstream" +
                            (cluster_.upstream.empty() ? "" : " " + cluster_.upstream) +
                            replay_age(member_) +
                            ". If the upstream is lost, so are its latest commits");
+        }
+        if (!settings::delays_standby_leader(config_)) {
+            check_replay(found);
         }
     }
 
@@ -212,19 +222,19 @@ private:
         return leader_ != nullptr && leader_->role == Role::standby_leader ? "leader" : "primary";
     }
 
-    ReplicaEvidence evidence() const {
-        const MemberNotes notes = notes_of(member_);
-        ReplicaEvidence evidence{.timeline = member_.timeline,
-                                 .receipt = {member_.lag_bytes, notes.receipt},
-                                 .replay = {member_.bytes_to_replay(), notes.replay}};
+    ReplicaJudgement judge(const MemberHealth& standby) const {
+        const MemberNotes notes = notes_of(standby);
+        ReplicaEvidence evidence{.kind = kind_of(standby, cluster_),
+                                 .timeline = standby.timeline,
+                                 .receipt = {standby.lag_bytes, notes.receipt},
+                                 .replay = {standby.bytes_to_replay(), notes.replay}};
         if (leader_ != nullptr) {
-            evidence.kind = kind_of(member_, cluster_);
             evidence.leader_timeline = leader_->timeline;
         }
         if (notes.is_ahead_of_primary) {
             evidence.has_foreign_wal = true;
         }
-        return evidence;
+        return judge_replica(evidence, standby.tags, max_lag_);
     }
 
     bool is_lagging(const ReplicaJudgement& found) const {
@@ -266,13 +276,17 @@ private:
         }
     }
 
-    void check_lag(const ReplicaJudgement& found) {
+    void check_receipt(const ReplicaJudgement& found) {
         const std::string age =
             member_.lag_source == FactSource::live ? "" : " (last published value)";
         if (is_lagging(found)) {
             add_reason(problem_kind::lagging, "is " + byte_size_text(*member_.lag_bytes) +
                                                   " of WAL behind the " + leader_word() + age);
         }
+    }
+
+    void check_replay(const ReplicaJudgement& found) {
+        const std::string age = member_.replayed_lsn ? "" : " (last published value)";
         if (is_faulty(found.replay) && member_.bytes_to_replay() > k_tolerated_replay_bytes) {
             add_reason(problem_kind::replay_lag,
                        "replay is " + byte_size_text(member_.bytes_to_replay()) + " behind" + age +
@@ -290,6 +304,7 @@ private:
     MemberHealth& member_;
     const MemberHealth* leader_;
     const ClusterStatus& cluster_;
+    const Value& config_;
     std::uint64_t max_lag_;
     std::vector<ClusterProblem>& problems_;
 };
@@ -297,8 +312,8 @@ private:
 }  // namespace
 
 void check_health(MemberHealth& member, const MemberHealth* leader, const ClusterStatus& cluster,
-                  std::uint64_t max_lag, std::vector<ClusterProblem>& problems) {
-    HealthCheck(member, leader, cluster, max_lag, problems).run();
+                  const Value& config, std::vector<ClusterProblem>& problems) {
+    HealthCheck(member, leader, cluster, config, problems).run();
 }
 
 }  // namespace patroni::topology

@@ -2,7 +2,6 @@
 
 #include <patroni/status.hpp>
 
-#include <cstdint>
 #include <vector>
 
 namespace patroni::topology {
@@ -11,9 +10,8 @@ namespace patroni::topology {
 /// problem for each reason. docs/reference/status.md lists the reasons.
 ///
 /// `leader` is the live primary or standby leader; nullptr: there is none, so standbys are not
-/// compared with it. `max_lag` is Patroni's limit for failover candidates, in bytes
-/// (maximum_lag_on_failover).
+/// compared with it. `config` is the dynamic configuration, or null.
 void check_health(MemberHealth& member, const MemberHealth* leader, const ClusterStatus& cluster,
-                  std::uint64_t max_lag, std::vector<ClusterProblem>& problems);
+                  const Value& config, std::vector<ClusterProblem>& problems);
 
 }  // namespace patroni::topology
