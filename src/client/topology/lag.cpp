@@ -74,18 +74,19 @@ bool is_synchronous(const ReplicationConnection& standby) {
     return standby.sync_state == "sync" || standby.sync_state == "quorum";
 }
 
-bool may_have_diverged(const MemberHealth& member, const MemberHealth& primary) {
-    return primary.timeline && !member.timeline && member.role_source == FactSource::live &&
+bool may_have_diverged(const MemberHealth& member, std::optional<std::int64_t> leader_timeline) {
+    return leader_timeline && !member.timeline && member.role_source == FactSource::live &&
            tells_replication(member);
 }
 
 void fill_lag(MemberHealth& member, const MemberHealth* leader, const PublishedMember* published,
-              const PublishedView& view) {
+              const PublishedView& view, const ClusterStatus& cluster) {
     if (!is_standby(member.role) || &member == leader) {
         return;
     }
-    if (leader != nullptr && (have_different_timelines(member.timeline, leader->timeline) ||
-                              may_have_diverged(member, *leader))) {
+    const auto timeline = leader != nullptr ? timeline_to_follow(*leader, cluster) : std::nullopt;
+    if (have_different_timelines(member.timeline, timeline) ||
+        may_have_diverged(member, timeline)) {
         return;
     }
     const auto end = end_of_wal(leader);

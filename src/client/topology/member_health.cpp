@@ -3,6 +3,7 @@
 #include "base/host.hpp"
 #include "codec/gone_members.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/member_notes.hpp"
 #include "topology/published_addresses.hpp"
 
@@ -122,6 +123,12 @@ MemberHealth describe_member(const RosterEntry& member, const Observation& obser
         notes.reports_failsafe = observation.answer->failsafe_mode_is_active;
         set_live_values(row, *observation.answer, observation, record);
         row.error = observation.mismatch;
+        // To read the timeline of a standby, Patroni needs a replication login from its own host.
+        // The member key has that of the WAL receiver.
+        if (is_standby(row.role) && !row.timeline && record != nullptr && !row.error) {
+            row.timeline = record->timeline;
+            notes.has_published_timeline = true;
+        }
     } else {
         row.error = observation.answer.error();
         if (member.memory.silent_since) {

@@ -128,11 +128,6 @@ bool is_stream(WalSource source) {
            source == WalSource::upstream_cluster;
 }
 
-bool MemberKind::has_current_timeline() const {
-    return role != Role::standby_leader || wal_source == WalSource::unknown ||
-           is_stream(wal_source);
-}
-
 MemberKind kind_of(const MemberStatus& response) {
     MemberKind kind{.role = response.role, .serves_queries = serves_queries(response.state)};
     if (response.role != Role::primary) {

@@ -43,10 +43,6 @@ struct MemberKind {
     WalSource wal_source = WalSource::unknown;
     std::string upstream = {};  ///< For `other_replica`: its name among the other members.
 
-    /// False for a standby leader that does not stream. Patroni then reports the timeline of its
-    /// last restart point, which can be minutes old.
-    bool has_current_timeline() const;
-
     friend bool operator==(const MemberKind&, const MemberKind&) = default;
 };
 
@@ -57,6 +53,17 @@ MemberKind kind_of(const MemberHealth& member, const ClusterStatus& cluster);
 /// The PostgreSQL version is not published, so only the key of another member shows that this one
 /// would report a stream.
 MemberKind kind_of(const PublishedMember& member, const Cluster& cluster);
+
+/// The timeline that the replicas of this leader must have. nullopt for a standby leader that does
+/// not stream: Patroni then reports that of its last restart point, which can be minutes old.
+template <class Member, class Members>
+std::optional<std::int64_t> timeline_to_follow(const Member& leader, const Members& cluster) {
+    const WalSource source = kind_of(leader, cluster).wal_source;
+    if (source == WalSource::none || source == WalSource::archive) {
+        return std::nullopt;
+    }
+    return leader.timeline;
+}
 
 /// True if the member runs as primary or as standby leader.
 bool runs_as_leader(const MemberStatus& response);

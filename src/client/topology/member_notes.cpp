@@ -9,6 +9,13 @@ struct [[gnu::visibility("hidden")]] MemberHealth::Notes : topology::MemberNotes
 
 namespace topology {
 
+std::optional<std::int64_t> own_timeline(const MemberHealth& member) {
+    if (member.notes && member.notes->has_published_timeline) {
+        return std::nullopt;
+    }
+    return member.timeline;
+}
+
 MemberNotes notes_of(const MemberHealth& member) {
     MemberNotes notes;
     if (member.notes) {

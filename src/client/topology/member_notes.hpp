@@ -5,6 +5,7 @@
 #include <patroni/status.hpp>
 
 #include <chrono>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,11 +25,16 @@ struct MemberNotes {
     std::chrono::seconds silent_for{0};
 
     // Of a replica
+    bool has_published_timeline = false;  ///< Its own response had none.
     Movement receipt = Movement::unknown;
     Movement replay = Movement::unknown;
     bool is_progress_in_doubt = false;  ///< The samples have ended before they could decide.
     bool is_ahead_of_primary = false;   ///< Although the primary has responded later.
 };
+
+/// The timeline in the member's response. Only that belongs to its positions, and Patroni's
+/// `check_timeline` knows no other.
+std::optional<std::int64_t> own_timeline(const MemberHealth& member);
 
 MemberNotes notes_of(const MemberHealth& member);
 /// Also fills the public fields.

@@ -47,11 +47,12 @@ void check_published(const PublishedMember& member, const Cluster& cluster, std:
     if (leader == nullptr || !is_standby(member.role)) {
         return;
     }
-    const ReplicaJudgement found = judge_replica({.kind = kind,
-                                                  .timeline = member.timeline,
-                                                  .leader_timeline = leader->timeline,
-                                                  .receipt = {.pending_bytes = member.lag}},
-                                                 member.tags, max_lag);
+    const ReplicaJudgement found =
+        judge_replica({.kind = kind,
+                       .timeline = member.timeline,
+                       .leader_timeline = timeline_to_follow(*leader, cluster),
+                       .receipt = {.pending_bytes = member.lag}},
+                      member.tags, max_lag);
     if (found.lacks_stream) {
         add(problem_kind::not_streaming, "is not streaming");
     }

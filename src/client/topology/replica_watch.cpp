@@ -4,6 +4,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/member_kind.hpp"
+#include "topology/member_notes.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -106,7 +107,7 @@ void ReplicaWatch::on_status(const ClusterStatus& status, const Contacts& contac
             continue;
         }
         Replica& replica = replicas_[row->name];
-        replica.report = {row->timeline, std::max(row->received_lsn, row->replayed_lsn),
+        replica.report = {own_timeline(*row), std::max(row->received_lsn, row->replayed_lsn),
                           row->replayed_lsn, kind_of(*row, status)};
         replica.reported_at = contacts.at(row->discovered.api).responded_at;
     }

@@ -287,7 +287,8 @@ private:
     void check_members(const MemberHealth* leader) {
         for (auto& member : status_.members) {
             const auto record = records_.find(member.name);
-            fill_lag(member, leader, record != records_.end() ? record->second : nullptr, view_);
+            fill_lag(member, leader, record != records_.end() ? record->second : nullptr, view_,
+                     status_);
         }
         const auto max_lag = settings::maximum_lag_on_failover(view_.config());
         for (auto& member : status_.members) {

@@ -123,5 +123,46 @@ TEST_F(PolledStandbyLeader, MayBeDelayedOnPurpose) {
     EXPECT_THAT(poll(2s, k_bulk_bytes, 500), IsEmpty());
 }
 
+class ReplicaWithoutTimeline : public ::testing::Test {
+protected:
+    ClusterStatus status_with_key_on(std::optional<std::int64_t> timeline) {
+        cluster_.members.back().timeline = timeline;
+        MemberStatus replica = replica_at(1000, 1000);
+        replica.timeline.reset();
+        return Picture()
+            .answers("p", primary_at(1000))
+            .answers("r", replica)
+            .store(cluster_)
+            .only();
+    }
+
+    Cluster cluster_ = stored({published("p", Role::primary), published("r", Role::replica)}, "p");
+};
+
+TEST_F(ReplicaWithoutTimeline, IsJudgedByItsMemberKey) {
+    const ClusterStatus status = status_with_key_on(1);
+    EXPECT_THAT(problem_kinds(status), IsEmpty());
+    EXPECT_EQ(row(status, "r").lag_bytes, 0U);
+    EXPECT_THAT(problem_kinds(status_with_key_on(2)), Contains("other_timeline r"));
+    EXPECT_THAT(problem_kinds(status_with_key_on(std::nullopt)), Contains("not_streaming r"));
+}
+
+TEST_F(ReplicaWithoutTimeline, IsNoCandidateWithCheckTimeline) {
+    cluster_.config = Value::object({{"check_timeline", true}});
+    cluster_.timeline = 1;
+    EXPECT_EQ(row(status_with_key_on(1), "r").can_take_over, false);
+}
+
+TEST(StandbyLeader, ThatReadsAnArchiveCanReportAnOldTimeline) {
+    MemberStatus leader = standby_leader_at(1000, 1000);
+    const auto problems = [&] {
+        return problem_kinds(
+            Picture().answers("s", leader).answers("r", replica_at(1000, 1000, 2)).only());
+    };
+    EXPECT_THAT(problems(), Contains("other_timeline r"));
+    leader.replication_state = "in archive recovery";
+    EXPECT_THAT(problems(), IsEmpty());
+}
+
 }  // namespace
 }  // namespace patroni::testing

@@ -41,6 +41,17 @@ std::vector<std::string> reasons(bool is_standby_cluster, const std::string& lea
     return summarize(cluster, "demo").reasons;
 }
 
+TEST(FleetSummary, StandbyLeaderThatReadsAnArchiveCanPublishAnOldTimeline) {
+    Cluster cluster;
+    cluster.standby_cluster = true;
+    cluster.leader = "a";
+    cluster.members = {running("a", "standby_leader", "in archive recovery"),
+                       running("b", "replica", "streaming")};
+    cluster.members[0].timeline = 1;
+    cluster.members[1].timeline = 2;
+    EXPECT_EQ(summarize(cluster, "demo").verdict, Verdict::ok);
+}
+
 TEST(FleetSummary, StandbyWithoutWalIsUnhealthy) {
     const std::vector<std::string> told{"not_streaming"};
     EXPECT_EQ(reasons(false, "running", "streaming", "running"), told);

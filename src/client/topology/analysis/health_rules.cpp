@@ -229,7 +229,7 @@ private:
                                  .receipt = {standby.lag_bytes, notes.receipt},
                                  .replay = {standby.bytes_to_replay(), notes.replay}};
         if (leader_ != nullptr) {
-            evidence.leader_timeline = leader_->timeline;
+            evidence.leader_timeline = timeline_to_follow(*leader_, cluster_);
         }
         if (notes.is_ahead_of_primary) {
             evidence.has_foreign_wal = true;
@@ -269,7 +269,7 @@ private:
             add_reason(
                 problem_kind::not_streaming,
                 "has diverged: it has WAL that the primary lacks. Save its data before a reinit");
-        } else if (may_have_diverged(member_, *leader_)) {
+        } else if (may_have_diverged(member_, timeline_to_follow(*leader_, cluster_))) {
             add_reason(problem_kind::not_streaming,
                        "reports no timeline and may have diverged from the " + leader_word() +
                            ". If this does not change, check its log");

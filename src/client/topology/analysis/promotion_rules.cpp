@@ -103,6 +103,9 @@ std::string PromotionRules::obstacle(const MemberHealth& member) const {
         std::ranges::count(stored_->failsafe, member.name) == 0) {
         return "is missing in the failsafe key";
     }
+    if (is_on_old_timeline(member) && !own_timeline(member)) {
+        return "cannot read its timeline, which check_timeline requires";
+    }
     if (is_on_old_timeline(member)) {
         return "is on timeline " + std::to_string(member.timeline.value_or(0)) +
                ", behind the latest one (" + std::to_string(min_timeline_) + ")";

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "topology/member_notes.hpp"
 #include "topology/published_view.hpp"
 
 #include <patroni/status.hpp>
@@ -56,7 +57,7 @@ private:
     std::uint64_t lag_of(const MemberHealth& member) const;
     bool is_lagging(const MemberHealth& member) const { return lag_of(member) > max_lag_; }
     bool is_on_old_timeline(const MemberHealth& member) const {
-        return member.timeline.value_or(0) < min_timeline_;
+        return own_timeline(member).value_or(0) < min_timeline_;
     }
 
     const ClusterStatus& cluster_;
