@@ -88,7 +88,8 @@ std::optional<bool> LeaderHistory::is_foreign(std::optional<std::int64_t> timeli
         return end && position > *end && !may_lack_end_of_record(position, *end);
     };
     // A published position is no limit, because the primary has written more since then.
-    if (asked_at_ > seen_at && is_beyond(end_of_wal_)) {
+    const bool has_later_timeline = timeline_ && timeline > timeline_;
+    if (asked_at_ > seen_at && (is_beyond(end_of_wal_) || has_later_timeline)) {
         return true;
     }
     if (!timeline || timeline >= timeline_) {

@@ -29,15 +29,16 @@ bool may_read_archive(const MemberKind& kind, const Value& tags) {
 }
 
 bool has_diverged(const ReplicaEvidence& evidence, bool is_on_other_timeline) {
+    const bool is_streaming = is_stream(evidence.kind.wal_source);
     // For one HA loop, Patroni can report a cached timeline with a position of the next one.
-    if (is_stream(evidence.kind.wal_source)) {
+    if (is_streaming && evidence.is_leader_new) {
         return false;
     }
     if (evidence.has_foreign_wal) {
         return *evidence.has_foreign_wal;
     }
     // A busy leader soon passes the position of a diverged replica.
-    return is_on_other_timeline && !evidence.is_leader_new;
+    return is_on_other_timeline && !is_streaming && !evidence.is_leader_new;
 }
 
 ReplicaProgress worst_finding(const ReplicaJudgement& found) {
@@ -74,6 +75,17 @@ ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tag
     found.progress = has_diverged(evidence, found.is_on_other_timeline) ? ReplicaProgress::diverged
                                                                         : worst_finding(found);
     return found;
+}
+
+ReplicaProgress limited_by_upstream(ReplicaProgress progress, const ReplicaJudgement& upstream) {
+    if (progress == ReplicaProgress::diverged || upstream.progress == ReplicaProgress::diverged) {
+        return ReplicaProgress::diverged;
+    }
+    // A standby passes on the WAL that it has received, even if its replay is stuck.
+    if (upstream.lacks_stream || upstream.receipt == ReplicaProgress::stands_still) {
+        return ReplicaProgress::stands_still;
+    }
+    return progress;
 }
 
 bool is_faulty(ReplicaProgress progress) {

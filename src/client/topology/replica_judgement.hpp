@@ -49,6 +49,13 @@ struct ReplicaJudgement {
 ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tags,
                                std::uint64_t max_lag);
 
+/// Streaming from another replica is only as good as that replica. Call it for each replica between
+/// a member and the leader.
+ReplicaProgress limited_by_upstream(ReplicaProgress progress, const ReplicaJudgement& upstream);
+
+/// Limits the walk along a cascade, because `replicatefrom` tags can form a cycle.
+inline constexpr int k_max_cascade_depth = 8;
+
 /// True for `behind`, `stands_still` and `diverged`.
 bool is_faulty(ReplicaProgress progress);
 

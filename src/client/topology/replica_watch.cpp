@@ -138,6 +138,9 @@ void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, 
     for (const TopologyMember& member : members) {
         if (is_standby(member.role)) {
             replicas_.insert(earlier_replicas.extract(member.name));
+            Replica& replica = replicas_[member.name];
+            confirm_unchanged_key(replica, now);
+            judge_alone(replica, member.tags, has_leader);
         }
     }
     due_.reset();
@@ -146,8 +149,7 @@ void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, 
             continue;
         }
         Replica& replica = replicas_[member.name];
-        confirm_unchanged_key(replica, now);
-        member.progress = progress_of(replica, member.tags, has_leader);
+        member.progress = progress_in_cascade(replica);
         if (member.progress == ReplicaProgress::diverged) {
             member.lag.reset();
             continue;
@@ -219,19 +221,27 @@ ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
     return evidence;
 }
 
-ReplicaProgress ReplicaWatch::progress_of(Replica& replica, const Value& tags,
-                                          bool has_leader) const {
+void ReplicaWatch::judge_alone(Replica& replica, const Value& tags, bool has_leader) const {
     if (replica.stays_diverged()) {
-        return ReplicaProgress::diverged;
+        return;
     }
     ReplicaEvidence evidence = evidence_of(replica);
     if (!has_leader && !is_stream(evidence.kind.wal_source)) {
         evidence.kind.wal_source = WalSource::unknown;  // No replica can stream.
     }
-    const ReplicaProgress progress = judge_replica(evidence, tags, failover_lag_).progress;
+    replica.judgement = judge_replica(evidence, tags, failover_lag_);
     replica.diverged.reset();
-    if (progress == ReplicaProgress::diverged) {
+    if (replica.judgement.progress == ReplicaProgress::diverged) {
         replica.diverged = replica.report;
+    }
+}
+
+ReplicaProgress ReplicaWatch::progress_in_cascade(const Replica& replica) const {
+    ReplicaProgress progress = replica.judgement.progress;
+    auto upstream = replicas_.find(replica.report.kind.upstream);
+    for (int depth = 0; upstream != replicas_.end() && depth < k_max_cascade_depth; ++depth) {
+        progress = limited_by_upstream(progress, upstream->second.judgement);
+        upstream = replicas_.find(upstream->second.report.kind.upstream);
     }
     return progress;
 }

@@ -72,6 +72,7 @@ private:
         SampledPosition replayed;
         std::optional<Lsn> received_beside_replayed;  ///< In the last sample of `replayed`.
         bool has_responded = false;
+        ReplicaJudgement judgement;  ///< Without regard to the replica that it streams from.
         /// A diverged replica reports `streaming` at each attempt to connect, and its leader passes
         /// it. So the judgement stays until it has another position or timeline.
         std::optional<Report> diverged;
@@ -86,7 +87,8 @@ private:
     std::chrono::milliseconds max_key_age() const;
     void confirm_unchanged_key(Replica& replica, Time now) const;
     ReplicaEvidence evidence_of(const Replica& replica) const;
-    ReplicaProgress progress_of(Replica& replica, const Value& tags, bool has_leader) const;
+    void judge_alone(Replica& replica, const Value& tags, bool has_leader) const;
+    ReplicaProgress progress_in_cascade(const Replica& replica) const;
     std::optional<std::uint64_t> lag_of(const Replica& replica, Time now) const;
 
     std::optional<std::uint64_t> lag_limit_;

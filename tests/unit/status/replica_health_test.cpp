@@ -164,5 +164,21 @@ TEST(StandbyLeader, ThatReadsAnArchiveCanReportAnOldTimeline) {
     EXPECT_THAT(problems(), IsEmpty());
 }
 
+TEST(CascadingReplica, IsOnlyAsHealthyAsItsUpstream) {
+    MemberStatus middle = replica_at(1000, 1000);
+    MemberStatus last = middle;
+    last.tags = Value::object({{"replicatefrom", "m"}});
+    const auto reasons = [&] {
+        Picture picture;
+        picture.answers("p", primary_at(1000)).answers("m", middle).answers("r", last);
+        return row(picture.only(), "r").reasons;
+    };
+    EXPECT_THAT(reasons(), IsEmpty());
+    middle.replay_paused = true;
+    EXPECT_THAT(reasons(), IsEmpty());
+    middle.replication_state = "in archive recovery";
+    EXPECT_THAT(reasons(), ElementsAre("not_streaming"));
+}
+
 }  // namespace
 }  // namespace patroni::testing

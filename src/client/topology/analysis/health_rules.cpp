@@ -1,6 +1,7 @@
 #include "topology/analysis/health_rules.hpp"
 
 #include "base/byte_size.hpp"
+#include "base/own_name.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "cluster_settings/dynamic_config.hpp"
@@ -147,6 +148,7 @@ private:
             check_standby_leader(found);
         } else {
             check_replication(found);
+            check_upstream_replicas();
             check_receipt(found);
             check_replay(found);
         }
@@ -273,6 +275,27 @@ private:
             add_reason(problem_kind::not_streaming,
                        "reports no timeline and may have diverged from the " + leader_word() +
                            ". If this does not change, check its log");
+        }
+    }
+
+    void check_upstream_replicas() {
+        if (leader_ == nullptr || !member_.reasons.empty()) {
+            return;
+        }
+        const MemberHealth* upstream = &member_;
+        for (int depth = 0; depth < k_max_cascade_depth; ++depth) {
+            const MemberKind kind = kind_of(*upstream, cluster_);
+            if (kind.wal_source != WalSource::other_replica) {
+                return;
+            }
+            upstream = find_by_own_name(cluster_, kind.upstream);
+            const auto progress = limited_by_upstream(ReplicaProgress::follows, judge(*upstream));
+            if (is_faulty(progress)) {
+                return add_reason(problem_kind::not_streaming,
+                                  "gets its WAL through " + upstream->name + ", which " +
+                                      (progress == ReplicaProgress::diverged ? "has diverged"
+                                                                             : "is not streaming"));
+            }
         }
     }
 
