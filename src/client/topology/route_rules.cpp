@@ -500,7 +500,11 @@ bool RouteRules::runs_as_primary(std::string_view name) const {
         return false;
     }
     const SelfReport* report = valid_report(member->second);
-    return report != nullptr ? report->is_primary() : member->second.key.is_primary();
+    const MemberKey& key = member->second.key;
+    if (report == nullptr || (key.revision != 0 && key.seen_at > report->received_at)) {
+        return key.is_primary();
+    }
+    return report->is_primary();
 }
 
 bool RouteRules::is_failsafe() const {

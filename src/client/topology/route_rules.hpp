@@ -113,6 +113,7 @@ public:
     const std::optional<Lock>& lock() const noexcept { return lock_; }
     /// The lock holder, or the last one. Empty: unknown.
     const std::string& last_leader() const noexcept { return last_leader_; }
+    /// By its response or its member key, whichever was seen later.
     bool runs_as_primary(std::string_view member) const;
     bool is_failsafe() const;
     bool has_any_member_responded() const noexcept { return any_member_responded_; }
