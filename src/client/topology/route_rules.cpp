@@ -26,6 +26,9 @@ std::string reason_of_connect_error(ErrorKind error) {
     if (error == ErrorKind::conflict) {
         return "another server has its PostgreSQL address";
     }
+    if (error == ErrorKind::resolve) {
+        return "its host name cannot be resolved";
+    }
     return error == ErrorKind::connect_refused ? "refuses connections"
                                                : "its PostgreSQL port does not respond";
 }
