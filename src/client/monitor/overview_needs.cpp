@@ -191,7 +191,7 @@ std::optional<OverviewNeeds::Caution> OverviewNeeds::wanted(const Contact& membe
     if (now < retry_at_ || (may_block_thread && !member.has_new_dcs_contact)) {
         return std::nullopt;
     }
-    if (!last_) {
+    if (!last_ || (facts.is_split && !is_current())) {
         return Caution::reaches_dcs;
     }
     if (lacks_standby_ && facts.lock_read_due) {  // It decides whether writes must wait.

@@ -24,6 +24,7 @@ public:
     struct Facts {
         bool is_observed = false;
         bool lacks_leader = true;  ///< No member is writable, or its PostgreSQL cannot be reached.
+        bool is_split = false;     ///< Writes wait until the lock holder is known.
         std::optional<Time> lock_read_due = std::nullopt;  ///< See LockExpiry.
     };
 

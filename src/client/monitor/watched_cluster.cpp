@@ -82,6 +82,7 @@ OverviewNeeds::Facts WatchedCluster::overview_facts() const {
     const bool may_have_moved = holder != nullptr && (!holder->postgres || holder->unreachable);
     return {.is_observed = interest_.is_observed,
             .lacks_leader = !has_working_leader(topology) || may_have_moved,
+            .is_split = topology.split,
             .lock_read_due = live.lock_expiry().lock_read_due()};
 }
 

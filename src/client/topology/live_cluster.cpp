@@ -199,11 +199,11 @@ void LiveCluster::on_status(const ClusterStatus& status, OverviewFacts overview,
     update_pause(contacts, now);
     update_succession(contacts);
 
-    LockReport report = reported_lock_.judge(status, overview, contacts, now);
+    LockReport report = reported_lock_.judge(status, overview, rules_.last_leader(), contacts, now);
     if (is_premature(report, contacts, now)) {
         report = {};
     }
-    const auto& [state, lock, is_split] = report;
+    const auto& [state, lock, split] = report;
     if (lock && lock->holder != rules_.last_leader()) {
         applied_.erase(lock->holder);  // Its last result now tells when the lock can expire.
     } else if (lock && overview.read_at && status.lock_holder) {
@@ -224,7 +224,7 @@ void LiveCluster::on_status(const ClusterStatus& status, OverviewFacts overview,
     if (state != LockReport::State::unknown) {
         rules_.on_lock_changed(lock, now);
     }
-    rules_.on_split(is_split, now);
+    rules_.on_split(split, now);
     set_announced_stops(status.members, {}, now);
     update(now);
 }
@@ -234,7 +234,7 @@ bool LiveCluster::is_premature(const LockReport& report, const Contacts& contact
     const Contact& leader = contact_of_leader(contacts);
     const auto& held = rules_.lock();
     if (!held || held->revision == 0 || find(held->holder) == nullptr || leader.has_result() ||
-        leader.is_late(now)) {
+        leader.is_late(now) || report.split != Split::none) {
         return false;
     }
     return !report.lock || report.lock->timeline <= held->timeline;

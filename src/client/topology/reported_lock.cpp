@@ -72,10 +72,55 @@ LockReport::State state_by_claim(const Contact& claim, const OverviewFacts& over
     return LockReport::State::free;
 }
 
+/// True if the member last ran as primary, saw a leader lock, and has missed no HA loop since then.
+/// A slow member keeps that claim until its contact with the DCS is too old.
+bool defends_lock(const Contact& contact, const Value& config) {
+    if (!contact.last_response || contact.sign == StopSign::refused) {
+        return false;
+    }
+    const MemberStatus& status = *contact.last_response;
+    if (status.role != Role::primary || !serves_queries(status.state) || sees_no_lock(status)) {
+        return false;
+    }
+    if (status.dcs_last_seen) {
+        return !has_lost_dcs(status, config, contact.seen.at, true);
+    }
+    // Before Patroni 2.1.2, the lock must suffice. Without `GET /cluster`, nothing could decide.
+    return contact.response() != nullptr && status.version < Version{2, 1, 2} &&
+           has_cluster_route(status);
+}
+
+/// Returns the member that may hold the lock although `rival` has a higher timeline, or nullptr.
+/// A replica that was promoted by hand looks just like the successor of that member.
+const MemberHealth* find_defender(const ClusterStatus& status, const MemberHealth& rival,
+                                  const std::string& last_holder, const Value& config,
+                                  const Contacts& contacts) {
+    for (const MemberHealth& member : status.members) {
+        if (member.name == rival.name || !member.discovered.api) {
+            continue;
+        }
+        const Contact& contact = contacts.at(member.discovered.api);
+        const bool is_named = member.holds_lock.value_or(member.name == last_holder);
+        if (is_named && !contact.has_result()) {
+            return &member;
+        }
+        if (defends_lock(contact, config) && contact.last_response->timeline < rival.timeline) {
+            return &member;
+        }
+    }
+    return nullptr;
+}
+
+/// Patroni before 3.2 reports no name, so a container is matched by its timeline.
+bool is_leader_of_overview(const MemberHealth& member, const PublishedMember& leader) {
+    return member.holds_lock.value_or(member.timeline == leader.timeline);
+}
+
 }  // namespace
 
 LockReport ReportedLock::judge(ClusterStatus status, const OverviewFacts& overview,
-                               const Contacts& contacts, Contact::Time now) {
+                               const std::string& last_holder, const Contacts& contacts,
+                               Contact::Time now) {
     const auto claim_of = [&](const std::string& name) -> const Contact* {
         const MemberHealth* member = find_by_own_name(status, name);
         if (member == nullptr || !member->observed_at) {
@@ -87,13 +132,28 @@ LockReport ReportedLock::judge(ClusterStatus status, const OverviewFacts& overvi
     };
     std::erase_if(status.primaries_seen,
                   [&](const std::string& name) { return claim_of(name) == nullptr; });
+    const MemberHealth* rival = newest_primary(status);
+    const MemberHealth* defender =
+        rival != nullptr ? find_defender(status, *rival, last_holder, overview.config, contacts)
+                         : nullptr;
+    if (defender != nullptr && !overview.read_at) {
+        return contest(contacts.at(defender->discovered.api), contacts.at(rival->discovered.api));
+    }
+    split_ = Split::none;
+    const bool is_defended = defender != nullptr && overview.leader != nullptr &&
+                             is_leader_of_overview(*defender, *overview.leader);
+    if (is_defended) {
+        std::erase_if(status.primaries_seen,
+                      [&](const std::string& name) { return name != defender->name; });
+    }
     auto lock = find(status, overview.leader);
     if (!lock) {
         const bool is_free = status.lock_source != FactSource::none ||
                              has_seen_free_lock(status, overview.config, contacts);
         return {.state = is_free ? LockReport::State::free : LockReport::State::unknown,
-                .is_split = status.primaries_seen.size() > 1};
+                .split = status.primaries_seen.size() > 1 ? Split::seen : Split::none};
     }
+    lock->is_defended = is_defended;
     if (const Contact* claim = claim_of(lock->holder)) {
         const LockReport::State state = state_by_claim(*claim, overview);
         if (state != LockReport::State::held) {
@@ -104,6 +164,16 @@ LockReport ReportedLock::judge(ClusterStatus status, const OverviewFacts& overvi
         }
     }
     return {.state = LockReport::State::held, .lock = std::move(lock)};
+}
+
+/// In a switchover, the last response of the old primary can be older than its demotion.
+LockReport ReportedLock::contest(const Contact& defender, const Contact& rival) {
+    if (defender.response() != nullptr && defender.sent_at >= rival.ended_at) {
+        split_ = Split::seen;
+    } else if (split_ == Split::none) {
+        split_ = Split::suspected;
+    }
+    return {.split = split_};
 }
 
 std::optional<RouteRules::Lock> ReportedLock::find(const ClusterStatus& status,

@@ -101,7 +101,7 @@ bool RouteRules::is_outdated(const Lock& claim, Time now) const {
     const auto& report = members_.find(lock_->holder)->second.report;
     const bool is_certain = lock_->revision != 0 || (report && report->is_primary() &&
                                                      now - report->probed_at <= k_report_lifetime);
-    return claim.revision == 0 && claim.timeline && lock_->timeline &&
+    return claim.revision == 0 && !claim.is_defended && claim.timeline && lock_->timeline &&
            *claim.timeline < *lock_->timeline && is_certain;
 }
 
@@ -109,7 +109,9 @@ bool RouteRules::is_outdated(const Lock& claim, Time now) const {
 
 void RouteRules::set_source(Source source, Time now) {
     source_ = source;
-    is_split_ = is_split_ && source != Source::store;  // The DCS knows the lock holder.
+    if (source == Source::store) {  // The DCS knows the lock holder.
+        split_ = Split::none;
+    }
     decide(now);
 }
 
@@ -151,8 +153,8 @@ void RouteRules::on_cluster_replaced() {
     on_watch_gap();
 }
 
-void RouteRules::on_split(bool is_split, Time now) {
-    is_split_ = is_split;
+void RouteRules::on_split(Split split, Time now) {
+    split_ = split;
     decide(now);
 }
 
@@ -238,7 +240,7 @@ bool RouteRules::needs_lock() const {
 }
 
 void RouteRules::decide(Time now) {
-    if (last_leader_.empty() && !is_split_ && !config_.standby_cluster) {
+    if (last_leader_.empty() && split_ == Split::none && !config_.standby_cluster) {
         last_leader_ = find_primary_without_lock();
         expiry_.reset();
     }
@@ -246,8 +248,9 @@ void RouteRules::decide(Time now) {
     if (config_.standby_cluster) {  // R8
         return hold("a standby cluster accepts no writes");
     }
-    if (is_split_) {
-        return hold("two members are running as primary, and the lock holder is unknown", true);
+    if (split_ != Split::none) {
+        return hold("two members are running as primary, and the lock holder is unknown",
+                    split_ == Split::seen);
     }
     if (last_leader_.empty()) {  // R10
         return hold(reason_without_leader());
@@ -452,7 +455,8 @@ std::optional<RouteRules::Time> RouteRules::timeout_due() const {
         const auto& report = members_.find(*route_.writable)->second.report;
         return report ? std::optional(report->received_at + k_leader_silence) : std::nullopt;
     }
-    if (route_.writable || route_.split || config_.standby_cluster || last_leader_.empty()) {
+    if (route_.writable || route_.split || split_ != Split::none || config_.standby_cluster ||
+        last_leader_.empty()) {
         return std::nullopt;
     }
     if (lock_ && switchover_ends_at_) {

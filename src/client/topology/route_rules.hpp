@@ -21,6 +21,13 @@ struct Route {
     bool split = false;
 };
 
+/// Whether two members run as primary while the lock holder is unknown.
+enum class Split {
+    none,
+    suspected,  ///< One of them may have been demoted since its last response.
+    seen,
+};
+
 /// Detects the failovers of a cluster (`on_lock_changed`), and decides which member is writable and
 /// which sessions are stale. conformance/rules.md has the rules R1 to R13.
 ///
@@ -67,6 +74,8 @@ public:
         std::optional<std::int64_t> timeline;
         /// The start of a probe in which the holder has itself reported the lock.
         std::optional<Time> claimed_at = std::nullopt;
+        /// `GET /cluster` has confirmed it beside a primary with a higher timeline.
+        bool is_defended = false;
     };
 
     enum class Source { store, store_lost, members };
@@ -92,8 +101,7 @@ public:
     void on_watch_gap() { newest_revision_ = acquired_revision_ = 0; }
     /// The DCS has another cluster of the same name: all sessions are stale.
     void on_cluster_replaced();
-    /// Two members run as primary, and the lock holder is unknown.
-    void on_split(bool is_split, Time now);
+    void on_split(Split split, Time now);
     void on_member_key(std::string_view member, Role role, std::string_view state,
                        std::uint64_t revision, Time now);
     void on_member_key_expired(std::string_view member, Time now);
@@ -197,7 +205,7 @@ private:
     std::optional<Time> grace_started_at_;
     Time valid_from_before_release_{};        ///< The last leader's `evidence_valid_from`.
     std::optional<Time> switchover_ends_at_;  ///< Set by `early_hold`.
-    bool is_split_ = false;
+    Split split_ = Split::none;
     Time opened_at_{};
     bool any_member_responded_ = false;
     std::map<std::string, Member, std::less<>> members_;
