@@ -27,6 +27,8 @@ constexpr Duration k_slowest_quick_probe{600};
 constexpr Duration k_quick_connect_timeout{250};
 /// All clients begin a search at about the same time, and an election may be near.
 constexpr Duration k_search_spread{3000};
+/// All clients see the member key that shows too much lag at the same time.
+constexpr Duration k_second_sample_spread{4000};
 /// Three SYNs, so that a busy member does not look absent.
 constexpr Duration k_patient_connect_timeout{3500};
 constexpr Duration k_poll_interval_per_member{7000};
@@ -321,6 +323,11 @@ void MemberNeeds::add_samples(const Facts& facts, Time now, Needs& needs) {
                                                    topology::k_late_response));
             }
             continue;
+        }
+        if (const auto second = replicas.second_sample_due(member)) {
+            needs.push_back(patient_status_of({*member.api, member.postgres}, *second));
+            needs.back().pace = Pace::search;
+            needs.back().spread = is_watched() ? k_second_sample_spread : Duration(0);
         }
         const auto due = replicas.sample_due(member);
         if (!due) {

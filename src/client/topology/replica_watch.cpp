@@ -152,10 +152,15 @@ void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, 
         member.progress = progress_in_cascade(replica);
         if (member.progress == ReplicaProgress::diverged) {
             member.lag.reset();
+            replica.lag = {};
             continue;
         }
-        if (const auto lag = lag_of(replica, now); lag || lag_limit_) {
-            member.lag = lag;
+        const auto sample = lag_of(replica, now);
+        if (lag_limit_) {
+            member.lag = replica.lag.update(sample, *lag_limit_, now);
+            due_ = earlier(due_, replica.lag.due());
+        } else if (sample) {
+            member.lag = sample->bytes;
         } else if (has_wal_to_replay(replica.received_beside_replayed, replica.replayed.lsn)) {
             // The published lag stays, but it may not cover the replay.
             member.lag = std::max(
@@ -163,7 +168,7 @@ void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, 
         }
         if (replica.report.position() < leader_.trail().at(now) ||
             replica.report.timeline != leader_.timeline()) {
-            due_ = now + k_judgement_interval;
+            due_ = earlier(due_, std::optional(now + k_judgement_interval));
         }
     }
 }
@@ -246,7 +251,25 @@ ReplicaProgress ReplicaWatch::progress_in_cascade(const Replica& replica) const 
     return progress;
 }
 
-std::optional<std::uint64_t> ReplicaWatch::lag_of(const Replica& replica, Time now) const {
+std::optional<ConfirmedLag::Sample> ReplicaWatch::sample_of(std::optional<Lsn> position,
+                                                            std::optional<Lsn> end,
+                                                            Time time) const {
+    const auto bytes = bytes_between(position, end);
+    if (!bytes) {
+        return std::nullopt;
+    }
+    return ConfirmedLag::Sample{*bytes, time, limit_exceeded_at(*position)};
+}
+
+std::optional<ReplicaWatch::Time> ReplicaWatch::limit_exceeded_at(Lsn position) const {
+    if (!lag_limit_) {
+        return std::nullopt;
+    }
+    return leader_.trail().passed_at(beyond_by(position, *lag_limit_));
+}
+
+/// The larger of the replay lag and the receive lag.
+std::optional<ConfirmedLag::Sample> ReplicaWatch::lag_of(const Replica& replica, Time now) const {
     const SampledPosition& received = replica.received;
     const SampledPosition& replayed = replica.replayed;
     if (lag_limit_ && !replayed.lsn) {
@@ -260,8 +283,13 @@ std::optional<std::uint64_t> ReplicaWatch::lag_of(const Replica& replica, Time n
     if (end) {  // The replica can have seen a newer position of the leader than this client.
         end = std::max(end, replica.received_beside_replayed);
     }
-    return std::max(bytes_between(replayed.lsn, end),
-                    bytes_between(received.lsn, leader_.trail().at(received.seen_at)));
+    const auto replay = sample_of(replayed.lsn, end, replayed_at);
+    const auto receipt =
+        sample_of(received.lsn, leader_.trail().at(received.seen_at), received.seen_at);
+    if (!replay || (receipt && receipt->bytes > replay->bytes)) {
+        return receipt;
+    }
+    return replay;
 }
 
 // Requests
@@ -278,6 +306,12 @@ milliseconds ReplicaWatch::max_sample_interval() const {
     return k_sample_interval * 5 / 4 * std::max(static_cast<int>(replicas_.size()), 2);
 }
 
+std::optional<ReplicaWatch::Time> ReplicaWatch::second_sample_due(
+    const TopologyMember& member) const {
+    const auto found = replicas_.find(member.name);
+    return found != replicas_.end() ? found->second.lag.second_sample_due() : std::nullopt;
+}
+
 std::optional<ReplicaWatch::Time> ReplicaWatch::sample_due(const TopologyMember& member) const {
     const auto found = replicas_.find(member.name);
     if (found == replicas_.end() || publishes_replay(found->second)) {
@@ -292,9 +326,7 @@ std::optional<ReplicaWatch::Time> ReplicaWatch::sample_due(const TopologyMember&
         due = std::max(*passed_at, replayed.seen_at) + 2 * loop_wait_;
     }
     // A position only grows, so the last one is enough until the leader is too far beyond it.
-    if (lag_limit_) {
-        due = earlier(due, leader_.trail().passed_at(beyond_by(*replayed.lsn, *lag_limit_)));
-    }
+    due = earlier(due, limit_exceeded_at(*replayed.lsn));
     if (!watched_since_ && leader_.standbys_changed_at() > replayed.seen_at) {
         due = earlier(due, leader_.standbys_changed_at());
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "topology/confirmed_lag.hpp"
 #include "topology/contacts.hpp"
 #include "topology/leader_history.hpp"
 #include "topology/replica_judgement.hpp"
@@ -49,6 +50,8 @@ public:
 
     /// True if only the first response of this replica can show that it is within the lag limit.
     bool lacks_first_sample(const TopologyMember& member) const;
+    /// See ConfirmedLag.
+    std::optional<Time> second_sample_due(const TopologyMember& member) const;
     /// From when on a reader needs a new response of this replica. nullopt: it needs none.
     std::optional<Time> sample_due(const TopologyMember& member) const;
     /// A sample that is due waits for the budget at most this long after the last one.
@@ -72,6 +75,7 @@ private:
         SampledPosition replayed;
         std::optional<Lsn> received_beside_replayed;  ///< In the last sample of `replayed`.
         bool has_responded = false;
+        ConfirmedLag lag;            ///< Used only with a lag limit.
         ReplicaJudgement judgement;  ///< Without regard to the replica that it streams from.
         /// A diverged replica reports `streaming` at each attempt to connect, and its leader passes
         /// it. So the judgement stays until it has another position or timeline.
@@ -89,7 +93,10 @@ private:
     ReplicaEvidence evidence_of(const Replica& replica) const;
     void judge_alone(Replica& replica, const Value& tags, bool has_leader) const;
     ReplicaProgress progress_in_cascade(const Replica& replica) const;
-    std::optional<std::uint64_t> lag_of(const Replica& replica, Time now) const;
+    std::optional<ConfirmedLag::Sample> sample_of(std::optional<Lsn> position,
+                                                  std::optional<Lsn> end, Time time) const;
+    std::optional<Time> limit_exceeded_at(Lsn position) const;
+    std::optional<ConfirmedLag::Sample> lag_of(const Replica& replica, Time now) const;
 
     std::optional<std::uint64_t> lag_limit_;
     std::chrono::milliseconds loop_wait_{10'000};
