@@ -85,6 +85,11 @@ void LiveCluster::set_clock(WallTime clock, Time now) {
 }
 
 void LiveCluster::set_source(RouteRules::Source source, Time now) {
+    if (source == RouteRules::Source::store_lost && source_ != source) {
+        key_grace_.on_dcs_lost();
+    } else if (source_ == RouteRules::Source::store_lost && source_ != source) {
+        key_grace_.on_dcs_returned(now + settings::loop_wait(config_));
+    }
     source_ = source;
     rules_.lock_expiry().set_probed(protects_writes_ && source != RouteRules::Source::store);
     rules_.set_source(source, now);
@@ -115,6 +120,7 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     exists_ = cluster != nullptr;
     if (cluster == nullptr) {
         members_.clear();
+        key_grace_ = {};
         rules_.on_lock_changed(std::nullopt, now);
         stops_.set_plans({}, {}, now);
         return update(now);
@@ -123,7 +129,7 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     is_standby_cluster_ = cluster->standby_cluster;
     is_paused_ = cluster->paused == true;
     scheduled_switchover_ = cluster->scheduled_switchover;
-    set_members(make_members(cluster->members));
+    set_members(key_grace_.complete(make_members(cluster->members), members_, now));
     find_failsafe_leader(*cluster);
     set_config(cluster->config);
     replicas_.on_keys(*cluster, now);
@@ -133,7 +139,8 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
         rules_.on_member_key(member.name, parse_role(member.role_reported), member.state_reported,
                              revision_of(*cluster, "members/" + member.name), now);
     }
-    if (const std::string leader = rules_.last_leader(); !leader.empty() && !is_listed(leader)) {
+    if (const std::string leader = rules_.last_leader();
+        !leader.empty() && cluster->find(leader) == nullptr) {
         rules_.on_member_key_expired(leader, now);
     }
     set_announced_stops(cluster->members, cluster->config, now);
@@ -263,6 +270,8 @@ void LiveCluster::on_contacts(const Contacts& contacts, Time now) {
 
 void LiveCluster::on_contact(TopologyMember& member, const Contact& contact, Time now) {
     const MemberStatus* response = contact.response();
+    key_grace_.on_result(member.name,
+                         response != nullptr && other_identity(member, *response).empty());
     if (response == nullptr) {
         return rules_.on_probe_failed(member.name, contact.seen.answer.error(), contact.sign, now);
     }
@@ -428,7 +437,7 @@ std::optional<Probe> LiveCluster::probe() const {
 }
 
 std::optional<LiveCluster::Time> LiveCluster::due() const {
-    return earlier(rules_.due(), stops_.due());
+    return earlier(earlier(rules_.due(), stops_.due()), key_grace_.due());
 }
 
 void LiveCluster::start_events() {
@@ -442,6 +451,7 @@ void LiveCluster::update(Time now) {
     const std::string leader =
         is_standby_cluster_ && lock ? lock->holder : rules_.route().writable.value_or("");
     stops_.update(leader, now);
+    key_grace_.remove_overdue(members_, now);
     replicas_.judge(members_, lock.has_value() || !leader.empty(), now);
     update_topology();
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "topology/announced_stops.hpp"
+#include "topology/key_grace.hpp"
 #include "topology/replica_watch.hpp"
 #include "topology/reported_lock.hpp"
 #include "topology/route_rules.hpp"
@@ -109,6 +110,7 @@ private:
     RouteRules rules_;
     AnnouncedStops stops_;
     ReplicaWatch replicas_;
+    KeyGrace key_grace_;
     RouteRules::Source source_ = RouteRules::Source::store;
     std::string system_identifier_;
     Value config_;  ///< The dynamic configuration; null: unknown.
