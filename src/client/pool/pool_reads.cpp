@@ -22,6 +22,12 @@ std::string write_text(const CommitPosition& position) {
            std::to_string(position.timeline);
 }
 
+Error not_replayed(const PoolCall& call, const std::string& remedy) {
+    return {.kind = ErrorKind::timeout,
+            .message = "no selected replica has replayed " + write_text(call.options().after) +
+                       ". " + remedy};
+}
+
 }  // namespace
 
 PoolReads::PoolReads(Monitor::Impl& monitor, const Selector& selector, PoolSupply& supply,
@@ -38,12 +44,19 @@ PoolEntry* PoolReads::find(PoolCall& call, PoolQueue::Turn& turn) {
                             .message = "PoolCallOptions::after needs a driver with `state` and "
                                        "`query_value`. Use one of patroni/drivers"});
     }
-    if (!current_term()) {
+    if (cluster()->kind == Topology::Kind::unknown) {
+        turn.reset();
+        supply_.wait_for_member(call, selector_);
+    }
+    const bool has_only_standbys =
+        cluster()->standby_cluster && selector_.target != Selector::Target::primary;
+    if (!has_only_standbys && !current_term()) {
         turn.reset();
         supply_.wait_for_member(call, primary_selector_);
     }
     regain(call, turn);
-    PoolEntry* entry = find_with_turn(call, turn);
+    PoolEntry* entry =
+        has_only_standbys ? find_in_standby_cluster(call, turn) : find_with_turn(call, turn);
     if (entry == nullptr) {
         turn.reset();
     }
@@ -64,16 +77,13 @@ PoolEntry* PoolReads::find_with_turn(PoolCall& call, PoolQueue::Turn& turn) {
     if (call.options().after.timeline != primary->timeline && !history_.known(primary->timeline)) {
         turn.reset();
     }
-    if (!is_kept(call, *primary)) {
+    if (!is_kept(call, primary->timeline)) {
         return nullptr;
     }
     regain(call, turn);
-    PoolEntry* entry = find_replica(call, turn, *primary);
+    PoolEntry* entry = find_standby(call, turn, selector_, primary->timeline);
     if (entry == nullptr && !may_read_from(*primary)) {
-        call.last_error = Error{.kind = ErrorKind::timeout,
-                                .message = "no selected replica has replayed " +
-                                           write_text(call.options().after) +
-                                           ". Check their lag, or allow the primary"};
+        call.last_error = not_replayed(call, "Check their lag, or allow the primary");
         return nullptr;
     }
     bool has_other_timeline = false;
@@ -86,6 +96,29 @@ PoolEntry* PoolReads::find_with_turn(PoolCall& call, PoolQueue::Turn& turn) {
         const std::lock_guard lock(mutex_);
         primary_.reset();
         return nullptr;
+    }
+    return entry;
+}
+
+/// No primary reports the timeline here, so that of the standby leader takes its place.
+PoolEntry* PoolReads::find_in_standby_cluster(PoolCall& call, PoolQueue::Turn& turn) {
+    const auto now = cluster();
+    const TopologyMember* leader = now->lock_holder();
+    std::int64_t timeline = call.options().after.timeline;
+    if (leader != nullptr && leader->timeline > timeline) {
+        timeline = *leader->timeline;
+        turn.reset();
+        if (!is_kept(call, timeline)) {
+            return nullptr;
+        }
+        regain(call, turn);
+    }
+    PoolEntry* entry = find_standby(call, turn, selector_, timeline);
+    if (entry == nullptr && topology::has_fallback(selector_)) {
+        entry = find_standby(call, turn, topology::fallback_of(selector_, *now), timeline);
+    }
+    if (entry == nullptr) {
+        call.last_error = not_replayed(call, "Check the lag of this standby cluster");
     }
     return entry;
 }
@@ -132,20 +165,19 @@ std::optional<PoolReads::Primary> PoolReads::identify_primary(PoolCall& call,
 }
 
 /// Returns false if a later try may know more.
-bool PoolReads::is_kept(PoolCall& call, const Primary& primary) {
+bool PoolReads::is_kept(PoolCall& call, std::int64_t timeline) {
     const CommitPosition& position = call.options().after;
-    if (position.timeline == primary.timeline) {
+    if (position.timeline == timeline) {
         return true;
     }
-    if (position.timeline > primary.timeline) {  // Another Monitor may have seen a promotion first.
-        call.last_error =
-            Error{.kind = ErrorKind::timeout,
-                  .message = "the primary is on timeline " + std::to_string(primary.timeline) +
-                             ", so it lacks " + write_text(position) +
-                             ". Check that the position belongs to this cluster"};
+    if (position.timeline > timeline) {  // Another Monitor may have seen a promotion first.
+        call.last_error = Error{
+            .kind = ErrorKind::timeout,
+            .message = "the primary is on timeline " + std::to_string(timeline) + ", so it lacks " +
+                       write_text(position) + ". Check that the position belongs to this cluster"};
         return false;
     }
-    const auto history = history_.find(call, *cluster(), primary.timeline);
+    const auto history = history_.find(call, *cluster(), timeline);
     if (!history) {
         return false;
     }
@@ -164,17 +196,19 @@ bool PoolReads::is_kept(PoolCall& call, const Primary& primary) {
                                    ". Look for its changes on the primary"});
 }
 
-PoolEntry* PoolReads::find_replica(PoolCall& call, PoolQueue::Turn& turn, const Primary& primary) {
+PoolEntry* PoolReads::find_standby(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector,
+                                   std::int64_t timeline) {
     const std::optional<Lsn> needed = call.options().after.upper;
     if (!needed) {
         return nullptr;
     }
     const auto now = cluster();
-    Selector untried = selector_;
+    Selector untried = selector;
     untried.or_primary = false;
+    const auto matching = topology::matching_members(*now, untried);
     untried.names.clear();
-    for (const TopologyMember* member : topology::matching_members(*now, selector_)) {
-        if (topology::is_replica(member->role) && member->timeline == primary.timeline) {
+    for (const TopologyMember* member : matching) {
+        if (topology::is_standby(member->role) && member->timeline == timeline) {
             const bool needs_address =
                 member->api && !codec::check_unambiguous(now->members, member->name);
             untried.names.push_back(needs_address ? member->api->address.text() : member->name);

@@ -51,9 +51,11 @@ private:
     std::optional<Term> current_term() const;
     void regain(PoolCall& call, PoolQueue::Turn& turn);
     PoolEntry* find_with_turn(PoolCall& call, PoolQueue::Turn& turn);
+    PoolEntry* find_in_standby_cluster(PoolCall& call, PoolQueue::Turn& turn);
     std::optional<Primary> identify_primary(PoolCall& call, PoolQueue::Turn& turn);
-    bool is_kept(PoolCall& call, const Primary& primary);
-    PoolEntry* find_replica(PoolCall& call, PoolQueue::Turn& turn, const Primary& primary);
+    bool is_kept(PoolCall& call, std::int64_t timeline);
+    PoolEntry* find_standby(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector,
+                            std::int64_t timeline);
     PoolEntry* find_primary(PoolCall& call, PoolQueue::Turn& turn);
     bool may_read_from(const Primary& primary) const;
     std::optional<std::string> query(PoolCall& call, PoolEntry& entry, const char* statement);

@@ -143,6 +143,10 @@ const TopologyMember* member_at(const Topology& topology, const HostPort& postgr
     return found;
 }
 
+bool has_fallback(const Selector& selector) {
+    return selector.target == Target::replica && selector.or_primary;
+}
+
 Selector fallback_of(const Selector& selector, const Topology& topology) {
     return {.target = topology.standby_cluster ? Target::standby_leader : Target::primary,
             .max_lag_bytes = selector.max_lag_bytes,
@@ -159,7 +163,7 @@ std::vector<const TopologyMember*> matching_members(const Topology& topology,
             matching.push_back(&member);
         }
     }
-    if (matching.empty() && selector.target == Target::replica && selector.or_primary) {
+    if (matching.empty() && has_fallback(selector)) {
         return matching_members(topology, fallback_of(selector, topology));
     }
     return matching;
@@ -194,8 +198,7 @@ std::string no_match_reason(const Topology& topology, const Selector& selector) 
         if (lacks_primary && member.holds_lock) {
             continue;  // `why_not_writable` is about it, and newer than its published state.
         }
-        const bool is_fallback = selector.target == Target::replica && selector.or_primary &&
-                                 member.role == Role::standby_leader;
+        const bool is_fallback = has_fallback(selector) && member.role == Role::standby_leader;
         const std::string reason = mismatch_reason(
             topology, member, is_fallback ? fallback_of(selector, topology) : selector);
         text += "\n  " + shown_word(member.name) + "  ";

@@ -15,6 +15,8 @@ bool serves_reads(const TopologyMember& member);
 /// The writable member comes first, then the lock holder, then one that is not gone.
 const TopologyMember* member_at(const Topology& topology, const HostPort& postgres);
 
+/// True if the leader gets the reads while no replica matches.
+bool has_fallback(const Selector& selector);
 /// Selects the leader, for the reads of a `selector` that no replica matches.
 Selector fallback_of(const Selector& selector, const Topology& topology);
 

@@ -84,6 +84,24 @@ TEST_F(PoolTest, ServesPlainReadsWhileAReadWithAPositionWaitsForThePrimary) {
     EXPECT_NO_THROW(replicas.acquire({.timeout = std::chrono::seconds(30)}));
 }
 
+TEST_F(PoolTest, ReadsFromAStandbyLeaderOnlyWhatItHasReplayed) {
+    sim_.add_cluster({.scope = "robin",
+                      .members = {"pg4"},
+                      .standby_of = HostPort{"127.0.0.1", 1},
+                      .system_identifier = k_own_identifier});
+    Monitor monitor(Seeds::etcd3(sim_.etcd().text(), "robin").value());
+    std::string replayed = "0/3000100";
+    Pool pool(monitor, QueryDriver{{&database_}, [&](auto) { return replayed; }},
+              {.selector = {.target = Selector::Target::replica}});
+    const CommitPosition position{.timeline = 1, .upper = Lsn(0x3000200)};
+    const auto read = [&](std::chrono::seconds timeout) {
+        pool.acquire({.timeout = timeout, .after = position});
+    };
+    EXPECT_EQ(error_of([&] { read(std::chrono::seconds(1)); }).kind, ErrorKind::timeout);
+    replayed = "0/3000200";
+    EXPECT_NO_THROW(read(std::chrono::seconds(60)));
+}
+
 TEST_F(PoolTest, WaitsForALateHistoryWithinTheRequestBudget) {
     Monitor monitor{"http://" + sim_.api("pg1").text()};
     Pool pool(monitor, QueryDriver{{&database_}, [](auto) { return "000000020000000000000003"; }});
