@@ -66,6 +66,20 @@ TEST(ZookeeperSession, AServerThatLagsBehindIsLeft) {
     EXPECT_EQ(driver.server(), 1U);
 }
 
+TEST(ZookeeperSession, ReturnsToARebuiltEnsemble) {
+    Driver driver(2);
+    ASSERT_TRUE(read_leader(driver));
+    driver.machine.keep(true, driver.now);
+    driver.tree.sessions.clear();
+    driver.tree.zxid = driver.servers[0].lags_behind = driver.servers[1].lags_behind = 5;
+    driver.cut();
+    driver.pass(milliseconds(9000));
+    EXPECT_FALSE(driver.is_connected()) << "a server that has the newer data may still return";
+    driver.pass(milliseconds(6000));
+    EXPECT_TRUE(driver.is_connected());
+    EXPECT_TRUE(read_leader(driver));
+}
+
 TEST(ZookeeperSession, AServerThatGivesNoSessionBesideDeadOnesHasNoQuorum) {
     Driver driver(3);
     ASSERT_TRUE(read_leader(driver));

@@ -128,6 +128,7 @@ void SessionMachine::on_ended(Error error, Time now) {
             error.message +=
                 " before it opened a session: it has no quorum, is behind what was read before, or "
                 "has too many clients";
+            was_refused_ = true;
             error.step = ErrorStep::session;
             error.delivery = Delivery::not_sent;
         }
@@ -166,6 +167,10 @@ void SessionMachine::advance(Time now) {
 }
 
 void SessionMachine::check_connection(Time now) {
+    if (is_ready()) {
+        ready_until_ = now;
+        was_refused_ = false;
+    }
     if (is_ready() && !was_ready_) {
         was_ready_ = true;
         ready_at_ = now;
@@ -353,10 +358,19 @@ void SessionMachine::on_link_failed(Error error, Time now) {
     const bool is_round_over = !has_lasted && failures_ % setup_.endpoints.size() == 0;
     // The random part spreads the reconnects of many clients.
     if (is_round_over) {
+        forget_history_if_refused(now);
         const auto rounds = std::min<std::size_t>(failures_ / setup_.endpoints.size() - 1, 10);
         const auto pause = std::min(setup_.min_retry_delay * (1 << rounds), setup_.max_retry_delay);
         const auto part = setup_.random ? setup_.random() % 1000 : 500;
         retry_at_ = now + pause / 2 + pause * static_cast<std::int64_t>(part) / 2000;
+    }
+}
+
+/// A rebuilt ensemble has a lower zxid, and refuses this client indefinitely. So the client starts
+/// over like a new one, once no server has opened a session for the session timeout.
+void SessionMachine::forget_history_if_refused(Time now) {
+    if (was_refused_ && now - ready_until_ >= setup_.timeout) {
+        session_ = {};
     }
 }
 

@@ -115,6 +115,7 @@ private:
     void add_chroot(Request& request) const;
     void disconnect(Error error, Time now, bool stay);
     void on_link_failed(Error error, Time now);
+    void forget_history_if_refused(Time now);
     std::optional<Error> task_error(Task& task, const Error& error, bool was_ready, Time now) const;
     void finish(Tasks::iterator task, Result<void> result);
     void share_time(Task& task, Time now) const;
@@ -131,6 +132,8 @@ private:
     std::int64_t previous_session_ = 0;
     std::size_t endpoint_ = 0;  ///< The current server.
     Time ready_at_{};
+    Time ready_until_{};        ///< The last time at which a session was open.
+    bool was_refused_ = false;  ///< A server has refused a session since then.
     std::size_t failures_ = 0;  ///< Short connections in a row.
     Time retry_at_{};
     Time opened_at_{};

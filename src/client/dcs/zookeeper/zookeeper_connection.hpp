@@ -42,8 +42,8 @@ std::string with_length(std::string_view frame);
 struct SessionState {
     std::int64_t id = 0;  ///< 0: none.
     Secret password;      ///< Proves that the session is ours.
-    /// The newest change that was seen. A server without it refuses the client, so data never goes
-    /// back in time.
+    /// The newest change that was seen. A server without it refuses the client, so data does not go
+    /// back in time within a session.
     std::int64_t last_zxid = 0;
 };
 

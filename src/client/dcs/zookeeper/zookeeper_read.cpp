@@ -112,6 +112,7 @@ std::vector<Request> TreeReader::start(bool one_by_one) {
     if (was_whole_) {
         is_whole_known_ = false;
         units_.clear();
+        zxid_ = 0;  // A rebuilt ensemble has a lower one.
         // The prefix is mostly that of one cluster. This assumption saves a round trip.
         add_unit(top_);
         is_one_cluster_ = true;
