@@ -405,6 +405,9 @@ std::string MemberWatcher::why_missing(const StatusReport& report) const {
         return {};
     }
     const auto choice = clusters_.choices.find(name_of(seeds_.scope, seeds_));
+    if (choice != clusters_.choices.end() && choice->second.may_be_upgraded()) {
+        return {};
+    }
     const std::string& identifier = choice != clusters_.choices.end()
                                         ? choice->second.system_identifier()
                                         : seeds_.system_identifier;

@@ -160,6 +160,9 @@ const ClusterStatus* ClusterChoice::choose(const Namesakes& clusters) {
     is_outlived_ = false;
     const ClusterStatus* chosen =
         identifier_.empty() ? choose_first(clusters) : choose_again(clusters);
+    may_be_upgraded_ =
+        chosen == nullptr &&
+        std::ranges::any_of(clusters, [this](const auto* other) { return may_be_own(*other); });
     if (chosen == nullptr) {
         return nullptr;
     }
@@ -217,6 +220,12 @@ const ClusterStatus* ClusterChoice::choose_again(const Namesakes& clusters) {
 
 bool ClusterChoice::is_own(const MemberHealth& member) const {
     return members_.contains(member_key(member));
+}
+
+bool ClusterChoice::may_be_own(const ClusterStatus& cluster) const {
+    return !is_excluded(cluster.system_identifier.value_or("")) &&
+           std::ranges::any_of(cluster.members,
+                               [this](const MemberHealth& member) { return is_own(member); });
 }
 
 /// A stale key can lead to one member of another cluster, which then names its siblings.

@@ -56,6 +56,8 @@ public:
     const std::string& remark() const noexcept { return refusal_ ? refusal_->message : warning_; }
     /// True if no member of the chosen cluster responds, and another one has had its scope.
     bool is_outlived() const noexcept { return is_outlived_; }
+    /// True if its own members report a new identifier that may still be accepted.
+    bool may_be_upgraded() const noexcept { return may_be_upgraded_; }
     /// True if the cluster with this identifier can never be chosen.
     bool is_excluded(const std::string& system_identifier) const {
         return excluded_.contains(system_identifier);
@@ -65,6 +67,7 @@ private:
     const ClusterStatus* choose_first(const Namesakes& clusters);
     const ClusterStatus* choose_again(const Namesakes& clusters);
     bool is_own(const MemberHealth& member) const;
+    bool may_be_own(const ClusterStatus& cluster) const;
     bool has_only_own_members(const ClusterStatus& cluster) const;
     void note_members(const ClusterStatus& chosen, const Namesakes& clusters);
 
@@ -72,6 +75,7 @@ private:
     std::optional<Error> refusal_;
     std::string warning_;
     bool is_outlived_ = false;
+    bool may_be_upgraded_ = false;
     std::set<std::string> members_;   ///< The keys of its own members.
     std::set<std::string> excluded_;  ///< System identifiers.
 };

@@ -123,6 +123,16 @@ TEST_F(ChosenCluster, GetsANewIdentifierFromItsOwnMembers) {
     EXPECT_EQ(choice_.system_identifier(), "2");
 }
 
+TEST_F(ChosenCluster, IsAwaitedWhileItsOwnMembersStartWithANewIdentifier) {
+    ClusterStatus starting = running_cluster("2", {"x"});
+    starting.primary.reset();
+    EXPECT_EQ(choice_.choose({&starting}), nullptr);
+    EXPECT_TRUE(choice_.may_be_upgraded());
+    const ClusterStatus other = running_cluster("3", {"z"});
+    EXPECT_EQ(choice_.choose({&other}), nullptr);
+    EXPECT_FALSE(choice_.may_be_upgraded());
+}
+
 TEST_F(ChosenCluster, IsNotReplacedByOtherMembers) {
     for (const ClusterStatus& other :
          {running_cluster("2", {"z"}), running_cluster("3", {"x", "z"})}) {
