@@ -3,6 +3,7 @@
 #include "base/named_file.hpp"
 #include "base/text.hpp"
 #include "client_config/config_file.hpp"
+#include "client_config/credential_origin.hpp"
 #include "client_config/environment.hpp"
 #include "client_config/load.hpp"
 #include "client_config/section.hpp"
@@ -371,6 +372,33 @@ Result<RouterSettings> read_document(codec::YamlDocument document, const std::st
     return settings;
 }
 
+Result<Seeds> read_seeds_of(const std::string& cluster, const std::string& file) {
+    const auto settings = read_router_file(file);
+    if (!settings) {
+        return settings.error();
+    }
+    const auto found = std::ranges::find(settings->clusters, cluster, &ClusterSettings::name);
+    if (found == settings->clusters.end()) {
+        return config_error("the cluster was removed", file);
+    }
+    return found->seeds;
+}
+
+/// For the clusters whose DCS is in the router's own file.
+Result<RouterSettings> with_credential_origin(Result<RouterSettings> settings,
+                                              const std::string& file) {
+    if (!settings) {
+        return settings;
+    }
+    for (ClusterSettings& cluster : settings->clusters) {
+        if (!cluster.seeds.credential_file) {
+            config::set_credential_origin(cluster.seeds, file,
+                                          std::bind_front(read_seeds_of, cluster.name));
+        }
+    }
+    return settings;
+}
+
 }  // namespace
 
 Result<RouterSettings> read_router_file(const std::string& file) {
@@ -390,7 +418,7 @@ Result<RouterSettings> read_router_file(const std::string& file) {
         return *std::move(mistyped);
     }
     if (std::ranges::any_of(k_top_keys, [&](auto key) { return document->value.find(key); })) {
-        return read_document(*std::move(document), file);
+        return with_credential_origin(read_document(*std::move(document), file), file);
     }
     auto settings = read_patroni_file(file);
     if (auto mistyped = settings ? std::nullopt : mistyped_key(*document, file, k_patroni_keys)) {

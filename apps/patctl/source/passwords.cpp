@@ -1,6 +1,7 @@
 #include "patctl/source/passwords.hpp"
 
 #include "base/named_file.hpp"
+#include "client_config/credential_origin.hpp"
 #include "patctl/failure.hpp"
 
 #include <patroni/diagnosis.hpp>
@@ -41,6 +42,36 @@ Result<void> apply_dcs_values(const Credentials& values, Seeds& seeds) {
     return {};
 }
 
+Result<Secret> read_secret(const std::string& option, const std::string& file) {
+    auto line = patroni::read_first_line(file);
+    if (!line) {
+        return misuse(option + " " + to_line(line.error()));
+    }
+    if (line->ends_with('\r')) {
+        line->pop_back();
+    }
+    if (line->empty()) {
+        return misuse(option + " " + file + ": the first line is empty");
+    }
+    return Secret(*std::move(line));
+}
+
+/// Lets a running client read this field of `seeds` from its file again.
+void set_origin(Seeds& seeds, Secret Seeds::* field, const std::string& option,
+                const std::string& file) {
+    seeds.credential_file = nullptr;
+    auto read = [given = seeds, field, option](const std::string& path) -> Result<Seeds> {
+        auto secret = read_secret(option, path);
+        if (!secret) {
+            return std::move(secret).error();
+        }
+        Seeds changed = given;
+        changed.*field = *std::move(secret);
+        return changed;
+    };
+    patroni::config::set_credential_origin(seeds, file, std::move(read));
+}
+
 }  // namespace
 
 Result<Secret> read_password(const PasswordOption& option, Terminal& terminal) {
@@ -52,18 +83,7 @@ Result<Secret> read_password(const PasswordOption& option, Terminal& terminal) {
         }
         return Secret(*std::move(typed));
     }
-    auto line = patroni::read_first_line(*option.file);
-    if (!line) {
-        return misuse(std::string(option.file_option) + " " + to_line(line.error()));
-    }
-    if (line->ends_with('\r')) {
-        line->pop_back();
-    }
-    if (line->empty()) {
-        return misuse(std::string(option.file_option) + " " + *option.file +
-                      ": the first line is empty");
-    }
-    return Secret(*std::move(line));
+    return read_secret(option.file_option, *option.file);
 }
 
 Result<void> read_dcs_credentials(const Options& options, Terminal& terminal, Seeds& seeds) {
@@ -78,6 +98,9 @@ Result<void> read_dcs_credentials(const Options& options, Terminal& terminal, Se
             return std::move(password).error();
         }
         seeds.password = *std::move(password);
+        if (options.password_file) {
+            set_origin(seeds, &Seeds::password, "--password-file", *options.password_file);
+        }
     }
     if (options.token_file && is_consul(seeds)) {
         auto token = read_password({"", "--token-file", "", options.token_file}, terminal);
@@ -85,6 +108,7 @@ Result<void> read_dcs_credentials(const Options& options, Terminal& terminal, Se
             return std::move(token).error();
         }
         seeds.token = *std::move(token);
+        set_origin(seeds, &Seeds::token, "--token-file", *options.token_file);
     }
     return {};
 }

@@ -2,6 +2,7 @@
 
 #include "base/named_file.hpp"
 #include "base/text.hpp"
+#include "client_config/credential_origin.hpp"
 #include "client_config/kubeconfig.hpp"
 #include "codec/seeds_url.hpp"
 
@@ -78,7 +79,17 @@ Result<Seeds> kubernetes_seeds(std::string_view name_space, const std::string& c
     const bool prefers_pod = context.empty() && !environment.set("KUBECONFIG");
     auto done =
         log_in_to_kubernetes({.context = context, .prefers_pod = prefers_pod}, environment, seeds);
-    return done ? Result<Seeds>(std::move(seeds)) : std::move(done).error();
+    if (!done) {
+        return std::move(done).error();
+    }
+    if (!seeds.token.empty()) {
+        const std::string files = seeds.kubernetes.kubeconfig;
+        set_credential_origin(seeds, files.substr(0, files.find(':')),
+                              [used = seeds.kubernetes.context, environment](const std::string&) {
+                                  return kubernetes_seeds("", used, environment);
+                              });
+    }
+    return seeds;
 }
 
 Result<Seeds> seeds_from_url(std::string_view url, const Environment& environment,

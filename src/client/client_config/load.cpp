@@ -3,6 +3,7 @@
 #include "base/named_file.hpp"
 #include "base/text.hpp"
 #include "client_config/config_file.hpp"
+#include "client_config/credential_origin.hpp"
 #include "client_config/dcs_url.hpp"
 #include "client_config/effective.hpp"
 #include "client_config/kubernetes_login.hpp"
@@ -221,6 +222,16 @@ Result<StoreSettings> usual_kubernetes(const Environment& environment,
                          .tls_advice = {}};
 }
 
+Result<Seeds> seeds_in(const Result<Settings>& settings) {
+    if (!settings) {
+        return settings.error();
+    }
+    if (!settings->store) {
+        return settings->store.error();
+    }
+    return settings->store->seeds;
+}
+
 }  // namespace
 
 Configuration with_places(codec::YamlDocument document, const std::string& source, bool is_file,
@@ -248,6 +259,14 @@ Result<Settings> load(const LoadOptions& options, const Environment& environment
     if (settings && !*file && settings->configuration.places().size() <= 1 &&
         dialect == Dialect::patctl) {
         settings->store = usual_kubernetes(environment, looked_for);
+    }
+    if (settings && settings->store && *file) {
+        set_credential_origin(settings->store->seeds, **file,
+                              [options, environment, dialect](const std::string& path) {
+                                  LoadOptions again = options;
+                                  again.path = path;
+                                  return seeds_in(load(again, environment, dialect));
+                              });
     }
     return settings;
 }

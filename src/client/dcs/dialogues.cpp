@@ -1,6 +1,7 @@
 #include "dcs/dialogues.hpp"
 
 #include "base/text.hpp"
+#include "codec/credential_file.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -70,7 +71,18 @@ Refusal conclude(std::vector<Refusal> refusals) {
 }
 
 Credentials credentials_of(const Seeds& seeds) {
-    return seeds.password.empty() ? Credentials() : Credentials{seeds.user, seeds.password};
+    const Credentials given{.user = seeds.password.empty() ? "" : seeds.user,
+                            .password = seeds.password,
+                            .file = CredentialFile::of(seeds)};
+    return given.current();
+}
+
+Credentials Credentials::current() const {
+    if (!file) {
+        return *this;
+    }
+    const DcsCredentials& newest = file->current();
+    return {newest.password.empty() ? "" : newest.user, newest.password, last_token, file};
 }
 
 Error failed_request(std::string_view store, const protocol::Response& response,

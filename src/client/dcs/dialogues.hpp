@@ -23,6 +23,7 @@ namespace patroni::dcs {
 // and receive its response. They do no I/O, so tests run them as scripts.
 
 struct LoginToken {
+    std::string user;
     Secret text;
     std::chrono::steady_clock::time_point
         accepted_at;  ///< When etcd last served a request with it.
@@ -33,6 +34,10 @@ struct Credentials {
     Secret password;
     /// The last token of etcd v3, shared by all dialogues of a backend.
     std::shared_ptr<LoginToken> last_token = nullptr;
+    std::shared_ptr<const CredentialFile> file = nullptr;
+
+    /// Returns a copy with the newest user and password from `file`, if there is one.
+    Credentials current() const;
 };
 /// Empty without a password: Patroni ignores a user name alone.
 Credentials credentials_of(const Seeds& seeds);

@@ -3,6 +3,7 @@
 #include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
+#include "codec/credential_file.hpp"
 #include "transport/connect_limit.hpp"
 #include "transport/network_error.hpp"
 
@@ -69,6 +70,10 @@ private:
 
 }  // namespace
 
+bool StoreAccess::renew_credentials() const {
+    return credential_file && credential_file->read_again();
+}
+
 bool StoreAccess::is_configured(std::size_t index) const {
     return !nodes || std::ranges::count(nodes->configured(), endpoints[index]) > 0;
 }
@@ -121,6 +126,7 @@ StoreAccess access_of(transport::HttpClient& http, const Seeds& seeds) {
         seeds.kind == Seeds::Kind::etcd2 || seeds.kind == Seeds::Kind::etcd3 ||
         (seeds.kind == Seeds::Kind::registrator && seeds.registry == Seeds::Registry::etcd2);
     access.has_password = is_etcd && !seeds.password.empty();
+    access.credential_file = CredentialFile::of(seeds);
     if (must_find_endpoints(seeds)) {
         // find_endpoints() returns the configured endpoints if the search fails.
         access.endpoints.clear();

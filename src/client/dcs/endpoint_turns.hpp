@@ -34,7 +34,10 @@ struct StoreAccess {
     bool has_password = false;
     bool has_alternatives = false;  ///< `only` has left out other endpoints.
     unsigned lane = 0;              ///< See transport::Call.
+    std::shared_ptr<CredentialFile> credential_file = nullptr;
 
+    /// After a rejected login, reads the credentials again. True if they have changed.
+    bool renew_credentials() const;
     /// True if the endpoint is configured, false if the DCS reported it.
     bool is_configured(std::size_t index) const;
     /// True if no other server is known that could be tried.

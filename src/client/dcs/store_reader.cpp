@@ -156,6 +156,10 @@ private:
             return send(std::move(*request));
         }
         if (auto* refusal = std::get_if<Refusal>(&step)) {
+            if (refusal->error.kind == ErrorKind::unauthorized &&
+                !std::exchange(was_rejected_, true) && turns_.access().renew_credentials()) {
+                return send(dialogue_->start());
+            }
             return on_refused(std::move(*refusal));
         }
         auto* arrived = std::get_if<Arrived>(&step);
@@ -227,7 +231,8 @@ private:
     std::uint64_t turn_ = 0;                        ///< Earlier timers are ignored.
     std::optional<std::size_t> prepared_for_;       ///< The dialogue expects its first response.
     std::map<std::size_t, Operation> first_calls_;  ///< By endpoint, until it responds.
-    bool has_endpoint_ = false;                     ///< The dialogue continues at one.
+    bool was_rejected_ = false;  ///< The DCS has rejected the credentials of this read.
+    bool has_endpoint_ = false;  ///< The dialogue continues at one.
     Operation call_;
     std::uint64_t request_number_ = 0;  ///< Responses to earlier requests are ignored.
 };

@@ -109,6 +109,9 @@ void WatchRunner::try_endpoint() {
     if (stopped_) {
         return;
     }
+    if (std::exchange(was_rejected_, false)) {
+        access_.renew_credentials();  // The file may have changed during the delay.
+    }
     if (access_.endpoints.empty()) {
         access_.endpoints = access_.search->known();
     }
@@ -338,6 +341,11 @@ void WatchRunner::probe(milliseconds limit) {
 
 void WatchRunner::on_failed(Refusal refusal) {
     cancel_requests();
+    was_rejected_ = refusal.error.kind == ErrorKind::unauthorized;
+    if (was_rejected_ && access_.renew_credentials()) {
+        was_rejected_ = false;
+        return try_endpoint_after(retry_delay());
+    }
     const bool is_configured = access_.endpoints.empty() || access_.is_configured(index_);
     if (!access_.endpoints.empty()) {
         transport::locate(refusal.error, access_.endpoints[index_].text());

@@ -87,7 +87,8 @@ private:
     bool served_ = false;
     bool probing_ = false;
     bool has_snapshot_ = false;
-    std::size_t failures_ = 0;  ///< Endpoints in a row that reported nothing.
+    bool was_rejected_ = false;  ///< The last attempt has failed because of the credentials.
+    std::size_t failures_ = 0;   ///< Endpoints in a row that reported nothing.
     std::chrono::milliseconds first_retry_{50};
     std::chrono::milliseconds max_retry_{2000};
     std::size_t other_services_ = 0;  ///< Configured endpoints in a row that are another service.

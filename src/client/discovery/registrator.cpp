@@ -190,7 +190,7 @@ namespace {
 
 /// The entries can be in etcd, in Consul's keys, or in Consul's catalog.
 std::unique_ptr<dcs::ReadDialogue> reader_of(const Seeds& seeds, const std::string& path) {
-    const dcs::consul::Access access{seeds.token, seeds.datacenter};
+    const dcs::consul::Access access = dcs::consul::access_of(seeds);
     switch (seeds.registry) {
         case Seeds::Registry::consul_kv:
             return std::make_unique<dcs::consul::ReadPrefix>(path + "/", access);

@@ -279,7 +279,7 @@ protected:
     }
     static std::shared_ptr<dcs::LoginToken> token_of_age(std::chrono::minutes age) {
         return std::make_shared<dcs::LoginToken>(
-            dcs::LoginToken{Secret("old"), std::chrono::steady_clock::now() - age});
+            dcs::LoginToken{"u", Secret("old"), std::chrono::steady_clock::now() - age});
     }
     WatchPrefix user;
 };

@@ -36,7 +36,7 @@ private:
 }  // namespace
 
 std::unique_ptr<Dialogues> make_dialogues(const Seeds& seeds) {
-    return std::make_unique<Consul>(Access{seeds.token, seeds.datacenter});
+    return std::make_unique<Consul>(access_of(seeds));
 }
 
 }  // namespace patroni::dcs::consul

@@ -3,6 +3,7 @@
 #include "base/base64.hpp"
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
+#include "codec/credential_file.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 
@@ -76,6 +77,14 @@ Result<Entry> parse_entry(const Value& item) {
 
 }  // namespace
 
+const Secret& Access::current_token() const {
+    return file ? file->current().token : token;
+}
+
+Access access_of(const Seeds& seeds) {
+    return {seeds.token, seeds.datacenter, CredentialFile::of(seeds)};
+}
+
 protocol::Request api_request(std::string method, std::string path, std::string_view query,
                               const Access& access) {
     protocol::Request request;
@@ -94,8 +103,8 @@ protocol::Request api_request(std::string method, std::string path, std::string_
         append("dc=" + percent_encode_query(access.datacenter));
     }
     // In a URL, the token would appear in server logs.
-    if (!access.token.empty()) {
-        request.headers.emplace_back("X-Consul-Token", access.token.reveal());
+    if (!access.current_token().empty()) {
+        request.headers.emplace_back("X-Consul-Token", access.current_token().reveal());
     }
     return request;
 }
@@ -191,7 +200,7 @@ HiddenKeys hidden_keys(const protocol::Response& response, const Access& access)
     if (response.header("X-Consul-Results-Filtered-By-Acls").value_or("") == "true") {
         return HiddenKeys::some;
     }
-    if (access.token.empty() && may_hide_keys(response)) {
+    if (access.current_token().empty() && may_hide_keys(response)) {
         return HiddenKeys::unknown;
     }
     return HiddenKeys::none;

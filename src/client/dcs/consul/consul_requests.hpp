@@ -18,7 +18,11 @@ namespace patroni::dcs::consul {
 struct Access {
     Secret token;            ///< Of the ACL; empty: the anonymous one.
     std::string datacenter;  ///< Empty: that of the agent.
+    std::shared_ptr<const CredentialFile> file = nullptr;  ///< Its token replaces `token`.
+
+    const Secret& current_token() const;
 };
+Access access_of(const Seeds& seeds);
 
 /// `path` is percent-encoded. `query` has no question mark: "recurse=1".
 protocol::Request api_request(std::string method, std::string path, std::string_view query,

@@ -113,9 +113,9 @@ protocol::Request api_request(std::string method, std::string target,
     protocol::Request request;
     request.method = std::move(method);
     request.target = std::move(target);
-    if (!credentials.user.empty()) {
-        request.headers.emplace_back(
-            "Authorization", basic_authorization(credentials.user, credentials.password.reveal()));
+    if (const Credentials current = credentials.current(); !current.user.empty()) {
+        request.headers.emplace_back("Authorization",
+                                     basic_authorization(current.user, current.password.reveal()));
     }
     return request;
 }

@@ -96,9 +96,10 @@ void require_leader(protocol::Request& request) {
 /// A restored etcd does not reject a token from before the restore, but leaves its requests
 /// unanswered. A new login after each timeout would overload an etcd that was only hung. So a token
 /// is kept until it would have expired with the default `--auth-token-ttl`.
-Secret usable_token(const std::shared_ptr<LoginToken>& last) {
+Secret usable_token(const Credentials& credentials) {
     constexpr std::chrono::minutes k_token_ttl{5};
-    if (!last || steady_now() - last->accepted_at > k_token_ttl) {
+    const auto& last = credentials.last_token;
+    if (!last || last->user != credentials.user || steady_now() - last->accepted_at > k_token_ttl) {
         return {};
     }
     return last->text;
@@ -213,7 +214,8 @@ protocol::Request Session::start(std::string_view path, Value body) {
     gateway_ = 0;
     is_gateway_known_ = false;
     is_renewed_ = false;
-    token_ = usable_token(credentials_.last_token);
+    credentials_ = credentials_.current();
+    token_ = usable_token(credentials_);
     return next(path, std::move(body));
 }
 
@@ -302,7 +304,7 @@ Session::Detour Session::on_login(const protocol::Response& response, std::strin
     }
     token_ = Secret(*token);
     if (credentials_.last_token) {
-        *credentials_.last_token = {token_, steady_now()};
+        *credentials_.last_token = {credentials_.user, token_, steady_now()};
     }
     return request();
 }

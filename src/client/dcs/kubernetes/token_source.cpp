@@ -8,6 +8,7 @@
 #include "base/system.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "codec/credential_file.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "transport/no_fork.hpp"
@@ -107,6 +108,7 @@ TokenSource::TokenSource(const Seeds& seeds, std::chrono::milliseconds login_lim
                          std::chrono::milliseconds limit)
     : token_{seeds.token, {}, std::nullopt},
       file_(seeds.kubernetes.token_file),
+      kubeconfig_(seeds.kubernetes.token_command.empty() ? CredentialFile::of(seeds) : nullptr),
       program_{seeds.kubernetes.token_command, seeds.kubernetes.token_environment, limit},
       login_limit_(login_limit),
       needs_login_(!program_.words.empty() && seeds.token.empty()) {}
@@ -209,6 +211,9 @@ Secret TokenSource::get() {
     if (!file_.empty()) {
         auto token = read_token(file_);
         return token ? *std::move(token) : Secret();
+    }
+    if (kubeconfig_) {
+        return kubeconfig_->current().token;
     }
     const std::lock_guard lock(mutex_);
     update();

@@ -88,6 +88,7 @@ private:
     Token token_;
     Descriptor certificate_;
     std::string file_;
+    std::shared_ptr<const CredentialFile> kubeconfig_;  ///< Set if the token itself is in it.
     TokenProgram program_;
     std::chrono::milliseconds login_limit_;
     bool needs_login_;                  ///< The program has not printed a token yet.

@@ -76,6 +76,14 @@ void SessionMachine::choose_random_endpoint() {
     }
 }
 
+void SessionMachine::set_logins(std::vector<AuthPacket> logins, Time now) {
+    setup_.logins = std::move(logins);
+    if (connection_) {
+        connection_->set_logins(setup_.logins, now);
+    }
+    advance(now);
+}
+
 // The output must be complete, because Session may drop the connection after this call.
 void SessionMachine::close(Time now) {
     if (is_ready()) {

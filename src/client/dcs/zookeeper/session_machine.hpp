@@ -72,6 +72,8 @@ public:
     void keep(bool wanted, Time now);
     /// Does nothing while a connection exists.
     void choose_random_endpoint();
+    /// Replaces the logins, also for the open session.
+    void set_logins(std::vector<AuthPacket> logins, Time now);
     /// Asks the server to end the session.
     void close(Time now);
 

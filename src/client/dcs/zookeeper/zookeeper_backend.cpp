@@ -21,6 +21,10 @@ Result<Snapshot> result_of(const TreeReader& reader) {
                             : Result<Snapshot>(reader.snapshot());
 }
 
+bool is_denied(const TreeReader& reader) {
+    return reader.refusal() && reader.refusal()->kind == ErrorKind::unauthorized;
+}
+
 /// One watch. `self_` keeps it alive until it has ended.
 class Watching final : public SessionListener, public std::enable_shared_from_this<Watching> {
 public:
@@ -103,11 +107,19 @@ private:
         task_ = session_->run(watch_.reader(), deadline,
                               [weak = weak_from_this()](const Result<void>& result) {
                                   if (const auto self = weak.lock(); self && self->self_) {
-                                      self->task_ = 0;
-                                      self->watch_.on_read(result);
-                                      self->advance();
+                                      self->on_read(result);
                                   }
                               });
+    }
+
+    void on_read(const Result<void>& result) {
+        task_ = 0;
+        if (result && is_denied(*watch_.reader()) && session_->renew_credentials()) {
+            watch_.reader()->forget();
+            return read();
+        }
+        watch_.on_read(result);
+        advance();
     }
 
     void stop() {
@@ -247,6 +259,9 @@ public:
                               auto snapshot = result_of(*reader);
                               if (const auto alive = session.lock(); alive && !snapshot) {
                                   snapshot.error().endpoint = alive->endpoint();
+                                  if (is_denied(*reader)) {
+                                      alive->renew_credentials();  // For the next call.
+                                  }
                               }
                               done(std::move(snapshot));
                           });
@@ -319,12 +334,6 @@ SessionSetup complete(SessionSetup setup, const Seeds& seeds) {
         for (const Origin& origin : seeds.endpoints) {
             setup.endpoints.push_back(origin.address.text());
         }
-    }
-    for (const auto& [scheme, credential] : seeds.auth_data) {
-        setup.logins.push_back({scheme, credential});
-    }
-    if (!seeds.user.empty()) {
-        setup.logins.push_back({"digest", Secret(seeds.user + ":" + seeds.password.reveal())});
     }
     setup.chroot = seeds.chroot;
     if (!setup.random) {

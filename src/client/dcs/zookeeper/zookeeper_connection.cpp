@@ -118,8 +118,19 @@ void Connection::on_connected(std::string_view frame) {
     session_.password = std::move(response->password);
     timeout_ = std::chrono::milliseconds(response->timeout_ms);
     state_ = State::ready;
+    log_in(now_);
+}
+
+void Connection::set_logins(std::vector<AuthPacket> logins, Time now) {
+    logins_ = std::move(logins);
+    if (state_ == State::ready) {
+        log_in(now);
+    }
+}
+
+void Connection::log_in(Time now) {
     for (const AuthPacket& login : logins_) {
-        put(encode(login), now_);
+        put(encode(login), now);
     }
 }
 

@@ -64,6 +64,8 @@ public:
     Time next_tick() const;
     /// Requires the state `ready`. `done` is called within on_received() or end().
     void send(Request request, Done done, Time now);
+    /// In an open session, they add to the rights of the earlier ones.
+    void set_logins(std::vector<AuthPacket> logins, Time now);
     /// Asks the server to end the session. Send nothing after it.
     void send_close(Time now);
     /// Fails all pending requests with this error. Further calls have no effect.
@@ -85,6 +87,7 @@ private:
     };
 
     void put(const std::string& frame, Time now);
+    void log_in(Time now);
     void on_frame(std::string_view frame);
     void on_connected(std::string_view frame);
     void on_reply(const ReplyHeader& header, std::string_view body);

@@ -13,6 +13,23 @@ constexpr std::chrono::milliseconds k_connect_step{1000};
 constexpr std::chrono::milliseconds k_connect_total{3000};
 constexpr std::chrono::milliseconds k_search_limit{10000};
 
+std::vector<AuthPacket> logins_of(const DcsCredentials& credentials) {
+    std::vector<AuthPacket> logins;
+    for (const auto& [scheme, credential] : credentials.auth_data) {
+        logins.push_back({scheme, credential});
+    }
+    if (!credentials.user.empty()) {
+        logins.push_back(
+            {"digest", Secret(credentials.user + ":" + credentials.password.reveal())});
+    }
+    return logins;
+}
+
+SessionSetup with_logins(SessionSetup setup, const DcsCredentials& credentials) {
+    setup.logins = logins_of(credentials);
+    return setup;
+}
+
 }  // namespace
 
 std::shared_ptr<Session> Session::create(transport::HttpClient& http, const Seeds& seeds,
@@ -28,7 +45,9 @@ Session::Session(transport::HttpClient& http, const Seeds& seeds, SessionSetup s
       endpoints_(seeds.endpoints),
       search_(must_find_endpoints(seeds) ? std::make_shared<EndpointSearch>(http, seeds) : nullptr),
       tls_(std::make_shared<TlsSettings>(seeds.tls)),
-      machine_(std::move(setup)),
+      credential_file_(CredentialFile::of(seeds)),
+      credentials_(credential_file_ ? credential_file_->current() : DcsCredentials::of(seeds)),
+      machine_(with_logins(std::move(setup), credentials_)),
       timer_(http.context()) {}
 
 // Otherwise the server keeps the session for its whole timeout.
@@ -74,6 +93,20 @@ void Session::cancel(std::uint64_t task) {
         machine_.cancel(task, now());
         pump_later();
     }
+}
+
+bool Session::renew_credentials() {
+    if (!credential_file_ || is_dropped_) {
+        return false;
+    }
+    credential_file_->read_again();  // Another session may have found the change before.
+    if (credential_file_->current() == credentials_) {
+        return false;
+    }
+    credentials_ = credential_file_->current();
+    machine_.set_logins(logins_of(credentials_), now());
+    pump_later();
+    return true;
 }
 
 void Session::add(SessionListener& listener) {
@@ -238,6 +271,9 @@ void Session::handle(SessionMachine::Notice& notice) {
         return notify_listeners([this](SessionListener& to) { to.on_ready(endpoint_); });
     }
     if (const auto* lost = std::get_if<SessionMachine::Lost>(&notice)) {
+        if (lost->error.kind == ErrorKind::unauthorized) {
+            renew_credentials();
+        }
         return notify_listeners([&](SessionListener& to) { to.on_lost(lost->error); });
     }
     notify_listeners([&](SessionListener& to) { to.on_event(std::get<NodeEvent>(notice)); });

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/clock.hpp"
+#include "codec/credential_file.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "dcs/zookeeper/session_machine.hpp"
 #include "transport/http_client.hpp"
@@ -49,6 +50,9 @@ public:
 
     void choose_random_endpoint() { machine_.choose_random_endpoint(); }
 
+    /// After ZooKeeper has denied access, reads the credentials again. True if they have changed.
+    bool renew_credentials();
+
     /// The connected server, or empty.
     const std::string& endpoint() const noexcept { return endpoint_; }
 
@@ -80,6 +84,8 @@ private:
     std::shared_ptr<EndpointSearch> search_;  ///< nullptr: endpoints are configured.
     Operation searching_;
     std::shared_ptr<const TlsSettings> tls_;
+    std::shared_ptr<CredentialFile> credential_file_;
+    DcsCredentials credentials_;  ///< Those that `machine_` uses.
     SessionMachine machine_;
     transport::LoopTimer timer_;
     std::unique_ptr<transport::RawConnection> channel_;
