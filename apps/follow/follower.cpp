@@ -40,7 +40,10 @@ constexpr std::size_t k_max_operations = 10'000;
 Follower::Follower(Followed& followed, std::function<void(const std::string&)> print)
     : followed_(followed),
       print_(std::move(print)),
-      heartbeat_timer_(followed.runtime.impl().context) {
+      heartbeat_timer_(followed.runtime.impl().context),
+      on_store_warning_(std::make_shared<patroni::monitoring::StoreWarning::Listener>(
+          [this](const auto&) { send_heartbeat(); })) {
+    followed_.monitor.impl()->watcher().store_warning().add(on_store_warning_);
     send_heartbeat();
     events_ = followed_.monitor.impl()->start_events(
         while_alive([this](const patroni::TopologyEvent& event) { on_event(event); }));
@@ -65,7 +68,9 @@ void Follower::print(const Value& line) const {
 void Follower::send_heartbeat() {
     const auto permission = write_permission();
     // Without a selection, the client may still have write connections from before a restart.
-    print(alive_line(permission.value_or(2 * k_heartbeat), patroni::wall_now()));
+    print(alive_line(permission.value_or(2 * k_heartbeat),
+                     followed_.monitor.impl()->watcher().store_warning().text(),
+                     patroni::wall_now()));
     heartbeat_timer_.start(permission ? k_writer_heartbeat : k_heartbeat,
                            [this] { send_heartbeat(); });
 }

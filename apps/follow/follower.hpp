@@ -2,6 +2,7 @@
 
 #include "follow/client_request.hpp"
 #include "follow/followed.hpp"
+#include "monitor/store_warning.hpp"
 #include "patctl/commands/background_command.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -95,6 +96,7 @@ private:
     Followed& followed_;
     std::function<void(const std::string&)> print_;
     patroni::transport::LoopTimer heartbeat_timer_;
+    std::shared_ptr<patroni::monitoring::StoreWarning::Listener> on_store_warning_;
     patroni::Operation events_;
     patroni::Operation observer_;
     std::map<Pool, std::unique_ptr<patroni::PoolGuard>> guards_;

@@ -74,8 +74,10 @@ Value cluster_value(const Topology& cluster) {
 
 }  // namespace
 
-Value alive_line(std::chrono::milliseconds write_permission, WallTime at) {
+Value alive_line(std::chrono::milliseconds write_permission, const std::string& store_warning,
+                 WallTime at) {
     Value result = line("alive", at);
+    result.set("why", or_null(store_warning));
     result.set("write_permission", std::chrono::duration<double>(write_permission).count());
     return result;
 }

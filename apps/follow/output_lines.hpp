@@ -15,7 +15,8 @@ namespace follow {
 // The lines that `patctl follow` prints: docs/schema/follow-1.json. Each has all fields; unused
 // ones are null.
 
-patroni::Value alive_line(std::chrono::milliseconds write_permission, patroni::WallTime at);
+patroni::Value alive_line(std::chrono::milliseconds write_permission,
+                          const std::string& store_warning, patroni::WallTime at);
 patroni::Value event_line(const patroni::TopologyEvent& event, bool with_cluster,
                           patroni::WallTime at);
 /// Connections of `pool` must be closed.

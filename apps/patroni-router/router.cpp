@@ -7,7 +7,7 @@
 #include "patroni-router/port.hpp"
 #include "patroni-router/watched_clusters.hpp"
 #include "transport/loop_timer.hpp"
-#include "transport/system_resolver.hpp"
+#include "transport/shared_parts.hpp"
 
 #include <boost/asio/signal_set.hpp>
 
@@ -68,7 +68,7 @@ public:
           context_(runtime.impl().context),
           read_(std::move(read)),
           log_(std::move(log)),
-          resolver_(std::make_shared<transport::SystemResolver>(context_)),
+          shared_parts_(transport::SharedParts::of(context_)),
           poller_(context_),
           relay_(poller_),
           clusters_(
@@ -264,8 +264,8 @@ private:
                     port.mapped()->change(std::move(setup));
                     ports.insert(std::move(port));
                 } else {
-                    ports[wanted.name] =
-                        std::make_shared<Port>(relay_, resolver_, std::move(setup), log_);
+                    ports[wanted.name] = std::make_shared<Port>(relay_, shared_parts_->resolver(),
+                                                                std::move(setup), log_);
                 }
                 for (const auto& address : wanted.listen) {
                     addresses.insert(address.text());
@@ -343,7 +343,8 @@ private:
     boost::asio::io_context& context_;
     Read read_;
     Log log_;
-    std::shared_ptr<transport::Resolver> resolver_;
+    /// The ports use the resolver of the Monitors, which confirm the last address of a name.
+    std::shared_ptr<transport::SharedParts> shared_parts_;
     RouterSettings settings_;
     std::map<std::string, std::vector<daemon_support::ListenAddress>>
         inherited_;  ///< From systemd.

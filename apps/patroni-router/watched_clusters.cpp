@@ -4,6 +4,7 @@
 #include "client_config/known_members.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "monitor/known_members_writer.hpp"
+#include "monitor/monitor_impl.hpp"
 
 #include <chrono>
 #include <utility>
@@ -67,12 +68,25 @@ void WatchedClusters::use(ByName clusters) {
                 [this, cluster_name = name](const TopologyEvent& event) {
                     on_event(cluster_name, event);
                 });
+            cluster.on_store_warning = std::make_shared<monitoring::StoreWarning::Listener>(
+                std::bind_front(&WatchedClusters::on_store_warning, this, name));
+            cluster.monitor->impl()->watcher().store_warning().add(cluster.on_store_warning);
             if (!cluster.has_store) {
                 log_silent_members(name, *cluster.monitor);
             }
         }
     }
     clusters_ = std::move(clusters);
+}
+
+/// The event `store_lost` has the first error of an outage. A rejection can follow later.
+void WatchedClusters::on_store_warning(const std::string& cluster,
+                                       const monitoring::StoreWarning::Notice& notice) {
+    const auto found = clusters_.find(cluster);
+    if (notice.is_rejection && found != clusters_.end() &&
+        !notice.text.ends_with(found->second.logged_store_error)) {
+        log_(cluster + ": " + notice.text);
+    }
 }
 
 /// Only a DCS has an event for a source that does not respond.
@@ -94,6 +108,9 @@ void WatchedClusters::on_event(const std::string& cluster, const TopologyEvent& 
     if (event.kind == Kind::store_lost || (event.kind == Kind::current && event.now->store_lost)) {
         log_(name + "the source cannot be read" +
              (event.now->members.empty() ? ", and no member is known: " : ": ") + event.why);
+        if (const auto found = clusters_.find(cluster); found != clusters_.end()) {
+            found->second.logged_store_error = event.why;
+        }
     } else if (event.kind == Kind::current && !event.why.empty()) {
         log_(name + event.why);
     } else if (event.kind == Kind::current && event.now->kind == Topology::Kind::unknown) {

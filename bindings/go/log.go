@@ -7,7 +7,8 @@ import (
 )
 
 // Logger sets the logger; the default is slog.Default(). The Watcher logs a new primary at the level Info. It logs a missing primary, closed
-// connections, and the warnings and restarts of patctl at the level Warn. The handler must return soon, because it delays events.
+// connections, a DCS that cannot be read, and the warnings and restarts of patctl at the level Warn. The
+// handler must return soon, because it delays events.
 func Logger(logger *slog.Logger) WatchOption {
 	return watchOption(func(settings *watchSettings) { settings.logger = logger })
 }
@@ -25,6 +26,19 @@ func (w *Watcher) logEvent(event Event) {
 		w.logFor(event.Cluster.Scope, event.Cluster.Group).Info("patroni: new primary", "member", event.Cluster.Writable)
 	case event.Kind == "not_writable":
 		w.logFor(event.Cluster.Scope, event.Cluster.Group).Warn("patroni: no writable primary", "reason", event.Why)
+	}
+}
+
+// logStoreWarning logs a warning once, although each "alive" repeats it.
+func (w *Watcher) logStoreWarning(warning string) {
+	if warning == w.storeWarning {
+		return
+	}
+	w.storeWarning = warning
+	if warning == "" {
+		w.settings.log().Info("patroni: the DCS can be read again")
+	} else {
+		w.settings.log().Warn("patroni: working without the DCS", "reason", warning)
 	}
 }
 

@@ -71,3 +71,21 @@ func TestRestartIsLogged(t *testing.T) {
 		return logged.count(`WARN msg="patctl: warning: `) > 0 && logged.count(`WARN msg="patroni: lost patctl follow, trying again" error="patroni: config: the rest"`) > 0
 	})
 }
+
+func TestRejectedDCSPasswordIsLoggedOnce(t *testing.T) {
+	s := startSimulator(t)
+	s.do("login app first /service/")
+	var logged logText
+	w := s.watch(logged.option(), DCSCredentials("app", "first"))
+	if _, err := w.Select(within(t, 10*time.Second), Primary); err != nil {
+		t.Fatal(err)
+	}
+	s.do("login app second /service/")
+	s.do("cut")
+	eventually(t, "the reason is logged", func() bool { return logged.count("password is wrong") > 0 })
+	s.do("login app first /service/")
+	eventually(t, "the return is logged", func() bool { return logged.count("the DCS can be read again") == 1 })
+	if count := logged.count("password is wrong"); count != 1 {
+		t.Errorf("the reason was logged %d times", count)
+	}
+}

@@ -34,6 +34,8 @@ type Watcher struct {
 	observed    chan struct{} // Closed when the program first uses the cluster state or the events.
 	observeOnce sync.Once
 
+	storeWarning string // Why patctl works without its DCS, or empty. Only the goroutine that reads the lines uses it.
+
 	mu       sync.Mutex
 	process  *process      // The last one with output.
 	lastErr  error         // Why it has ended, or nil while it is running.
@@ -357,6 +359,9 @@ func (w *Watcher) handle(from *process, received line) {
 	w.mu.Unlock()
 	w.cut(lost)
 	w.logEvent(event)
+	if received.Event == "alive" {
+		w.logStoreWarning(received.Why)
+	}
 }
 
 func (w *Watcher) update(from *process, received line) Event {

@@ -78,6 +78,8 @@ class Follower:
         self._has_run_ended = False
         #: The last error since the last response.
         self.last_error = ""
+        #: Why patctl works without its DCS, or "".
+        self._store_warning = ""
         self.clusters: dict[Key, Cluster] = {}
         self._cleared: dict[tuple[Any, ...], int] = {}
         self._permission = WritePermission()
@@ -397,12 +399,22 @@ class Follower:
                 request.finish(line["answer"], line["error"] and error_from(line["error"], is_lasting=bool(line.get("is_lasting"))))
         elif kind == "alive":
             self._permission.on_alive(line.get("write_permission"))
+            self._log_store_warning(line.get("why") or "")
         elif self.scope and line["scope"] != self.scope:
             return
         elif kind == "clear":
             self._clear(line["scope"], line["group"], line["clear"])
         else:
             self._publish(kind, line)
+
+    def _log_store_warning(self, warning: str) -> None:
+        if warning == self._store_warning:
+            return
+        self._store_warning = warning
+        if warning:
+            log(logging.WARNING, "%s", warning)
+        else:
+            log(logging.INFO, "the DCS can be read again")
 
     def _clear(self, scope: str | None, group: int | None, clear: Mapping[str, Any]) -> None:
         key = (scope, group, clear["target"], clear["postgres"]["host"], clear["postgres"]["port"])

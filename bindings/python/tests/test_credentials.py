@@ -213,3 +213,15 @@ def test_the_example_of_changes_runs(cluster: Any, patctl: str, monkeypatch: Any
     exec(program.replace('"pg2"', repr(replica.name)), {})  # noqa: S102
     assert capsys.readouterr().out == f"{replica.name} {alias}\n8MB\n"
     assert replica.is_primary()
+
+
+def test_a_rejected_dcs_password_is_logged_once(simulator: Any, patctl: str, caplog: pytest.LogCaptureFixture) -> None:
+    caplog.set_level(logging.INFO, "libpatroni")
+    simulator.run("login app first /service/")
+    with Monitor(simulator.source, "demo", program=patctl, dcs_user="app", dcs_password="first") as monitor:
+        monitor.select()
+        simulator.run("login app second /service/", "cut")
+        wait_for(lambda: "password is wrong" in caplog.text, 30)
+        simulator.run("login app first /service/")
+        wait_for(lambda: "the DCS can be read again" in caplog.text, 60)
+    assert [one.levelno for one in caplog.records if "password is wrong" in one.message] == [logging.WARNING]

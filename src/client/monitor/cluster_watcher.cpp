@@ -40,13 +40,18 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
       options_(options),
       source_(store_ ? Source::store : Source::members),
       store_timer_(http.context()),
+      store_warning_(http.context(), [this] { return has_found_cluster(); }),
       source_check_(
           std::make_shared<monitoring::SourceCheck>(http, seeds_, member_tls, roster_.known())),
-      dispatcher_(std::make_shared<monitoring::Dispatcher>(http, store, std::move(member_tls))),
+      dispatcher_(std::make_shared<monitoring::Dispatcher>(http, store, member_tls)),
+      witness_(std::make_shared<monitoring::MemberWitness>(
+          http, std::move(member_tls), dispatcher_->contacts(),
+          std::bind_front(&ClusterWatcher::members_on, this))),
       clusters_(std::bind_front(&ClusterWatcher::make_cluster, this)) {}
 
 void ClusterWatcher::start(Log log) {
     source_check_->start(weak_from_this(), std::move(log));
+    http_.add_witness(witness_);
     members_.emplace(weak_from_this(), seeds_, roster_, clusters_, *dispatcher_, http_.context());
     if (!store_) {
         return members_->start();
@@ -83,6 +88,8 @@ void ClusterWatcher::stop() {
     listeners_.clear();
     selections_.clear();
     store_timer_.stop();
+    store_warning_.stop();
+    witness_.reset();
     source_check_->stop();
     dispatcher_->stop();
     if (members_) {
@@ -128,10 +135,12 @@ void ClusterWatcher::on_store_connected(const std::string& endpoint) {
         store_timer_.start(k_catch_up_time, [this] { on_store_caught_up(); });
     }
     set_source(Source::store);
+    store_warning_.on_connected();
 }
 
 void ClusterWatcher::on_store_lost(std::optional<Error> error) {
     store_error_ = std::move(error);
+    store_warning_.on_lost(store_error_.value_or(Error()));
     store_timer_.stop();
     is_catching_up_ = true;
     set_source(Source::store_lost);
@@ -190,6 +199,7 @@ void ClusterWatcher::on_cluster_changed(const Name& name,
 
 void ClusterWatcher::on_watch_ended(const Error& error) {
     watch_error_ = error;
+    store_warning_.stop();
     store_error_.reset();
     store_timer_.stop();
     clusters_.clear();
@@ -274,6 +284,28 @@ void ClusterWatcher::drop_unused_contacts() {
     });
     dispatcher_->keep_only(in_use);
     kept_contacts_ = in_use.size();
+}
+
+/// A proxy resolves the name itself, so its members prove nothing about an address.
+std::vector<monitoring::MemberWitness::Expected> ClusterWatcher::members_on(
+    const std::string& host) {
+    std::vector<monitoring::MemberWitness::Expected> found;
+    clusters_.for_each([&](const Name& name, WatchedCluster& cluster) {
+        const Topology& now = *cluster.live.topology();
+        const auto choice = clusters_.choices.find(name);
+        const std::string identifier =
+            choice != clusters_.choices.end() ? choice->second.system_identifier() : "";
+        for (const TopologyMember& member : now.members) {
+            if (!member.api || member.api->way || member.api->proxy || now.scope.empty()) {
+                continue;
+            }
+            if (member.api->address.host == host ||
+                (member.postgres && member.postgres->host == host)) {
+                found.push_back({*member.api, now.scope, member.patroni_name, identifier});
+            }
+        }
+    });
+    return found;
 }
 
 // Clusters

@@ -5,8 +5,10 @@
 #include "monitor/cluster_table.hpp"
 #include "monitor/dispatcher.hpp"
 #include "monitor/member_watcher.hpp"
+#include "monitor/member_witness.hpp"
 #include "monitor/read_choice.hpp"
 #include "monitor/source_check.hpp"
+#include "monitor/store_warning.hpp"
 
 #include <patroni/seeds.hpp>
 #include <patroni/topology.hpp>
@@ -95,6 +97,7 @@ public:
     /// Thread-safe.
     RosterState known() const { return roster_.known(); }
 
+    monitoring::StoreWarning& store_warning() noexcept { return store_warning_; }
     monitoring::Dispatcher& dispatcher() const noexcept { return *dispatcher_; }
     /// The Dispatcher calls it for the requests of a cluster.
     void on_answer(const monitoring::Name& name, const monitoring::Request& request,
@@ -135,6 +138,7 @@ private:
     void on_clusters_listed() override { is_complete_ = true; }
     void on_cluster_unlisted(const Name& name) override { on_cluster_changed(name, nullptr); }
     void drop_unused_contacts();
+    std::vector<monitoring::MemberWitness::Expected> members_on(const std::string& host);
 
     // Clusters
     std::unique_ptr<WatchedCluster> make_cluster(const Name& name);
@@ -179,6 +183,7 @@ private:
 
     std::shared_ptr<StoreWatcher> watch_;
     transport::LoopTimer store_timer_;  ///< Waits for the first data after a start or a loss.
+    monitoring::StoreWarning store_warning_;
     std::string store_endpoint_;
     bool has_read_store_ = false;
     bool is_catching_up_ = false;  ///< The members may have reported more than the DCS has.
@@ -187,6 +192,7 @@ private:
 
     std::shared_ptr<monitoring::SourceCheck> source_check_;
     std::shared_ptr<monitoring::Dispatcher> dispatcher_;
+    std::shared_ptr<monitoring::MemberWitness> witness_;  ///< nullptr after `stop`.
     monitoring::ClusterTable clusters_;
     std::optional<monitoring::MemberWatcher> members_;  ///< From `start` on.
     std::size_t kept_contacts_ = 0;

@@ -22,8 +22,8 @@ std::unique_ptr<dcs::Backend> store_of(CallLoop& loop, const Seeds& seeds) {
 
 void log_event(const Log& log, const TopologyEvent& event) {
     using Kind = TopologyEvent::Kind;
-    const bool is_warning = event.kind == Kind::cut || event.kind == Kind::split ||
-                            event.kind == Kind::store_lost || event.kind == Kind::ended;
+    const bool is_warning =
+        event.kind == Kind::cut || event.kind == Kind::split || event.kind == Kind::ended;
     std::string message(to_string(event.kind));
     if (!event.now->scope.empty()) {
         message.insert(0, escape_untrusted(event.now->scope) + ": ");
@@ -77,6 +77,13 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     }
     Log warnings = log_until(user_detached(), options.log);
     warnings.write = user_callback(runtime_, std::move(warnings.write));
+    store_log_ = std::make_shared<monitoring::StoreWarning::Listener>(
+        [warnings](const monitoring::StoreWarning::Notice& notice) {
+            if (!notice.text.empty()) {
+                write_log(warnings, LogLevel::warning, notice.text);
+            }
+        });
+    watcher_->store_warning().add(store_log_);
     post([warnings](ClusterWatcher& watcher) { watcher.start(warnings); });
     if (own_) {
         own_->impl().on_discarded_exception = [this, is_logging = false]() mutable {

@@ -98,6 +98,7 @@ private:
     std::shared_ptr<ClusterWatcher> watcher_;
     std::shared_ptr<HangWatch> hang_watch_;
     std::shared_ptr<monitoring::IdentityChecks> identity_checks_;
+    std::shared_ptr<monitoring::StoreWarning::Listener> store_log_;
     std::stop_source closed_;  ///< Ends blocked selections, even if the loop is not running.
     std::mutex observed_mutex_;
     std::set<std::string, std::less<>> observed_;  ///< Scopes.

@@ -78,6 +78,10 @@ Operation HttpClient::find_services(std::string name, Callback<void(Result<Servi
     return core_->resolver()->find_services(std::move(name), std::move(done));
 }
 
+void HttpClient::add_witness(const std::weak_ptr<HostWitness>& witness) {
+    core_->resolver()->add_witness(witness);
+}
+
 Operation HttpClient::find_addresses(std::string host,
                                      Callback<void(Result<std::vector<std::string>>)> done) {
     return core_->resolver()->resolve(

@@ -27,6 +27,7 @@ class io_context;
 namespace patroni::transport {
 
 class ClientCore;
+class HostWitness;
 class RawConnection;
 class Resolver;
 class SpentConnection;
@@ -139,6 +140,9 @@ public:
     /// Resolves a host name to IP addresses, at least one.
     Operation find_addresses(std::string host,
                              Callback<void(Result<std::vector<std::string>>)> done);
+
+    /// See Resolver::add_witness.
+    void add_witness(const std::weak_ptr<HostWitness>& witness);
 
     /// Calls `done` after that time, or as soon as the Operation is cancelled.
     Operation wait(std::chrono::milliseconds time, Callback<void()> done);

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "transport/host_witness.hpp"
 #include "transport/http_client.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -27,6 +29,9 @@ public:
     /// if the name does not exist.
     virtual Operation find_services(std::string name,
                                     Callback<void(Result<ServiceRecords>)> done) = 0;
+
+    /// Only a resolver that remembers addresses uses a witness.
+    virtual void add_witness(const std::weak_ptr<HostWitness>&) {}
 };
 
 /// Returns the endpoint if `host` is an IPv4 or IPv6 address, with or without a zone.

@@ -2,6 +2,7 @@
 
 #include "base/clock.hpp"
 
+#include <algorithm>
 #include <netdb.h>
 #include <utility>
 
@@ -11,6 +12,8 @@ namespace {
 /// After this time, the last addresses are used. A Monitor gives a name one second.
 constexpr std::chrono::milliseconds k_slow_lookup{500};
 constexpr std::chrono::seconds k_max_wait{60};
+/// For a witness that ends without a result.
+constexpr std::chrono::seconds k_max_witness_wait{5};
 /// Limits the memory while containers come and go.
 constexpr std::size_t k_max_names = 50'000;
 
@@ -28,7 +31,7 @@ Operation SystemResolver::resolve(std::string host, std::uint16_t port,
         }
     });
     auto timer = std::make_unique<LoopTimer>(context_);
-    timer->start(end_of_wait(host), [this, id] { finish(id); });
+    timer->start(end_of_wait(host), [this, id] { on_lookup_ended(id); });
     requests_.emplace(id, Request{std::move(host), port, std::move(done), std::move(timer)});
     try {
         start_lookups();
@@ -42,6 +45,11 @@ Operation SystemResolver::resolve(std::string host, std::uint16_t port,
 Operation SystemResolver::find_services(std::string name,
                                         Callback<void(Result<ServiceRecords>)> done) {
     return services_.find_services(std::move(name), std::move(done));
+}
+
+void SystemResolver::add_witness(const std::weak_ptr<HostWitness>& witness) {
+    std::erase_if(witnesses_, [](const auto& one) { return one.expired(); });
+    witnesses_.push_back(witness);
 }
 
 SteadyTime SystemResolver::end_of_wait(const std::string& host) const {
@@ -80,22 +88,23 @@ void SystemResolver::start_lookup(const std::string& host) {
                           });
     } catch (const Failure& no_thread) {
         lookups_.erase(host);
-        set_result(host, last_addresses_or(host, no_thread.error()));
+        set_result(host, no_thread.error());
     }
 }
 
 void SystemResolver::on_answer(const std::string& host, const HostAnswer& answer) {
     lookups_.erase(host);
-    if (answer.is_denial()) {
-        last_addresses_.erase(host);  // Another container may get its address.
+    if (const auto last = last_addresses_.find(host);
+        answer.is_denial() && last != last_addresses_.end() && !last->second.denied_since) {
+        last->second.denied_since = steady_now();  // Another container may get its address.
     }
     if (answer.endpoints.empty()) {
-        set_result(host, last_addresses_or(host, answer.error(host)));
+        set_result(host, answer.error(host));
     } else {
         if (last_addresses_.size() == k_max_names) {
             last_addresses_.clear();
         }
-        last_addresses_.insert_or_assign(host, answer.endpoints);
+        last_addresses_.insert_or_assign(host, LastAddresses{answer.endpoints});
         set_result(host, answer.endpoints);
     }
     start_lookups();
@@ -103,26 +112,69 @@ void SystemResolver::on_answer(const std::string& host, const HostAnswer& answer
 
 void SystemResolver::set_result(const std::string& host, const Result<Endpoints>& result) {
     for (auto& [id, request] : requests_) {
-        if (request.host == host) {
+        if (request.host == host && !request.result) {
             request.result = result;
             request.timer->ring_early();
         }
     }
 }
 
-Result<Endpoints> SystemResolver::last_addresses_or(const std::string& host, Error error) const {
-    if (const auto last = last_addresses_.find(host); last != last_addresses_.end()) {
-        return last->second;
+/// Also called if the lookup takes too long.
+void SystemResolver::on_lookup_ended(std::uint64_t id) {
+    Request& request = requests_.at(id);
+    if (!request.result) {
+        request.result = HostAnswer{.status = EAI_AGAIN}.error(request.host);
     }
-    return error;
+    const auto last = last_addresses_.find(request.host);
+    if (*request.result || last == last_addresses_.end()) {
+        return finish(id);
+    }
+    if (last->second.denied_since) {
+        return ask_witness(id, last->second);
+    }
+    request.result = last->second.endpoints;
+    finish(id);
+}
+
+void SystemResolver::ask_witness(std::uint64_t id, const LastAddresses& last) {
+    Request& request = requests_.at(id);
+    const auto found = std::ranges::find_if(witnesses_, [&](const auto& weak) {
+        const auto witness = weak.lock();
+        return witness && witness->knows(request.host);
+    });
+    if (found == witnesses_.end()) {
+        return finish(id);
+    }
+    DeniedHost host{request.host, {}, *last.denied_since};
+    for (const auto& endpoint : last.endpoints) {
+        host.last_addresses.push_back(endpoint.address().to_string());
+    }
+    request.timer->start(k_max_witness_wait, [this, id] { finish(id); });
+    found->lock()->confirm(
+        host, [weak = weak_from_this(), id](const std::optional<std::string>& address) {
+            if (const auto self = weak.lock()) {
+                self->on_confirmed(id, address);
+            }
+        });
+}
+
+void SystemResolver::on_confirmed(std::uint64_t id, const std::optional<std::string>& address) {
+    const auto found = requests_.find(id);
+    if (found == requests_.end()) {
+        return;
+    }
+    Request& request = found->second;
+    if (const auto endpoint = numeric_endpoint(address.value_or(""), 0)) {
+        request.result = Endpoints{*endpoint};
+    } else {
+        request.result->error().message +=
+            ", and its member does not respond at its last address. Check the name server";
+    }
+    request.timer->ring_early();
 }
 
 void SystemResolver::finish(std::uint64_t id) {
     Request request = std::move(requests_.extract(id).mapped());
-    if (!request.result) {
-        request.result =
-            last_addresses_or(request.host, HostAnswer{.status = EAI_AGAIN}.error(request.host));
-    }
     Result<Endpoints>& endpoints = *request.result;
     if (endpoints) {
         for (auto& endpoint : *endpoints) {

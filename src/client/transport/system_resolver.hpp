@@ -10,12 +10,14 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace patroni::transport {
 
 /// Resolves names with the name service of the system, so that a name means the same host as for
 /// Patroni and libpq. Requests for one name share a lookup. While lookups fail or hang, a name
-/// keeps its last addresses. A `shared_ptr` must own it.
+/// keeps its last addresses. After the name was reported as missing, a witness must confirm them.
+/// A `shared_ptr` must own it.
 class SystemResolver final : public Resolver, public std::enable_shared_from_this<SystemResolver> {
 public:
     /// Each running lookup has a thread. Further names wait.
@@ -26,6 +28,7 @@ public:
     Operation resolve(std::string host, std::uint16_t port,
                       Callback<void(Result<Endpoints>)> done) override;
     Operation find_services(std::string name, Callback<void(Result<ServiceRecords>)> done) override;
+    void add_witness(const std::weak_ptr<HostWitness>& witness) override;
 
 private:
     struct Request {
@@ -35,13 +38,19 @@ private:
         std::unique_ptr<LoopTimer> timer;  ///< Ends the request, and keeps the loop running.
         std::optional<Result<Endpoints>> result = std::nullopt;  ///< Of its lookup.
     };
+    struct LastAddresses {
+        Endpoints endpoints;
+        std::optional<SteadyTime> denied_since = std::nullopt;
+    };
 
     SteadyTime end_of_wait(const std::string& host) const;
     void start_lookups();
     void start_lookup(const std::string& host);
     void on_answer(const std::string& host, const HostAnswer& answer);
     void set_result(const std::string& host, const Result<Endpoints>& result);
-    Result<Endpoints> last_addresses_or(const std::string& host, Error error) const;
+    void on_lookup_ended(std::uint64_t id);
+    void ask_witness(std::uint64_t id, const LastAddresses& last);
+    void on_confirmed(std::uint64_t id, const std::optional<std::string>& address);
     void finish(std::uint64_t id);
 
     boost::asio::io_context& context_;
@@ -51,7 +60,8 @@ private:
     std::map<std::uint64_t, Request> requests_;
     /// When each running lookup began. Its callback owns the time, so a dropped lookup expires.
     std::map<std::string, std::weak_ptr<const SteadyTime>> lookups_;
-    std::map<std::string, Endpoints> last_addresses_;
+    std::map<std::string, LastAddresses> last_addresses_;
+    std::vector<std::weak_ptr<HostWitness>> witnesses_;
 };
 
 }  // namespace patroni::transport

@@ -33,6 +33,7 @@ bool carry_out(Simulator& sim, const std::string& line) {
         sim.etcd_quorum(first == "on");
     } else if (command == "login") {
         sim.require_etcd_login(first, second, third);
+        sim.forget_etcd_tokens();  // As etcd does after a change of a password.
     } else if (command == "advance") {
         sim.advance(std::chrono::milliseconds(std::stol(first)));
     } else if (command == "run") {

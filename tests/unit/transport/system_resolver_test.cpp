@@ -79,6 +79,28 @@ TEST_F(SystemResolverTest, ForgetsANameThatNoLongerExists) {
     EXPECT_THAT(resolve("pg1"), HasSubstr("resolve: no name server responded"));
 }
 
+struct FixedWitness : HostWitness {
+    bool knows(const std::string& host) override { return host == "pg1"; }
+    void confirm(const DeniedHost& host, Done done) override {
+        done(confirms ? std::optional(host.last_addresses.front()) : std::nullopt);
+    }
+
+    bool confirms = true;
+};
+
+TEST_F(SystemResolverTest, AMissingNameKeepsItsAddressOnlyWhileAWitnessConfirmsIt) {
+    answer_with({found_at("127.0.0.7"), {.status = EAI_NONAME}, {.status = EAI_NONAME}});
+    const auto witness = std::make_shared<FixedWitness>();
+    resolver_->add_witness(witness);
+    resolve("pg1");
+    EXPECT_EQ(resolve("pg1"), "127.0.0.7:8008 ");
+    witness->confirms = false;
+    EXPECT_THAT(resolve("pg1"), HasSubstr("does not respond at its last address"));
+    EXPECT_THAT(resolve("pg1"), HasSubstr("resolve: ")) << "a hung lookup needs the witness too";
+    witness->confirms = true;
+    EXPECT_EQ(resolve("pg1"), "127.0.0.7:8008 ");
+}
+
 TEST_F(SystemResolverTest, FurtherNamesWaitForAThread) {
     answer_with({});
     int answers = 0;
