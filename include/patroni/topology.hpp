@@ -18,7 +18,7 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// How a replica keeps up with its leader.
 enum class ReplicaProgress {
-    unknown,       ///< There is no evidence, or the member is no replica.
+    unknown,       ///< There is no evidence, or the member is no standby.
     follows,       ///< It soon reaches the position that the leader had.
     behind,        ///< It advances, but does not keep pace.
     stands_still,  ///< It does not stream, or its received or replayed position is stuck.
@@ -41,8 +41,9 @@ struct TopologyMember {
     bool writable = false;    ///< True for `Topology::writable`.
     std::optional<std::int64_t> timeline;
     /// Bytes behind an earlier position of the leader: the receive lag or the replay lag, whichever
-    /// is larger. It can be one HA loop old (`loop_wait`, 10 s by default). nullopt if a position
-    /// is unknown, or the member has diverged.
+    /// is larger. For a standby leader, it is the WAL that it has received but not replayed. It can
+    /// be one HA loop old (`loop_wait`, 10 s by default). nullopt if a position is unknown, or the
+    /// member has diverged.
     std::optional<std::uint64_t> lag;
     Value tags;  ///< An object, or null.
     /// The average response time of its REST API. If that does not respond, it is the time to
@@ -154,14 +155,14 @@ struct Selector {
         any,             ///< Any running member.
     };
     Target target = Target::primary;
-    /// The maximum lag of a replica in bytes, including WAL that it has not replayed. Replicas with
-    /// unknown lag are excluded. nullopt: no limit.
+    /// The maximum lag of a replica or standby leader in bytes, including WAL that it has not
+    /// replayed. Those with unknown lag are excluded. nullopt: no limit.
     std::optional<std::uint64_t> max_lag_bytes = std::nullopt;
     /// The member must have all of these tags, compared as text.
     std::vector<std::pair<std::string, std::string>> tags = {};
     /// Only these members, by either of their names; empty: all.
     std::vector<std::string> names = {};
-    /// Selects the primary if no replica is suitable. Only for `replica`.
+    /// Selects the primary or standby leader if no replica is suitable. Only for `replica`.
     bool or_primary = true;
     /// The cluster, if the Monitor watches several; empty: the only one.
     std::string scope = {};
