@@ -13,11 +13,14 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "scripts/lib/suite"))
 
-from inputs import KNOWN_FINDINGS, SAVED_RESULTS
+import parts
+from inputs import KNOWN_FINDINGS, SAVED_RESULTS, is_repeated_for, matches
 from jobs import Job, Load, Step
+from options import Options
 from results import Verdict, judge
 from schedule import fits
 from session import FOLDER, Session
+from subjects import PRODUCTS, SUBJECTS
 
 JUNIT = """<testsuite><testcase name="a" status="run"><system-out>[ RUN      ] S.Good
 [       OK ] S.Good (0 ms)
@@ -77,7 +80,48 @@ class Loads(unittest.TestCase):
         self.assertTrue(fits(Load.TWO_LABS, [], 1))
 
 
-class Runs(unittest.TestCase):
+class RepeatedSteps(unittest.TestCase):
+    """The real steps of the full test."""
+
+    @classmethod
+    def setUpClass(cls):
+        with contextlib.chdir(ROOT):
+            cls.steps = [step for part in parts.FULL for step in part(Options("asan", is_full=True))]
+            ci = [step.name for part in parts.CI for step in part(Options("asan", is_full=False))]
+        cls.ci = {*ci, "simulation/1-250", "one_host/test_story_41", "one_host/test_story_090"} & {step.name for step in cls.steps}
+
+    def repeated_for(self, path):
+        return {step.name for step in self.steps if is_repeated_for(step, path)}
+
+    def named(self, *patterns):
+        return {step.name for step in self.steps if matches(step.name, patterns)}
+
+    def test_each_pattern_matches_something(self):
+        self.assertEqual([pattern for pattern in SUBJECTS if not self.named(pattern)], [])
+        self.assertEqual([pattern for pattern in PRODUCTS if not any(ROOT.glob(pattern))], [])
+
+    def test_each_fix_repeats_ci(self):
+        self.assertLess({"unit", "lint", "one_host/test_router"}, self.ci)
+        for pattern in PRODUCTS:
+            self.assertLessEqual(self.ci, self.repeated_for(pattern.replace("*", "fixed.cpp")), pattern)
+
+    def test_a_fix_of_the_client_repeats_the_seeds_and_the_faults(self):
+        self.assertLessEqual(self.named("simulation/*", "chaos/*", "leader_lock/*"), self.repeated_for("src/client/fixed.cpp"))
+
+    def test_a_fix_of_the_console_or_of_doctor_repeats_only_their_labs(self):
+        labs = self.named("browser/*", "day", "incidents/*", "systemd/*", "chaos/*", "leader_lock/*", "patronis/*")
+        self.assertEqual(self.repeated_for("apps/console/pages/fixed.cpp") & labs, self.named("browser/*", "day"))
+        self.assertEqual(self.repeated_for("src/diagnostics/doctor/fixed.cpp") & labs, self.named("incidents/*", "systemd/*"))
+
+    def test_any_other_source_repeats_everything(self):
+        for path in ("include/patroni/pool.hpp", "CMakeLists.txt", "apps/new/main.cpp", "VERSION"):
+            self.assertEqual(self.repeated_for(path), self.named("*"), path)
+
+    def test_the_linters_come_first(self):
+        self.assertEqual({step.name for step in self.steps if step.is_lint}, {"lint", "tidy", "source/layers"})
+
+
+class Checkout(unittest.TestCase):
     """Each test runs in a checkout of its own."""
 
     def setUp(self):
@@ -94,6 +138,9 @@ class Runs(unittest.TestCase):
         session.run(list(steps), can_install, processors=2)
         session.print_summary()
         return self.output.getvalue().splitlines()[-1]
+
+
+class Runs(Checkout):
 
     def test_counts_of_all_steps_are_added(self):
         steps = [Step("a", "true", Load.WAITS), Step("b", "no-such-command", Load.LAB), Step("c", "false | cat", Load.COMPILES),
@@ -176,6 +223,15 @@ class Runs(unittest.TestCase):
         self.assertFalse(self.passes_the_gate("echo FAIL late; echo FAIL new; false"))
         self.assertFalse(self.passes_the_gate("echo FAIL HARM: late; false"))
 
+    def test_nothing_starts_before_the_lint_has_passed(self):
+        lint = Step("lint", "sleep 0.3; test -f build/clean && touch build/linted", Load.COMPILES, is_lint=True)
+        other = Step("a", "touch build/started; test -f build/linted", Load.WAITS)
+        Session().run_missing([other, lint], can_install=True, processors=2)
+        self.assertFalse(pathlib.Path("build/started").exists())
+        pathlib.Path("build/clean").touch()
+        Session().run_missing([other, lint], can_install=True, processors=2)
+        self.assertTrue(Session().has_passed(other))
+
     def test_accuracy_is_added_up_and_blocks_nothing(self):
         steps = [Step(str(found), f"echo COUNT {found} of 5 rounds", Load.WAITS) for found in (1, 2)]
         self.last_line_of(*steps)
@@ -230,8 +286,99 @@ class Runs(unittest.TestCase):
         self.assertTrue(pathlib.Path("build/stopped").exists())
 
 
+@unittest.skipUnless(shutil.which("git"), "needs git")
+class Fixes(Checkout):
+    """The step `day` is for the console, and not for the router."""
+
+    CONSOLE, ROUTER = "apps/console/page.cpp", "apps/patroni-router/port.cpp"
+    DAY = Step("day", "test ! -f build/broken || { cat build/broken; false; }", Load.WAITS)
+
+    def setUp(self):
+        super().setUp()
+        pathlib.Path("build").mkdir()
+        self.candidate = self.fix(self.CONSOLE)
+
+    def change(self, path):
+        pathlib.Path(path).parent.mkdir(parents=True, exist_ok=True)
+        with open(path, "a", encoding="utf-8") as file:
+            file.write("1")
+
+    def fix(self, path):
+        """Returns the new commit."""
+        self.change(path)
+        subprocess.run(["git", "add", "--all"], check=True)
+        subprocess.run(["git", "-c", "user.name=a", "-c", "user.email=a@localhost", "-c", "commit.gpgsign=false", "commit", "--quiet", "-m", "a"], check=True)
+        return subprocess.check_output(["git", "rev-parse", "--short=8", "HEAD"], text=True).strip()
+
+    def fail_once(self, output="FAIL late"):
+        pathlib.Path("build/broken").write_text(output)
+        self.last_line_of(self.DAY)
+        pathlib.Path("build/broken").unlink()
+
+    def test_a_result_holds_after_a_fix_of_another_program(self):
+        unit = Step("unit", "true", Load.WAITS)
+        self.last_line_of(self.DAY, unit)
+        self.fix(self.ROUTER)
+        self.assertEqual([Session().has_passed(self.DAY), Session().has_passed(unit)], [True, False])
+        self.fix(self.CONSOLE)
+        self.assertFalse(Session().has_passed(self.DAY))
+
+    def test_the_status_names_the_commit_of_each_step(self):
+        steps = [Step("simulation/1-250", "true 1", Load.WAITS), Step("simulation/251-500", "true 2", Load.WAITS)]
+        self.last_line_of(*steps)
+        fixed = self.fix(self.ROUTER)
+        Session().run_missing(steps, can_install=True, processors=2)
+        self.assertTrue(Session().print_status(steps))
+        self.assertIn(f"{fixed}, {self.candidate}\n    ran on   {self.candidate}: simulation/251-500\n", self.output.getvalue())
+
+    def test_saved_results_keep_their_commit(self):
+        self.last_line_of(self.DAY)
+        pathlib.Path(SAVED_RESULTS).parent.mkdir()
+        Session().save([self.DAY])
+        shutil.rmtree(FOLDER)
+        self.fix(self.ROUTER)
+        self.assertTrue(Session().print_status([self.DAY]))
+        self.assertIn(self.candidate, self.output.getvalue())
+
+    def test_a_failed_step_is_repeated_after_any_fix(self):
+        self.last_line_of(self.DAY)
+        self.fix(self.ROUTER)
+        self.fail_once()
+        self.fix(self.ROUTER)
+        self.assertFalse(Session().has_passed(self.DAY))
+
+    def test_harm_blocks_until_the_step_has_passed_with_a_fix(self):
+        self.fail_once("FAIL HARM: lost rows")
+        self.last_line_of(self.DAY)
+        self.fix(self.ROUTER)
+        self.assertFalse(Session().has_passed(self.DAY))
+        self.last_line_of(self.DAY)
+        self.assertTrue(Session().has_passed(self.DAY))
+
+    def test_a_run_with_uncommitted_changes_holds_only_for_them(self):
+        self.change(self.ROUTER)
+        self.last_line_of(self.DAY)
+        self.assertTrue(Session().has_passed(self.DAY))
+        self.fix(self.ROUTER)
+        self.assertFalse(Session().has_passed(self.DAY))
+
+    def test_the_full_test_refuses_uncommitted_changes(self):
+        self.change(self.ROUTER)
+        ended = subprocess.run([sys.executable, "-B", ROOT / "scripts/lib/suite/main.py", "--full", "--no-install", "day"], capture_output=True, text=True, check=False)
+        self.assertIn("there are uncommitted changes", ended.stderr)
+        self.assertEqual(ended.returncode, 2)
+
+    def test_known_findings_need_no_commit(self):
+        self.change(KNOWN_FINDINGS)
+        self.last_line_of(self.DAY)
+        self.fix(self.ROUTER)
+        self.assertTrue(Session().has_passed(self.DAY))
+
+
 if __name__ == "__main__":
     result = unittest.main(exit=False).result
     wrong = len(result.failures) + len(result.errors)
-    print(f"{result.testsRun - wrong} passed, {wrong} failed, {len(result.skipped)} skipped")
+    for test, reason in result.skipped:
+        print(f"SKIP    {test.id()}: {reason}")
+    print(f"{result.testsRun - wrong - len(result.skipped)} passed, {wrong} failed, {len(result.skipped)} skipped")
     sys.exit(wrong != 0)

@@ -14,13 +14,26 @@ def known_findings() -> tuple[str, ...]:
 
 
 def allows_release(step: Step, results: list[Result]) -> bool:
-    """`results` are those for the current sources, the oldest first."""
+    """`results` are those for one state of the sources, the oldest first."""
     if not results or any(result.has_harm for result in results):
         return False
     last = results[-1]
     if last.verdict is Verdict.FAILED and step.plays_faults:
         return all(matches(f"{step.name}: {reason}", known_findings()) for reason in last.reasons)
     return last.verdict is Verdict.PASSED
+
+
+def results_that_count(step: Step, recorded: list[Result], sources: str) -> list[Result]:
+    """`recorded` are all runs with the current subjects of the step, the oldest first. `sources` is the current hash of all its files.
+
+    The last commit on which the step ran still counts after a fix of another program or library, if the step has passed there.
+    """
+    if current := [result for result in recorded if result.sources == sources]:
+        return current
+    if not recorded:
+        return []
+    before_fix = [result for result in recorded if result.sources == recorded[-1].sources]
+    return before_fix if before_fix[-1].commit and allows_release(step, before_fix) else []
 
 
 def needs_quiet_machine(step: Step, results: list[Result]) -> bool:

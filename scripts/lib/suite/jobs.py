@@ -29,6 +29,7 @@ class Step(Job):
     reads: tuple[str, ...] = ()  # patterns of the files in inputs.SPECIFIC on which its result depends
     may_skip: tuple[str, ...] = ()  # patterns of the tests that do not apply to this step
     plays_faults: bool = False  # Its servers can fail by themselves on a busy machine, so a failure is played again.
+    is_lint: bool = False  # Its findings need a change of the sources, so the full test waits for it.
 
     @property
     def part(self) -> str:

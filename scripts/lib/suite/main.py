@@ -7,11 +7,12 @@ Missing packages and servers are installed first. The logs are in build/test-res
 
 import argparse
 import os
+import pathlib
 import subprocess
 import sys
 
 import parts
-from inputs import SAVED_RESULTS
+from inputs import SAVED_RESULTS, has_uncommitted_changes
 from jobs import Step
 from options import Options
 from session import Session
@@ -32,7 +33,7 @@ def help_for_parts() -> str:
 
 def argument_parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser("scripts/test", description=__doc__, epilog=help_for_parts(), formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--full", action="store_true", help="run what a release needs, except the steps that have passed for these sources")
+    parser.add_argument("--full", action="store_true", help="run what a release needs on the current commit, except the steps whose results still count")
     parser.add_argument("--status", action="store_true", help="list what --full would run, and exit with 1 if anything is missing")
     parser.add_argument("--save", action="store_true", help=f"write the results of --full to {SAVED_RESULTS}, so that another checkout can continue")
     parser.add_argument("--sanitize", action="store_true", help="test the build with the address and undefined behaviour sanitizers")
@@ -72,6 +73,9 @@ def main() -> int:
     options = Options("asan" if sanitizes else "dev", is_full)
     if unknown := [name for name in names if name != "ci" and name.partition("/")[0] not in PARTS]:
         parser.error(f"{unknown[0]} is not a part. scripts/test --help lists them")
+
+    if arguments.full and not only_reports and has_uncommitted_changes(pathlib.Path.cwd()):
+        parser.error("--full tests a commit, but there are uncommitted changes. Commit or remove them")
 
     session = Session()
     can_install = not arguments.no_install and not only_reports

@@ -48,7 +48,7 @@ def source(_options: Options) -> list[Step]:
             Step("source/cache", "tests/scripts/compiler_cache", Load.WAITS, reads=files),
             Step("source/judges", "scripts/lib/pytest tests/servers/{lab,chaos} --deselect=chaos/test_seeds.py::test_seed", Load.WAITS,
                  (PYTEST,), (*HOST_FILES, "tests/servers/chaos/*")),
-            Step("source/layers", "scripts/check-layers && scripts/check-layers --self-test", Load.WAITS, reads=EVERYTHING)]
+            Step("source/layers", "scripts/check-layers && scripts/check-layers --self-test", Load.WAITS, reads=EVERYTHING, is_lint=True)]
 
 
 def unit(options: Options) -> list[Step]:
@@ -120,7 +120,7 @@ def demo(options: Options) -> list[Step]:
 def lint(options: Options) -> list[Step]:
     """scripts/lint for the changes since the branch point from main, or since the last release"""
     command = "scripts/lint --quick" if options.is_full else "scripts/lint --branch"  # The part tidy has the rest.
-    return [Step("lint", command, Load.COMPILES, (needs.LINTERS,), EVERYTHING)]
+    return [Step("lint", command, Load.COMPILES, (needs.LINTERS,), EVERYTHING, is_lint=True)]
 
 
 # ---------------------------------------------------------------- parts that compile
@@ -138,7 +138,7 @@ def sweeps(_options: Options) -> list[Step]:
 
 def tidy(_options: Options) -> list[Step]:
     """clang-tidy for all sources of the product, and for the tests that have changed since the last release"""
-    return [Step("tidy", "scripts/lint --product", Load.COMPILES, (needs.LINTERS,), ("*.[ch]pp", "scripts/lint", "scripts/lib/tidy"))]
+    return [Step("tidy", "scripts/lint --product", Load.COMPILES, (needs.LINTERS,), ("*.[ch]pp", "scripts/lint", "scripts/lib/tidy"), is_lint=True)]
 
 
 def tsan(_options: Options) -> list[Step]:

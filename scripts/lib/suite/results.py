@@ -35,6 +35,8 @@ class Result:
     skipped: int = 0
     reasons: tuple[str, ...] = ()  # why it has not passed
     inaccuracies: dict[str, list[int]] = dataclasses.field(default_factory=dict)  # {what: [found, of how many]}
+    sources: str = ""  # the hash of all files on which the step depends
+    commit: str = ""  # on which the step ran; empty with uncommitted changes, and in a source archive
 
     @property
     def has_harm(self) -> bool:
@@ -77,7 +79,7 @@ def read_json(path: pathlib.Path) -> Any:
 
 
 class Records:
-    """All results of each step, in a file that is named after the hash of its inputs.
+    """All results of each step, in a file that is named after the hash of its subjects (inputs.py).
 
     A step without such a file has the results that another checkout has saved for the same hash.
     """

@@ -1,6 +1,7 @@
 """One run of scripts/test, and the status of the results on record."""
 
 import contextlib
+import dataclasses
 import pathlib
 import re
 import signal
@@ -27,6 +28,10 @@ def duration(seconds: float) -> str:
 def counts(results: list[Result]) -> str:
     return ", ".join([f"{sum(one.passed for one in results)} passed", f"{sum(one.failed for one in results)} failed",
                       f"{sum(one.skipped for one in results)} skipped"])
+
+
+def commit_of(result: Result) -> str:
+    return result.commit or "uncommitted"
 
 
 def progress_of(process: Process) -> str:
@@ -64,7 +69,7 @@ class Session:
 
     def print_status(self, steps: list[Step]) -> bool:
         """Returns whether every step has passed for these sources."""
-        print(f"{'part':14}{'steps':>9}{'time':>8}{'processor':>11}")
+        print(f"{'part':14}{'steps':>9}{'time':>8}{'processor':>11}  commit")
         for part in dict.fromkeys(step.part for step in steps):
             self._print_status_of(part, [step for step in steps if step.part == part])
         self.print_accuracy(steps)
@@ -83,10 +88,17 @@ class Session:
             print(f"accuracy: {sum(found for found, _ in pairs)} of {sum(total for _, total in pairs)} {what}")
 
     def run_missing(self, steps: list[Step], can_install: bool, processors: int) -> None:
-        """Runs the steps that have not passed. Then it plays each failure of a lab with faults again, alone."""
+        """Runs the steps that have not passed, but none after a failed lint. Then it plays each failure of a lab with faults again, alone."""
         def missing(is_replay: bool) -> list[Step]:
             return [step for step in steps if not self.has_passed(step) and gate.needs_quiet_machine(step, self._recorded(step)) == is_replay]
 
+        lints = [step for step in steps if step.is_lint]
+        self.run([step for step in lints if not self.has_passed(step)], can_install, processors)
+        if self._is_interrupted:
+            return
+        if not all(map(self.has_passed, lints)):
+            self._print("The other steps were not started, because a fix of the lint would repeat them.")
+            return
         self.run(missing(is_replay=False), can_install, processors)
         for step in missing(is_replay=True):
             if not self._is_interrupted:
@@ -94,7 +106,7 @@ class Session:
 
     def save(self, steps: list[Step]) -> None:
         """Writes the results for these sources to a file that can be committed."""
-        self._records.save({step.name: self._sources.hash_for(step) for step in steps})
+        self._records.save({step.name: self._sources.subject_hash_for(step) for step in steps})
 
     def run(self, steps: list[Step], can_install: bool, processors: int) -> None:
         """Runs the steps, and the builds and installations that they need."""
@@ -126,7 +138,8 @@ class Session:
         return not any(result.failed for result in counted)
 
     def _recorded(self, step: Step) -> list[Result]:
-        return self._records.of(self._sources.hash_for(step))
+        recorded = self._records.of(self._sources.subject_hash_for(step))
+        return gate.results_that_count(step, recorded, self._sources.hash_for(step))
 
     def _note(self, job: Job, result: Result, log: pathlib.Path) -> None:
         if isinstance(job, Step):
@@ -143,7 +156,7 @@ class Session:
         """Returns the result that counts. After a change of the inputs, it is unknown which of them the step has tested."""
         inputs, now = self._sources.hash_for(step), Sources(pathlib.Path.cwd())
         if now.hash_for(step) == inputs and now.times_for(step) == self._sources.times_for(step):
-            self._records.add(inputs, result)
+            self._records.add(self._sources.subject_hash_for(step), dataclasses.replace(result, sources=inputs, commit=self._sources.commit))
         elif result.verdict is Verdict.PASSED:
             return not_run("its files changed during the run, so its result is not recorded")
         return result
@@ -157,8 +170,11 @@ class Session:
         last = [results[-1] for results in recorded.values() if results]
         passed = sum(map(self.has_passed, steps))
         seconds, processor_seconds = sum(one.seconds for one in last), sum(one.processor_seconds for one in last)
-        print(f"{part:14}{f'{passed} of {len(steps)}':>9}{duration(seconds):>8}{duration(processor_seconds):>11}")
+        commits = list(dict.fromkeys(map(commit_of, last)))
+        print(f"{part:14}{f'{passed} of {len(steps)}':>9}{duration(seconds):>8}{duration(processor_seconds):>11}  {', '.join(commits)}".rstrip())
         for step, results in recorded.items():
+            if results and len(commits) > 1 and results[-1].commit != self._sources.commit:
+                print(f"    ran on   {commit_of(results[-1])}: {step.name}")
             failures = [result for result in results if result.verdict is Verdict.FAILED]
             if not results:
                 if last:  # Otherwise the whole part is missing, and its line says so.
