@@ -14,7 +14,7 @@ using Transaction = Libpq::Transaction;
 void write_row(patroni::Pool<Libpq>& pool, int n) {
     try {
         const std::string server = pool.transaction([n](Transaction& transaction) {
-            transaction.execute("insert into written values ($1)", {std::to_string(n).c_str()});
+            transaction.execute("insert into written values ($1)", {n});
             return transaction.server();
         });
         std::cout << n << ' ' << server << std::endl;

@@ -4,6 +4,7 @@
 /// The driver of a Pool for libpq. Link your program with libpq.
 
 #include <patroni/drivers/libpq_detail.hpp>
+#include <patroni/drivers/libpq_parameters.hpp>
 #include <patroni/pool.hpp>
 
 #include <exception>
@@ -17,7 +18,7 @@ namespace [[gnu::visibility("default")]] patroni {
 ///
 ///     patroni::Pool pool{monitor, patroni::Libpq{"dbname=app user=app"}};
 ///     pool.transaction([](patroni::Libpq::Transaction& transaction) {
-///         transaction.execute("insert into orders values ($1)", {"7"});
+///         transaction.execute("insert into orders values ($1, $2)", {7, "figs"});
 ///     });
 ///
 /// Its exception is LibpqError.
@@ -47,13 +48,24 @@ struct Libpq {
             libpq_detail::check_not_ended(connection_);
             return libpq_detail::checked(connection_, PQexec(connection_, statement.c_str()));
         }
-        /// Runs one statement with text for `$1`, `$2` and so on. nullptr is NULL.
-        Rows execute(const std::string& statement, const std::vector<const char*>& parameters) {
+        /// Runs one statement with values for `$1`, `$2` and so on; see LibpqParameter. Throws
+        /// LibpqError (22021) for a string with a zero byte, which no text of PostgreSQL can hold.
+        Rows execute(const std::string& statement, const LibpqParameters& parameters) {
             libpq_detail::check_not_ended(connection_);
-            const int count = static_cast<int>(parameters.size());
+            std::vector<const char*> texts;
+            for (const LibpqParameter& parameter : parameters.values()) {
+                const std::optional<std::string>& text = parameter.text();
+                if (text && text->find('\0') != std::string::npos) {  // libpq would cut it there.
+                    throw LibpqError("parameter $" + std::to_string(texts.size() + 1) +
+                                         " contains a zero byte. Send binary data as bytea in hex",
+                                     "22021");
+                }
+                texts.push_back(text ? text->c_str() : nullptr);
+            }
+            const int count = static_cast<int>(texts.size());
             return libpq_detail::checked(
                 connection_, PQexecParams(connection_, statement.c_str(), count, nullptr,
-                                          parameters.data(), nullptr, nullptr, 0));
+                                          texts.data(), nullptr, nullptr, 0));
         }
         /// The pool calls this. Do not call it yourself.
         void commit() {

@@ -91,6 +91,12 @@ class Drivers(PoolTestCase):
                 self.assert_has(tour("transaction", statement), result="driver", runs=1, idle=3, withdrawn=0)
         self.each(INSTALLED + COPIED, check)
 
+    def test_typed_parameters(self):
+        tour = self.tour("libpq")
+        self.assert_has(tour("parameters", "it's"), result="ok", row="(2,it's,t,0.25,-Infinity,,)")
+        # The tour sends a zero byte for each 0.
+        self.assert_has(tour("parameters", "cut0here"), result="driver", sqlstate="22021", runs=0, withdrawn=0)
+
     def test_a_read_only_transaction(self):
         def check(tour, idle):
             tour("fill")

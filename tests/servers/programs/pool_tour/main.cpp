@@ -8,6 +8,7 @@
 #include <atomic>
 #include <chrono>
 #include <iostream>
+#include <limits>
 #include <sstream>
 #include <string>
 #include <syncstream>
@@ -50,6 +51,15 @@ template <class Transaction>
     requires requires(Transaction& transaction) { transaction.execute(""); }
 void execute(Transaction& transaction, const std::string& statement) {
     transaction.execute(statement);
+}
+
+std::string row_of_parameters(patroni::Libpq::Transaction& transaction, const std::string& text) {
+    const std::size_t account = 2;
+    const auto rows = transaction.execute(
+        "select row($1::int, $2::text, $3::bool, $4::numeric, $5::float8, $6::int, $7::text)",
+        {account, text, true, 0.25, -std::numeric_limits<double>::infinity(), std::nullopt,
+         nullptr});
+    return PQgetvalue(rows.get(), 0, 0);
 }
 
 std::string text_of(const std::optional<patroni::Lsn>& lsn) {
@@ -118,6 +128,14 @@ private:
             execute(*writes_.acquire(call), rest_of(words));
         } else if (command == "transaction") {
             writes_.transaction(work(rest_of(words)), call);
+        } else if (command == "parameters") {
+            if constexpr (std::is_same_v<Driver, patroni::Libpq>) {
+                std::string text = rest_of(words);
+                std::ranges::replace(text, '0', '\0');
+                const std::string row = writes_.transaction(
+                    [&](auto& transaction) { return row_of_parameters(transaction, text); });
+                std::cout << "row=" << row << '\t';
+            }
         } else if (command == "ignore") {
             writes_.transaction([&](auto& transaction) {
                 try {
