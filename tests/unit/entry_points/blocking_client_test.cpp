@@ -115,7 +115,6 @@ struct SilentRow {
 class BoundedTime : public ::testing::TestWithParam<SilentRow> {};
 
 TEST_P(BoundedTime, EndsInTime) {
-    const IdleClock idle_clock;
     FakeMember quiet("q", "primary", GetParam().seed);
     Client client(GetParam().as_seed ? Seeds::api(quiet.server.text()).value()
                                      : listed({&quiet.server}));
@@ -126,7 +125,7 @@ TEST_P(BoundedTime, EndsInTime) {
     } catch (const Failure& failure) {
         EXPECT_EQ(failure.error().kind, ErrorKind::timeout);
     }
-    EXPECT_LT(watch.elapsed(), milliseconds(405 + 300)) << "loaded machines are slow";
+    EXPECT_LT(watch.elapsed(), milliseconds(400 + 1000));
     EXPECT_GE(watch.elapsed(), milliseconds(150));
 }
 

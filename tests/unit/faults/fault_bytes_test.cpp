@@ -167,25 +167,24 @@ TEST_P(FaultBytes, EveryCallOfAMember) {
             continue;
         }
         SCOPED_TRACE(call.name);
-        for (TimedCell timed; timed.needs_run();) {
-            Member member(url, options);
-            relay.cut({});
-            // Opens what a process opens only once, and caches the version.
-            member.call(GetStatus{});
-            ASSERT_FALSE(call.run(member, {}).failure);
-            const Relayed good = relay.relayed();
-            const std::size_t descriptors = open_descriptors();
-            const std::size_t before = server.requests();
-            relay.cut(cut_of(row, good, call.has_body()));
-            const IdleClock watch;
-            const CallEnd end = call.run(member, {.timeout = time_for(row.expected)});
-            timed.expect_within(watch.elapsed(), time_for(row.expected));
-            relay.relayed();
-            EXPECT_LE(server.requests() - before, 1U);
-            EXPECT_TRUE(server.all_connections_ended());
-            EXPECT_EQ(open_descriptors(), descriptors);
-            expect_end(end, call.is_write, row.expected);
-        }
+        count_cell();
+        Member member(url, options);
+        relay.cut({});
+        // Opens what a process opens only once, and caches the version.
+        member.call(GetStatus{});
+        ASSERT_FALSE(call.run(member, {}).failure);
+        const Relayed good = relay.relayed();
+        const std::size_t descriptors = open_descriptors();
+        const std::size_t before = server.requests();
+        relay.cut(cut_of(row, good, call.has_body()));
+        const auto start = std::chrono::steady_clock::now();
+        const CallEnd end = call.run(member, {.timeout = time_for(row.expected)});
+        expect_no_hang(start, time_for(row.expected));
+        relay.relayed();
+        EXPECT_LE(server.requests() - before, 1U);
+        EXPECT_TRUE(server.all_connections_ended());
+        EXPECT_EQ(open_descriptors(), descriptors);
+        expect_end(end, call.is_write, row.expected);
     }
 }
 
@@ -198,35 +197,34 @@ TEST_P(FaultBytes, EverySource) {
     FaultLab lab;
     for (const Kind kind : {Kind::api, Kind::etcd2, Kind::etcd3, Kind::registrator}) {
         SCOPED_TRACE(to_string(kind));
-        for (TimedCell timed; timed.needs_run();) {
-            lab.heal();
-            Seeds seeds = lab.seeds(kind);
-            ByteRelay relay(seeds.endpoints.at(0).address);
-            lab.sim.tls_etcd(SimulatedTls::valid);
-            lab.sim.tls(FaultLab::member(kind, "pg1"), SimulatedTls::valid);
-            seeds.endpoints = {Origin{.tls = true, .address = relay.address()}};
-            seeds.tls = trusting(lab.sim.ca_certificate());
-            ClientOptions options;
-            options.member_tls = seeds.tls;
-            // A seed gets two requests. The fault hits the first, which has a full handshake.
-            if (kind == Kind::api) {
-                Member(seeds.endpoints.at(0), {.tls = seeds.tls}).call(GetStatus{});
-            } else {
-                Client(seeds, options).discover();
-            }
-            const Relayed good = relay.relayed();
-            const std::size_t descriptors = open_descriptors();
-            relay.cut(cut_of(row, good, true));
-            const IdleClock watch;
-            const auto error =
-                thrown_by([&] { Client(seeds, options).discover(time_for(row.expected)); });
-            timed.expect_within(watch.elapsed(), time_for(row.expected));
-            relay.relayed();
-            EXPECT_TRUE(lab.all_connections_ended());
-            EXPECT_EQ(open_descriptors(), descriptors);
-            ASSERT_TRUE(error);
-            expect_error(*error, row.expected);
+        count_cell();
+        lab.heal();
+        Seeds seeds = lab.seeds(kind);
+        ByteRelay relay(seeds.endpoints.at(0).address);
+        lab.sim.tls_etcd(SimulatedTls::valid);
+        lab.sim.tls(FaultLab::member(kind, "pg1"), SimulatedTls::valid);
+        seeds.endpoints = {Origin{.tls = true, .address = relay.address()}};
+        seeds.tls = trusting(lab.sim.ca_certificate());
+        ClientOptions options;
+        options.member_tls = seeds.tls;
+        // A seed gets two requests. The fault hits the first, which has a full handshake.
+        if (kind == Kind::api) {
+            Member(seeds.endpoints.at(0), {.tls = seeds.tls}).call(GetStatus{});
+        } else {
+            Client(seeds, options).discover();
         }
+        const Relayed good = relay.relayed();
+        const std::size_t descriptors = open_descriptors();
+        relay.cut(cut_of(row, good, true));
+        const auto start = std::chrono::steady_clock::now();
+        const auto error =
+            thrown_by([&] { Client(seeds, options).discover(time_for(row.expected)); });
+        expect_no_hang(start, time_for(row.expected));
+        relay.relayed();
+        EXPECT_TRUE(lab.all_connections_ended());
+        EXPECT_EQ(open_descriptors(), descriptors);
+        ASSERT_TRUE(error);
+        expect_error(*error, row.expected);
     }
 }
 

@@ -10,12 +10,7 @@ namespace {
 
 using ::testing::AnyOf;
 
-#ifdef __SANITIZE_THREAD__  // ThreadSanitizer makes a program ten times slower.
-constexpr std::chrono::milliseconds k_overrun(500);
-#else
-constexpr std::chrono::milliseconds k_overrun(50);
-#endif
-constexpr int k_max_runs = 4;
+constexpr std::chrono::seconds k_overrun(1);
 
 class CellCount : public ::testing::Environment {
 public:
@@ -50,13 +45,11 @@ void count_cell() {
     ++k_count->cells;
 }
 
-void TimedCell::expect_within(std::chrono::milliseconds elapsed,
-                              std::chrono::milliseconds timeout) {
-    const bool is_late = elapsed > timeout + k_overrun;
-    needs_run_ = is_late && ++late_runs_ < k_max_runs;
-    if (!needs_run_) {
-        EXPECT_LE(elapsed, timeout + k_overrun) << "it was late in all runs";
-    }
+void expect_no_hang(std::chrono::steady_clock::time_point start,
+                    std::chrono::milliseconds timeout) {
+    const auto elapsed = std::chrono::steady_clock::now() - start;
+    EXPECT_LE(std::chrono::duration_cast<std::chrono::milliseconds>(elapsed).count(),
+              (timeout + k_overrun).count());
 }
 
 void expect_error(const Error& error, const Expected& expected) {

@@ -5,7 +5,6 @@
 
 #include <chrono>
 #include <optional>
-#include <utility>
 
 namespace patroni::testing {
 
@@ -52,18 +51,7 @@ void expect_end(const CallEnd& end, bool is_write, const Expected& expected);
 /// Adds a cell to the total, which is printed when the program ends.
 void count_cell();
 
-/// Counts a cell, and repeats it while it ends late. A pause of the whole machine delays one run. A
-/// call that ignores its timeout is late in every run, which fails the test.
-class TimedCell {
-public:
-    TimedCell() { count_cell(); }
-
-    bool needs_run() { return std::exchange(needs_run_, false); }
-    void expect_within(std::chrono::milliseconds elapsed, std::chrono::milliseconds timeout);
-
-private:
-    bool needs_run_ = true;
-    int late_runs_ = 0;
-};
+/// Fails if a call that began at `start` has ended more than a second after its timeout.
+void expect_no_hang(std::chrono::steady_clock::time_point start, std::chrono::milliseconds timeout);
 
 }  // namespace patroni::testing

@@ -31,17 +31,17 @@ protected:
         SCOPED_TRACE(path);
         const milliseconds total = time_for(expected);
         std::optional<Error> error;
-        for (TimedCell timed; timed.needs_run();) {
-            const std::size_t descriptors = open_descriptors();
-            {
-                Client client(seeds);
-                const IdleClock watch;
-                error = read(client, total);
-                timed.expect_within(watch.elapsed(), total);
-            }
-            EXPECT_TRUE(lab_->all_connections_ended());
-            EXPECT_EQ(open_descriptors(), descriptors);
+        count_cell();
+        const std::size_t descriptors = open_descriptors();
+        {
+            Client client(seeds);
+            const IdleClock idle_clock;
+            const auto start = std::chrono::steady_clock::now();
+            error = read(client, total);
+            expect_no_hang(start, total);
         }
+        EXPECT_TRUE(lab_->all_connections_ended());
+        EXPECT_EQ(open_descriptors(), descriptors);
         lab_->heal();
         ASSERT_EQ(error.has_value(), expected.kind.has_value())
             << (error ? to_line(*error) : "no error");

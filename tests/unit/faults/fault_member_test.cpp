@@ -99,25 +99,24 @@ protected:
     void run_cell(const MemberCall& call, const Expected& expected,
                   const std::function<CallEnd(Member&, CallOptions)>& run, std::size_t requests) {
         SCOPED_TRACE(call.name);
-        for (TimedCell timed; timed.needs_run();) {
-            const std::size_t descriptors = open_descriptors();
-            CallEnd end;
-            {
-                Member member(server_.address().text());
-                server_.fault(std::nullopt);
-                member.call(GetStatus{});  // Caches the version, which some writes need.
-                server_.fault(GetParam().fault(call));
-                const std::size_t before = server_.requests();
-                const IdleClock watch;
-                end = run(member, {.timeout = time_for(expected)});
-                timed.expect_within(watch.elapsed(), time_for(expected));
-                EXPECT_EQ(server_.requests() - before, requests);
-                server_.fault(std::nullopt);
-            }
-            EXPECT_TRUE(server_.all_connections_ended());
-            EXPECT_EQ(open_descriptors(), descriptors);
-            expect_end(end, call.is_write, expected);
+        count_cell();
+        const std::size_t descriptors = open_descriptors();
+        CallEnd end;
+        {
+            Member member(server_.address().text());
+            server_.fault(std::nullopt);
+            member.call(GetStatus{});  // Caches the version, which some writes need.
+            server_.fault(GetParam().fault(call));
+            const std::size_t before = server_.requests();
+            const auto start = std::chrono::steady_clock::now();
+            end = run(member, {.timeout = time_for(expected)});
+            expect_no_hang(start, time_for(expected));
+            EXPECT_EQ(server_.requests() - before, requests);
+            server_.fault(std::nullopt);
         }
+        EXPECT_TRUE(server_.all_connections_ended());
+        EXPECT_EQ(open_descriptors(), descriptors);
+        expect_end(end, call.is_write, expected);
     }
 
     IdleClock idle_clock_;
@@ -174,22 +173,21 @@ TEST(FaultDns, ANameServerThatNeverAnswersEndsEveryCallUnsent) {
     const Expected expected = times_out(k_not_sent);
     for (const MemberCall& call : member_calls()) {
         SCOPED_TRACE(call.name);
-        for (TimedCell timed; timed.needs_run();) {
-            boost::asio::io_context context;
-            transport::HttpClient::Options options;
-            options.resolver = std::make_shared<transport::SystemResolver>(context, names.lookup());
-            transport::HttpClient http(context, options);
-            rest::MemberCaller caller(
-                http, {.origin = {.tls = false, .address = {"pg1.silent.invalid", 8008}}});
-            std::optional<CallEnd> end;
-            const IdleClock watch;
-            call.start_below(caller, std::chrono::steady_clock::now() + time_for(expected),
-                             [&](CallEnd ended) { end = std::move(ended); });
-            context.run();
-            timed.expect_within(watch.elapsed(), time_for(expected));
-            ASSERT_TRUE(end);
-            expect_end(*end, call.is_write, expected);
-        }
+        count_cell();
+        boost::asio::io_context context;
+        transport::HttpClient::Options options;
+        options.resolver = std::make_shared<transport::SystemResolver>(context, names.lookup());
+        transport::HttpClient http(context, options);
+        rest::MemberCaller caller(
+            http, {.origin = {.tls = false, .address = {"pg1.silent.invalid", 8008}}});
+        std::optional<CallEnd> end;
+        const auto start = std::chrono::steady_clock::now();
+        call.start_below(caller, std::chrono::steady_clock::now() + time_for(expected),
+                         [&](CallEnd ended) { end = std::move(ended); });
+        context.run();
+        expect_no_hang(start, time_for(expected));
+        ASSERT_TRUE(end);
+        expect_end(*end, call.is_write, expected);
     }
 }
 
@@ -262,21 +260,21 @@ TEST(FaultRequest, AServerThatDoesNotReadALargeOneLeavesItUnknown) {
     deaf.set_option(tcp::acceptor::receive_buffer_size(4096));
     const Expected expected = times_out(k_perhaps);
     for (const bool replace : {false, true}) {
-        for (TimedCell timed; timed.needs_run();) {
-            const std::size_t descriptors = open_descriptors();
-            Outcome outcome;
-            {
-                Member member("127.0.0.1:" + std::to_string(deaf.local_endpoint().port()));
-                Value config = large_config(1);
-                const CallOptions options{.timeout = milliseconds(1000)};
-                const IdleClock watch;
-                outcome = replace ? member.call(PutConfig{std::move(config)}, options).data
-                                  : member.call(PatchConfig{std::move(config)}, options).data;
-                timed.expect_within(watch.elapsed(), options.timeout);
-            }
-            EXPECT_EQ(open_descriptors(), descriptors);
-            expect_end({std::nullopt, outcome}, true, expected);
+        count_cell();
+        const std::size_t descriptors = open_descriptors();
+        Outcome outcome;
+        {
+            Member member("127.0.0.1:" + std::to_string(deaf.local_endpoint().port()));
+            Value config = large_config(1);
+            const CallOptions options{.timeout = milliseconds(1000)};
+            const IdleClock idle_clock;
+            const auto start = std::chrono::steady_clock::now();
+            outcome = replace ? member.call(PutConfig{std::move(config)}, options).data
+                              : member.call(PatchConfig{std::move(config)}, options).data;
+            expect_no_hang(start, options.timeout);
         }
+        EXPECT_EQ(open_descriptors(), descriptors);
+        expect_end({std::nullopt, outcome}, true, expected);
     }
 }
 

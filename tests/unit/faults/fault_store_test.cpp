@@ -53,19 +53,19 @@ std::vector<Question> questions() {
 void ask_in_a_cell(const Question& question, const Seeds& seeds, const Expected& expected,
                    const std::function<bool()>& all_connections_ended) {
     SCOPED_TRACE(question.name);
-    for (TimedCell timed; timed.needs_run();) {
-        const std::size_t descriptors = open_descriptors();
-        const milliseconds total = time_for(expected);
-        const IdleClock watch;
-        const auto error = thrown_by([&] { question.ask(seeds, total); });
-        timed.expect_within(watch.elapsed(), total);
-        EXPECT_TRUE(all_connections_ended());
-        EXPECT_EQ(open_descriptors(), descriptors);
-        ASSERT_EQ(error.has_value(), expected.kind.has_value())
-            << (error ? to_line(*error) : "no error");
-        if (error) {
-            expect_error(*error, expected);
-        }
+    count_cell();
+    const std::size_t descriptors = open_descriptors();
+    const milliseconds total = time_for(expected);
+    const IdleClock idle_clock;
+    const auto start = std::chrono::steady_clock::now();
+    const auto error = thrown_by([&] { question.ask(seeds, total); });
+    expect_no_hang(start, total);
+    EXPECT_TRUE(all_connections_ended());
+    EXPECT_EQ(open_descriptors(), descriptors);
+    ASSERT_EQ(error.has_value(), expected.kind.has_value())
+        << (error ? to_line(*error) : "no error");
+    if (error) {
+        expect_error(*error, expected);
     }
 }
 

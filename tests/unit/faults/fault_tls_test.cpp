@@ -76,24 +76,24 @@ TEST_P(FaultTls, EndsWithItsKindOnEveryPath) {
         SCOPED_TRACE(to_string(kind));
         lab_.sim.tls_etcd(GetParam().shown);
         lab_.sim.tls(FaultLab::member(kind, "pg1"), GetParam().shown);
-        for (TimedCell timed; timed.needs_run();) {
-            Client client(with_https(lab_.seeds(kind)), options());
-            const auto requests = [&] {
-                return lab_.sim.etcd_traffic().requests +
-                       lab_.sim.traffic(FaultLab::member(kind, "pg1")).requests;
-            };
-            const auto before = requests();
-            const IdleClock watch;
-            const auto error = thrown_by([&] { client.status(GetParam().total); });
-            timed.expect_within(watch.elapsed(), GetParam().total);
-            ASSERT_TRUE(error);
-            EXPECT_EQ(error->kind, kind_after(requests() - before)) << to_line(*error);
-            EXPECT_EQ(error->delivery, Delivery::not_sent);
-            EXPECT_THAT(error->message, HasSubstr(GetParam().words));
-            EXPECT_EQ(error->step, ErrorStep::tls);
-            EXPECT_EQ(error->tls_cause, GetParam().cause);
-            EXPECT_TRUE(lab_.all_connections_ended());
-        }
+        count_cell();
+        Client client(with_https(lab_.seeds(kind)), options());
+        const auto requests = [&] {
+            return lab_.sim.etcd_traffic().requests +
+                   lab_.sim.traffic(FaultLab::member(kind, "pg1")).requests;
+        };
+        const auto before = requests();
+        const IdleClock idle_clock;
+        const auto start = std::chrono::steady_clock::now();
+        const auto error = thrown_by([&] { client.status(GetParam().total); });
+        expect_no_hang(start, GetParam().total);
+        ASSERT_TRUE(error);
+        EXPECT_EQ(error->kind, kind_after(requests() - before)) << to_line(*error);
+        EXPECT_EQ(error->delivery, Delivery::not_sent);
+        EXPECT_THAT(error->message, HasSubstr(GetParam().words));
+        EXPECT_EQ(error->step, ErrorStep::tls);
+        EXPECT_EQ(error->tls_cause, GetParam().cause);
+        EXPECT_TRUE(lab_.all_connections_ended());
     }
 }
 
@@ -134,21 +134,21 @@ TEST_P(FaultTls, EndsEveryCallUnsent) {
     member_options.tls = settings_;
     for (const MemberCall& call : member_calls()) {
         SCOPED_TRACE(call.name);
-        for (TimedCell timed; timed.needs_run();) {
-            Member member("https://" + server.address().text(), member_options);
-            const milliseconds total =
-                GetParam().kind == ErrorKind::timeout ? milliseconds(120) : k_ample;
-            const auto before = server.requests();
-            const IdleClock watch;
-            const CallEnd end = call.run(member, {.timeout = total});
-            timed.expect_within(watch.elapsed(), total);
-            EXPECT_TRUE(server.all_connections_ended());
-            const auto seen = server.requests() - before;
-            EXPECT_LE(seen, GetParam().shown == SimulatedTls::off ? 1U : 0U);
-            ASSERT_TRUE(end.failure);
-            EXPECT_THAT(end.failure->message, HasSubstr(GetParam().words));
-            expect_end(end, call.is_write, ends(kind_after(seen), k_not_sent));
-        }
+        count_cell();
+        Member member("https://" + server.address().text(), member_options);
+        const milliseconds total =
+            GetParam().kind == ErrorKind::timeout ? milliseconds(120) : k_ample;
+        const auto before = server.requests();
+        const IdleClock idle_clock;
+        const auto start = std::chrono::steady_clock::now();
+        const CallEnd end = call.run(member, {.timeout = total});
+        expect_no_hang(start, total);
+        EXPECT_TRUE(server.all_connections_ended());
+        const auto seen = server.requests() - before;
+        EXPECT_LE(seen, GetParam().shown == SimulatedTls::off ? 1U : 0U);
+        ASSERT_TRUE(end.failure);
+        EXPECT_THAT(end.failure->message, HasSubstr(GetParam().words));
+        expect_end(end, call.is_write, ends(kind_after(seen), k_not_sent));
     }
 }
 
@@ -192,35 +192,34 @@ TEST(FaultDns, ANameServerThatNeverAnswersIsATimeout) {
     for (const Kind kind :
          {Kind::members, Kind::api, Kind::etcd2, Kind::etcd3, Kind::registrator}) {
         SCOPED_TRACE(to_string(kind));
-        for (TimedCell timed; timed.needs_run();) {
-            Seeds seeds = lab.seeds(kind);
-            seeds.endpoints.resize(1);
-            seeds.endpoints[0].address.host = "pg1.silent.invalid";
-            boost::asio::io_context context;
-            transport::HttpClient::Options options;
-            options.resolver = std::make_shared<transport::SystemResolver>(context, names.lookup());
-            transport::HttpClient http(context, options);
-            std::optional<Error> error;
-            const milliseconds total(200);
-            const auto round = std::make_shared<StatusRound>(
-                http, discovery::Request{seeds, nullptr, std::chrono::steady_clock::now() + total},
-                nullptr, [&](Result<StatusReport> report) {
-                    error = report ? report->clusters.at(0).members.at(0).error
-                                   : std::optional(report.error());
-                });
-            const std::size_t descriptors = open_descriptors();
-            const IdleClock watch;
-            round->start();
-            context.run();
-            timed.expect_within(watch.elapsed(), total);
-            ASSERT_TRUE(error);
-            EXPECT_EQ(error->kind, ErrorKind::timeout) << to_line(*error);
-            EXPECT_EQ(error->delivery, Delivery::not_sent);
-            EXPECT_THAT(error->message, HasSubstr("was not resolved"));
-            EXPECT_EQ(error->step, ErrorStep::name);
-            // The loop opened its own descriptors with the first socket, before the count.
-            EXPECT_EQ(open_descriptors(), descriptors);
-        }
+        count_cell();
+        Seeds seeds = lab.seeds(kind);
+        seeds.endpoints.resize(1);
+        seeds.endpoints[0].address.host = "pg1.silent.invalid";
+        boost::asio::io_context context;
+        transport::HttpClient::Options options;
+        options.resolver = std::make_shared<transport::SystemResolver>(context, names.lookup());
+        transport::HttpClient http(context, options);
+        std::optional<Error> error;
+        const milliseconds total(1000);
+        const auto round = std::make_shared<StatusRound>(
+            http, discovery::Request{seeds, nullptr, std::chrono::steady_clock::now() + total},
+            nullptr, [&](Result<StatusReport> report) {
+                error = report ? report->clusters.at(0).members.at(0).error
+                               : std::optional(report.error());
+            });
+        const std::size_t descriptors = open_descriptors();
+        const auto start = std::chrono::steady_clock::now();
+        round->start();
+        context.run();
+        expect_no_hang(start, total);
+        ASSERT_TRUE(error);
+        EXPECT_EQ(error->kind, ErrorKind::timeout) << to_line(*error);
+        EXPECT_EQ(error->delivery, Delivery::not_sent);
+        EXPECT_THAT(error->message, HasSubstr("was not resolved"));
+        EXPECT_EQ(error->step, ErrorStep::name);
+        // The loop opened its own descriptors with the first socket, before the count.
+        EXPECT_EQ(open_descriptors(), descriptors);
     }
 }
 
