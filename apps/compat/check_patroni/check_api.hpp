@@ -1,5 +1,7 @@
 #pragma once
 
+#include "topology/cluster_request.hpp"
+
 #include <patroni/member.hpp>
 #include <patroni/value.hpp>
 
@@ -34,16 +36,25 @@ public:
     /// The document at a path (`cluster`, `replica?lag=1MB`); null if it is not JSON. Throws
     /// BadStatus and NoAnswer.
     patroni::Value get(const std::string& path);
+    /// Like `get`, for a path that blocks a thread of Patroni while its DCS is down. The endpoints
+    /// get `GET /patroni` first, and topology/cluster_request chooses among them.
+    patroni::Value get_from_dcs(const std::string& path);
     /// True if Patroni reports a replica as `streaming` instead of `running` (since 3.0.4).
     bool has_detailed_states();
 
 private:
-    std::optional<patroni::Value> ask(const std::string& endpoint, const std::string& path,
-                                      std::chrono::milliseconds timeout);
+    using Reply = patroni::Reply<patroni::RawRequest::Data>;
+
+    std::chrono::milliseconds share_of_time(std::size_t shares) const;
+    patroni::Result<Reply> send(std::size_t endpoint, const std::string& path,
+                                std::chrono::milliseconds timeout) const;
+    patroni::Value document_of(std::size_t endpoint, const std::string& path, const Reply& reply);
+    patroni::topology::StatusResult get_status(std::size_t endpoint) const;
 
     std::vector<std::string> endpoints_;
     patroni::MemberOptions how_;
     std::chrono::steady_clock::time_point deadline_;
+    patroni::WallTime started_at_;
     std::optional<bool> has_detailed_states_;
 };
 

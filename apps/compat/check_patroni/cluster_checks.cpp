@@ -56,7 +56,7 @@ Report count_nodes(MemberApi& api, const Parsed& parsed) {
     Metric healthy{"healthy_members", 0, threshold(parsed, "healthy_warning"),
                    threshold(parsed, "healthy_critical")};
     std::map<std::string, int> counts;
-    const Value cluster = api.get("cluster");
+    const Value cluster = api.get_from_dcs("cluster");
     for (const Value& member : members_of(cluster)) {
         const std::string role = text_of(member, "role");
         const std::string state = text_of(member, "state");
@@ -93,7 +93,7 @@ Report find_leader(MemberApi& api, const Parsed&) {
     bool leads = false;
     bool leads_standbys = false;
     bool reads_archive = false;
-    const Value cluster = api.get("cluster");
+    const Value cluster = api.get_from_dcs("cluster");
     for (const Value& member : members_of(cluster)) {
         const std::string role = text_of(member, "role");
         const std::string state = text_of(member, "state");
@@ -145,7 +145,7 @@ Report count_replicas(MemberApi& api, const Parsed& parsed) {
     const auto max_lag = parsed.text("max_lag");
     const double limit = max_lag ? bytes_of(*max_lag) : std::numeric_limits<double>::infinity();
     std::vector<Metric> details;
-    const Value cluster = api.get("cluster");
+    const Value cluster = api.get_from_dcs("cluster");
     const auto& members = members_of(cluster);
     const auto leader = std::ranges::find_if(members, [](const Value& member) {
         return text_of(member, "role") == "leader" || text_of(member, "role") == "standby_leader";
@@ -210,7 +210,7 @@ std::string hash_of(const Value& config) {
 
 Report compare_config(MemberApi& api, const Parsed& parsed) {
     const Expectation expected(parsed, "config_hash", "hash");
-    const std::string hash = hash_of(api.get("config"));
+    const std::string hash = hash_of(api.get_from_dcs("config"));
     expected.save(hash);
     return {
         {{"is_configuration_changed", hash != expected.text() ? 1.0 : 0.0, {}, Threshold("@1:1")}},
@@ -228,7 +228,7 @@ constexpr std::array k_config_options{
 // ---------------------------------------------------------------- fields of GET /cluster
 
 Report find_pause(MemberApi& api, const Parsed&) {
-    const Value cluster = api.get("cluster");
+    const Value cluster = api.get_from_dcs("cluster");
     members_of(cluster);
     return {{{"is_in_maintenance",
               patroni::settings::is_set(cluster.find("pause")) ? 1.0 : 0.0,
@@ -237,7 +237,7 @@ Report find_pause(MemberApi& api, const Parsed&) {
 }
 
 Report find_scheduled_actions(MemberApi& api, const Parsed&) {
-    const Value cluster = api.get("cluster");
+    const Value cluster = api.get_from_dcs("cluster");
     const double switchovers = cluster.find("scheduled_switchover") != nullptr ? 1 : 0;
     const auto restarts = std::ranges::count_if(members_of(cluster), [](const Value& member) {
         return member.find("scheduled_restart") != nullptr;

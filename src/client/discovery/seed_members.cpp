@@ -2,9 +2,15 @@
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "codec/member_decoder.hpp"
 #include "discovery/discover.hpp"
 #include "rest/member_api.hpp"
+#include "topology/cluster_request.hpp"
 #include "topology/dcs_contact.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
 
 namespace patroni::discovery {
 namespace {
@@ -37,30 +43,36 @@ Discovery from_status(const Origin& seed, const MemberStatus& status) {
     return discovery;
 }
 
+/// First the seeds get `GET /patroni`, one after the other, until the leader is found. Then their
+/// results decide which of them get `GET /cluster`.
 class SeedQueries : public std::enable_shared_from_this<SeedQueries> {
 public:
     SeedQueries(transport::HttpClient& http, Request request,
                 Callback<void(Result<Discovery>)> done)
         : http_(http), request_(std::move(request)), done_(std::move(done)) {}
 
-    void query_next() {
+    void get_next_status() {
         // A dead seed must not use up the time of the others.
-        const auto now = steady_now();
-        const auto left = request_.seeds.endpoints.size() - index_;
-        const auto share =
-            (request_.deadline - now) / static_cast<std::chrono::steady_clock::rep>(left);
-        call_ = rest::get_status(
-            http_, access(index_, now + share * 2 / 3),
-            [self = shared_from_this(), end = now + share](const Result<MemberStatus>& status) {
-                self->on_status(status, end);
-            });
+        const std::size_t seed = results_.size();
+        const auto share = share_of_time(seeds().size() - seed);
+        call_ = rest::get_status(http_, access(seed, steady_now() + share * 2 / 3),
+                                 [self = shared_from_this()](const Result<MemberStatus>& status) {
+                                     self->on_status(status);
+                                 });
     }
 
     void cancel() { call_.cancel(); }
 
 private:
+    const std::vector<Origin>& seeds() const { return request_.seeds.endpoints; }
+
+    std::chrono::steady_clock::duration share_of_time(std::size_t shares) const {
+        return (request_.deadline - steady_now()) /
+               static_cast<std::chrono::steady_clock::rep>(shares);
+    }
+
     rest::MemberAccess access(std::size_t seed, transport::SteadyTime deadline) const {
-        return {.origin = request_.seeds.endpoints[seed],
+        return {.origin = seeds()[seed],
                 .tls = request_.member_tls,
                 .deadlines = {.total = deadline},
                 .budget = request_.member_budget,
@@ -68,109 +80,151 @@ private:
                 .is_polling = true};
     }
 
-    bool is_without_dcs(const MemberStatus& status) const {
-        const Value config = request_.roster->config_of(status.scope);
-        return topology::has_lost_dcs(status, config, wall_now(), request_.is_repeated);
+    std::optional<WallTime> silent_since(const Origin& seed) const {
+        const RosterState known = request_.roster->known();
+        const auto member = std::ranges::find(known.members, seed, &RosterEntry::api);
+        return member != known.members.end() ? member->memory.silent_since : std::nullopt;
     }
 
-    void on_status(const Result<MemberStatus>& status, transport::SteadyTime end_of_share) {
-        const Origin& seed = request_.seeds.endpoints[index_];
-        if (status && !topology::has_cluster_route(*status) && status->version) {
-            return finish(from_status(seed, *status));
+    /// The first seed that responds chooses the cluster. An address can have been reused.
+    bool is_of_other_cluster(const MemberStatus& status) const {
+        if (!first_responding_) {
+            return false;
         }
-        if (status && is_without_dcs(*status)) {
-            is_dcs_lost_ = true;
-            return on_failed(topology::cluster_not_requested(seed, *status, wall_now()));
-        }
-        if (status) {
-            return get_cluster(index_, request_.deadline);
-        }
-        const Error& error = status.error();
-        if (rest::is_unanswered(error) && !hung_seed_) {
-            hung_seed_ = index_;
-            hung_error_ = error;
-        }
-        if (error.http_status != 0 && error.delivery == Delivery::answered) {
-            return get_cluster(index_, end_of_share);  // A proxy may forward only this path.
-        }
-        on_failed(error);
+        const MemberStatus& first = *results_[*first_responding_].status;
+        return !codec::identity_mismatch(status, first.scope, "",
+                                         first.system_identifier.value_or(""))
+                    .empty();
     }
 
-    void get_cluster(std::size_t seed, transport::SteadyTime deadline) {
-        call_ = rest::get_cluster(
-            http_, access(seed, deadline),
-            [self = shared_from_this(), seed](Result<rest::ClusterResponse> response) {
-                self->on_cluster(self->request_.seeds.endpoints[seed], std::move(response));
-            });
+    void on_status(const Result<MemberStatus>& status) {
+        const std::size_t seed = results_.size();
+        if (!status) {
+            if (status.error().kind == ErrorKind::cancelled) {
+                return done_(status.error());
+            }
+            errors_.emplace(seed, status.error());
+            results_.push_back(
+                topology::status_result(status, started_at_, silent_since(seeds()[seed])));
+        } else if (is_of_other_cluster(*status)) {
+            results_.emplace_back();
+        } else if (status->version && !topology::has_cluster_route(*status)) {
+            if (!first_responding_) {
+                return finish(seed, from_status(seeds()[seed], *status));
+            }
+            results_.emplace_back();
+        } else {
+            results_.push_back({.status = *status});
+            first_responding_ = first_responding_.value_or(seed);
+            config_ = request_.roster->config_of(status->scope);
+            if (topology::is_leader_with_dcs(*status, config_, wall_now(), request_.is_repeated)) {
+                return get_next_cluster();
+            }
+        }
+        if (results_.size() < seeds().size()) {
+            return get_next_status();
+        }
+        get_next_cluster();
     }
 
-    void on_cluster(const Origin& seed, Result<rest::ClusterResponse> response) {
+    /// Returns nullopt if none of the seeds that were queried is left.
+    std::optional<std::size_t> next_recipient(const topology::Recipients& recipients) const {
+        for (const std::size_t seed : recipients.members) {
+            if (!asked_.contains(seed)) {
+                return seed;
+            }
+        }
+        const bool is_last_resort = results_.size() == seeds().size() && !has_short_deadline_;
+        if (is_last_resort && recipients.slow && !asked_.contains(*recipients.slow)) {
+            return recipients.slow;
+        }
+        return std::nullopt;
+    }
+
+    void get_next_cluster() {
+        const auto recipients =
+            topology::choose_recipients(results_, config_, wall_now(), request_.is_repeated);
+        if (const auto seed = next_recipient(recipients)) {
+            asked_.insert(*seed);
+            asked_at_ = steady_now();
+            call_ = rest::get_cluster(
+                http_, access(*seed, request_.deadline),
+                [self = shared_from_this(), seed = *seed](Result<rest::ClusterResponse> response) {
+                    self->on_cluster(seed, std::move(response));
+                });
+            return;
+        }
+        if (const auto seed = recipients.without_dcs) {
+            errors_.insert_or_assign(
+                *seed, topology::cluster_not_requested(seeds()[*seed], *results_[*seed].status,
+                                                       wall_now()));
+        }
+        if (results_.size() < seeds().size()) {
+            return get_next_status();
+        }
+        // Each seed that is no recipient has failed, or is withheld because of one that has.
+        fail(recipients.without_dcs.value_or(errors_.rbegin()->first));
+    }
+
+    void on_cluster(std::size_t seed, Result<rest::ClusterResponse> response) {
+        const Origin& origin = seeds()[seed];
         if (response && response->overview && response->overview->members.empty()) {
-            response = no_member_listed(seed);
-        }
-        const bool is_hung_seed = index_ == request_.seeds.endpoints.size();
-        if (is_hung_seed) {
-            std::erase_if(problems_, [&](const Problem& one) { return one.where == seed.text(); });
+            response = no_member_listed(origin);
         }
         if (response) {
-            return finish(response->overview
-                              ? members_of_overview(seed, std::move(*response->overview))
-                              : from_status(seed, *response->status));
+            return finish(seed, response->overview
+                                    ? members_of_overview(origin, std::move(*response->overview))
+                                    : from_status(origin, *response->status));
         }
-        // The same request would block a thread of each other seed too.
-        if (rest::is_unanswered(response.error())) {
-            return fail(std::move(response).error());
+        const Error& error = response.error();
+        const bool is_still_slow = results_[seed].slowness && error.kind == ErrorKind::timeout;
+        if (!is_still_slow) {
+            errors_.insert_or_assign(seed, error);
         }
-        if (is_hung_seed) {
-            return fail(response.error().kind == ErrorKind::timeout ? hung_error_
-                                                                    : response.error());
+        if (!topology::may_try_next_member(error, steady_now() - asked_at_)) {
+            return fail(seed);
         }
-        on_failed(std::move(response).error());
+        get_next_cluster();
     }
 
-    void on_failed(Error error) {
-        const bool is_last = index_ + 1 == request_.seeds.endpoints.size();
-        // `GET /patroni` waits for a hung PostgreSQL, but `GET /cluster` does not need it.
-        const bool tries_hung_seed = is_last && hung_seed_ && !is_dcs_lost_ && !has_short_deadline_;
-        if (error.kind == ErrorKind::cancelled || (is_last && !tries_hung_seed)) {
-            return fail(std::move(error));
-        }
-        problems_.push_back(
-            {"seed_failed", request_.seeds.endpoints[index_++].text(), error.message});
-        tries_hung_seed ? get_cluster(*hung_seed_, request_.deadline) : query_next();
-    }
-
-    void fail(Error error) {
-        if (!problems_.empty()) {
-            error.message += " (also failed: " + earlier_problems() + ")";
+    void fail(std::size_t seed) {
+        Error error = errors_.at(seed);
+        errors_.erase(seed);
+        if (!errors_.empty()) {
+            const auto text_of = [this](const auto& other) {
+                return seeds()[other.first].text() + ": " + other.second.message;
+            };
+            error.message += " (also failed: " + joined(errors_, "; ", text_of) + ")";
         }
         done_(std::move(error));
     }
 
-    void finish(Discovery discovery) {
-        discovery.problems.insert(discovery.problems.begin(), problems_.begin(), problems_.end());
+    /// A seed that was queried only in search of the leader is no problem of the source.
+    void finish(std::size_t sender, Discovery discovery) {
+        std::vector<Problem> problems;
+        for (const auto& [seed, error] : errors_) {
+            const bool was_needed = seed < first_responding_.value_or(sender);
+            if (seed != sender && (was_needed || asked_.contains(seed))) {
+                problems.push_back({"seed_failed", seeds()[seed].text(), error.message});
+            }
+        }
+        discovery.problems.insert(discovery.problems.begin(), problems.begin(), problems.end());
         done_(std::move(discovery));
-    }
-
-    /// For the message of the last error.
-    std::string earlier_problems() const {
-        return joined(problems_, "; ", [](const Problem& problem) {
-            return problem.where + ": " + problem.message;
-        });
     }
 
     transport::HttpClient& http_;
     Request request_;
     Callback<void(Result<Discovery>)> done_;
+    WallTime started_at_ = wall_now();
     /// A seed that is only slow may have lost its DCS, and the next attempt has more time.
     bool has_short_deadline_ =
         request_.is_repeated && request_.deadline - steady_now() < k_min_hang_time;
-    std::size_t index_ = 0;
-    std::optional<std::size_t>
-        hung_seed_;  ///< The first one that did not respond to `GET /patroni`.
-    Error hung_error_;
-    bool is_dcs_lost_ = false;
-    std::vector<Problem> problems_;
+    std::vector<topology::StatusResult> results_;  ///< Of the first seeds.
+    std::optional<std::size_t> first_responding_;
+    Value config_;                         ///< Of its cluster, as far as it is known.
+    std::set<std::size_t> asked_;          ///< The seeds that got `GET /cluster`.
+    transport::SteadyTime asked_at_{};     ///< The last of them.
+    std::map<std::size_t, Error> errors_;  ///< The last one of each seed.
     Operation call_;
 };
 
@@ -205,7 +259,7 @@ Discovery members_of_overview(const Origin& seed, ClusterOverview overview) {
 Operation read_seed_members(transport::HttpClient& http, const Request& request,
                             Callback<void(Result<Discovery>)> done) {
     auto queries = std::make_shared<SeedQueries>(http, request, std::move(done));
-    queries->query_next();
+    queries->get_next_status();
     return operation_of(queries);
 }
 

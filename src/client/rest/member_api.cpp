@@ -20,7 +20,15 @@ Operation start_query(transport::HttpClient& http, const MemberAccess& access,
 /// With a thousand standbys it has 300 kB. Parsing a larger one would block the loop for seconds.
 constexpr std::size_t k_most_status_bytes = 1024 * 1024;
 
-/// Also ignores small differences.
+template <class T>
+void set_endpoint(Result<T>& result, const Origin& origin) {
+    if (!result) {
+        result.error().endpoint = origin.text();
+    }
+}
+
+}  // namespace
+
 void correct_clock(MemberStatus& status, std::optional<WallTime> now_there) {
     constexpr std::chrono::seconds k_tolerated{2};
     if (!now_there) {
@@ -32,15 +40,6 @@ void correct_clock(MemberStatus& status, std::optional<WallTime> now_there) {
         *status.dcs_last_seen += status.clock_lag->count();
     }
 }
-
-template <class T>
-void set_endpoint(Result<T>& result, const Origin& origin) {
-    if (!result) {
-        result.error().endpoint = origin.text();
-    }
-}
-
-}  // namespace
 
 Operation get_status(transport::HttpClient& http, const MemberAccess& access,
                      Callback<void(Result<MemberStatus>)> done) {

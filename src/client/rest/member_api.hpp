@@ -22,6 +22,10 @@ inline bool is_unanswered(const Error& error) {
     return error.kind == ErrorKind::timeout && error.delivery == Delivery::may_have_been_sent;
 }
 
+/// Converts `dcs_last_seen` to the local clock, and sets `clock_lag`. `now_there` is the date of
+/// the response. Small differences are ignored.
+void correct_clock(MemberStatus& status, std::optional<WallTime> now_there);
+
 /// Requests that are the same for every version of Patroni. `done` is called once, from the loop,
 /// and not after the end of the HttpClient.
 ///

@@ -4,6 +4,7 @@
 #include "rest/member_api.hpp"
 #include "rest/member_caller.hpp"
 #include "status/member_poll.hpp"
+#include "topology/cluster_request.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -24,6 +25,7 @@ OverviewQuery::OverviewQuery(transport::HttpClient& http, std::vector<Candidate>
 void OverviewQuery::start() {
     rest::MemberAccess access = candidates_[index_].access;
     access.deadlines.total = deadline_for(k_overview_percent);
+    sent_at_ = steady_now();
     step_ = rest::get_cluster(http_, access,
                               [self = shared_from_this()](Result<rest::ClusterResponse> response) {
                                   self->on_overview(rest::overview_of(std::move(response)));
@@ -40,7 +42,8 @@ void OverviewQuery::on_overview(Result<ClusterOverview> overview) {
         return start_details(*std::move(overview));
     }
     Error& error = overview.error();
-    if (!rest::is_unanswered(error) && !is_cancelled_ && index_ + 1 < candidates_.size()) {
+    if (topology::may_try_next_member(error, steady_now() - sent_at_) && !is_cancelled_ &&
+        index_ + 1 < candidates_.size()) {
         ++index_;
         return start();
     }

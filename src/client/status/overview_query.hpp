@@ -37,7 +37,7 @@ public:
 
     OverviewQuery(transport::HttpClient& http, std::vector<Candidate> candidates, Done done);
 
-    /// The next candidate is tried only if a request has ended, not after a timeout.
+    /// The next candidate is tried only if `topology::may_try_next_member` allows that.
     void start();
     /// For an overview that the first candidate has already returned.
     void start_details(ClusterOverview overview);
@@ -54,6 +54,7 @@ private:
     std::vector<Candidate> candidates_;
     Done done_;
     std::size_t index_ = 0;
+    transport::SteadyTime sent_at_{};  ///< Of the last `GET /cluster`.
     bool is_cancelled_ = false;
     OverviewRead read_;
     Operation step_;

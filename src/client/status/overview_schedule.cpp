@@ -2,7 +2,6 @@
 
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
-#include "cluster_settings/dynamic_config.hpp"
 #include "topology/dcs_contact.hpp"
 
 #include <algorithm>
@@ -57,17 +56,46 @@ bool has_overview(const Response& response) {
     return response.status != nullptr && topology::has_cluster_route(*response.status);
 }
 
+topology::StatusResult result_of(const Response& response) {
+    if (has_overview(response)) {
+        return {.status = *response.status};
+    }
+    return {.slowness = response.slowness};
+}
+
+/// Only a member without its DCS or a slow one keeps the request from all others.
+Error overview_not_requested(const OverviewSchedule::Responses& responses,
+                             const topology::Recipients& recipients, WallTime clock) {
+    if (recipients.without_dcs) {
+        const Response& lost = responses[*recipients.without_dcs];
+        return topology::cluster_not_requested(lost.api, *lost.status, clock);
+    }
+    const auto slow = std::ranges::find_if(
+        responses, [](const Response& response) { return response.slowness.has_value(); });
+    return {.kind = ErrorKind::timeout,
+            .message =
+                "GET /cluster was not sent, because this member does not respond, and no "
+                "other one has reached the DCS since. Try again after the next HA loop",
+            .endpoint = slow->api.text(),
+            .delivery = Delivery::answered};
+}
+
 }  // namespace
 
 OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, Time now,
                                                     WallTime clock, bool is_repeated) {
-    Responses able;
-    std::ranges::copy_if(responses, std::back_inserter(able), has_overview);
-    if (last_ && (able.empty() || now > due_at_ + interval_ || has_changed(responses))) {
+    const bool is_any_able = std::ranges::any_of(responses, has_overview);
+    if (last_ && (!is_any_able || now > due_at_ + interval_ || has_changed(responses))) {
         interval_ = milliseconds(0);
     }
     const bool is_current = last_ && interval_.count() > 0;
-    Responses usable = with_dcs(able, clock, is_repeated);
+    std::vector<topology::StatusResult> results;
+    std::ranges::transform(responses, std::back_inserter(results), result_of);
+    const auto recipients = topology::choose_recipients(results, config_, clock, is_repeated);
+    Responses usable;
+    for (const std::size_t index : recipients.members) {
+        usable.push_back(responses[index]);
+    }
     if (is_current) {
         const bool is_overdue = now >= due_at_ + interval_ / 2;
         std::erase_if(usable, [&](const Response& one) {
@@ -80,14 +108,16 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
         return {.candidates = choose_candidates(std::move(usable))};
     }
     last_.reset();
-    if (able.empty()) {
+    if (!is_any_able) {
         return {};
     }
     if (!usable.empty()) {
         return {.error = error_};
     }
-    return {.error =
-                topology::cluster_not_requested(able.front().api, *able.front().status, clock)};
+    if (recipients.slow && !is_repeated && !error_) {
+        return {.candidates = {responses[*recipients.slow].member}};
+    }
+    return {.error = overview_not_requested(responses, recipients, clock)};
 }
 
 void OverviewSchedule::on_read(OverviewRead read, const Responses& responses, Time now) {
@@ -126,36 +156,14 @@ bool OverviewSchedule::has_changed(const Responses& responses) const {
     return has_new_leader || state_of(responses) != state_;
 }
 
-OverviewSchedule::Responses OverviewSchedule::with_dcs(const Responses& responses, WallTime clock,
-                                                       bool is_repeated) const {
-    Responses usable;
-    std::optional<seconds> shortest_loss;
-    for (const Response& response : responses) {
-        const MemberStatus& status = *response.status;
-        if (topology::has_lost_dcs(status, config_, clock, is_repeated)) {
-            const seconds silence = *topology::dcs_silence(status, clock);
-            shortest_loss = std::min(shortest_loss.value_or(silence), silence);
-        } else {
-            usable.push_back(response);
-        }
-    }
-    // The DCS may be down for all, unless a member has reached it after another one had failed.
-    std::erase_if(usable, [&](const Response& response) {
-        const auto silence = topology::dcs_silence(*response.status, clock);
-        return shortest_loss && silence &&
-               *shortest_loss - *silence <= settings::loop_wait(config_);
-    });
-    return usable;
-}
-
 std::vector<std::size_t> OverviewSchedule::choose_candidates(Responses responses) const {
-    // A request that has timed out is still awaited, so its member needs no second thread. The
-    // primary is next: in failsafe mode it needs the threads of the replicas, but not its own.
-    const bool is_awaiting = error_ && error_->kind == ErrorKind::timeout;
-    std::ranges::stable_sort(responses, {}, [&](const Response& response) {
-        return std::pair(!is_awaiting || error_->endpoint.raw() != response.api.text(),
-                         response.status->role != Role::primary);
-    });
+    // A request that has timed out is still awaited, so its member needs no second thread.
+    if (error_ && error_->kind == ErrorKind::timeout) {
+        std::ranges::stable_partition(responses, [&](const Response& response) {
+            return error_->endpoint.raw() == response.api.text();
+        });
+        responses.resize(std::min<std::size_t>(responses.size(), 1));  // It may end at any moment.
+    }
     constexpr std::size_t k_max_candidates = 3;
     responses.resize(std::min(responses.size(), k_max_candidates));
     std::vector<std::size_t> candidates;

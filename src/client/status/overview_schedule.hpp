@@ -1,6 +1,7 @@
 #pragma once
 
 #include "status/overview_query.hpp"
+#include "topology/cluster_request.hpp"
 
 #include <patroni/member_status.hpp>
 #include <patroni/timestamp.hpp>
@@ -17,7 +18,7 @@ namespace patroni {
 /// result. topology/dcs_contact.hpp says why that request is dangerous.
 ///
 /// It is sent at the start, after the members have reported a change, and otherwise rarely. It goes
-/// to one member that still reaches the DCS. No I/O and no clock.
+/// to one member, which topology/cluster_request chooses. No I/O and no clock.
 class OverviewSchedule {
 public:
     using Time = std::chrono::steady_clock::time_point;
@@ -27,6 +28,7 @@ public:
         std::size_t member = 0;  ///< The caller's index.
         Origin api;
         const MemberStatus* status = nullptr;  ///< nullptr: it has failed.
+        std::optional<topology::Slowness> slowness = {};
     };
     using Responses = std::vector<Response>;
 
@@ -46,7 +48,6 @@ public:
 
 private:
     bool has_changed(const Responses& responses) const;
-    Responses with_dcs(const Responses& responses, WallTime clock, bool is_repeated) const;
     std::vector<std::size_t> choose_candidates(Responses responses) const;
 
     std::optional<OverviewRead> last_;

@@ -8,6 +8,7 @@
 #include "rest/member_api.hpp"
 #include "status/other_members.hpp"
 #include "status/port_probe.hpp"
+#include "topology/cluster_request.hpp"
 #include "topology/dcs_contact.hpp"
 #include "topology/published_status.hpp"
 
@@ -121,10 +122,22 @@ OverviewSchedule::Responses StatusRound::responses_of(const Indices& members) co
         const bool is_usable =
             answer && codec::identity_mismatch(*answer, member.scope.value_or(""), "", "").empty();
         if (member.api) {
-            responses.push_back({index, *member.api, is_usable ? &*answer : nullptr});
+            responses.push_back(
+                {index, *member.api, is_usable ? &*answer : nullptr, slowness_of(index)});
         }
     }
     return responses;
+}
+
+/// A hung PostgreSQL explains a missing response without an outage of the DCS.
+std::optional<topology::Slowness> StatusRound::slowness_of(std::size_t member) const {
+    const topology::Observation& seen = members_.observations()[member];
+    if (seen.answer || seen.notes.is_postgres_hung) {
+        return std::nullopt;
+    }
+    const WallTime start = wall_now() - duration_cast<microseconds>(steady_now() - started_at_);
+    const auto& silent_since = members_.discovery().members[member].memory.silent_since;
+    return topology::status_result(seen.answer, start, silent_since).slowness;
 }
 
 StatusRound::Indices StatusRound::all_members() const {

@@ -74,6 +74,7 @@ private:
     discovery::Request with_memory(discovery::Request request) const;
     OverviewSchedule& schedule(const std::string& key);
     OverviewSchedule::Responses responses_of(const Indices& members) const;
+    std::optional<topology::Slowness> slowness_of(std::size_t member) const;
     Indices all_members() const;
     std::size_t index_of(const std::string& api, const Indices& members) const;
 

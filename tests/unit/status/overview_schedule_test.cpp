@@ -141,6 +141,40 @@ TEST_F(OverviewReads, NeedAContactAfterTheFailureOfAnotherMember) {
     EXPECT_THAT(decide().candidates, ElementsAre(2));
 }
 
+TEST_F(OverviewReads, WaitBesideASlowMemberUntilAnotherHasReachedTheDcs) {
+    time_ += 2s;
+    responses_[1].status = nullptr;
+    responses_[1].slowness = topology::Slowness{.since = WallTime(time_)};
+    EXPECT_THAT(decide().error.value().message, ::testing::HasSubstr("does not respond"));
+    EXPECT_THAT(decide(false).candidates, ElementsAre(1)) << "its PostgreSQL may be hung";
+    time_ += 5s;
+    members_[2].dcs_last_seen = time_.count();
+    EXPECT_THAT(decide().candidates, ElementsAre(2));
+}
+
+TEST_F(OverviewReads, DoNotPileUpAtASlowMember) {
+    time_ += 2s;
+    responses_[1].status = nullptr;
+    responses_[1].slowness = topology::Slowness{.since = WallTime(time_), .is_new = false};
+    EXPECT_THAT(decide(false).candidates, IsEmpty()) << "an earlier run has tried it";
+    time_ += 13s;
+    responses_[1].slowness = topology::Slowness{.since = WallTime(time_)};
+    EXPECT_THAT(decide(false).candidates, IsEmpty()) << "the others have missed an HA loop";
+}
+
+TEST_F(OverviewReads, DoNotMoveOnWhenAnAwaitedRequestEnds) {
+    time_out(1);
+    EXPECT_THAT(decide().candidates, ElementsAre(1));
+}
+
+TEST_F(OverviewReads, GoToTheLeaderBesideASlowMember) {
+    time_ += 2s;
+    responses_[0].status = nullptr;
+    responses_[0].slowness = topology::Slowness{.since = WallTime(time_)};
+    members_[1].role = Role::standby_leader;
+    EXPECT_THAT(decide().candidates, ElementsAre(1));
+}
+
 TEST_F(OverviewReads, OfASingleStatusStopOnlyAfterACertainLoss) {
     time_ += 25s;
     EXPECT_FALSE(decide(false).candidates.empty()) << "loop_wait may be 30";
