@@ -96,7 +96,7 @@ class Recording:
 
     def _member(self, place, name, tags):
         return RecordedMember(place, "demo", name, self.etcd, version=self.version, programs=programs.of_system_postgres(place),
-                              extra=f"tags: {json.dumps(tags)}\n" if tags else "")
+                              extra=f"tags: {json.dumps(tags)}\n" if tags else "", has_archive=False)
 
     def remove(self, made):
         made.stop()

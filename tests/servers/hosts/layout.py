@@ -50,6 +50,8 @@ class Setup:
     log: str = "stderr"  # or csvlog, jsonlog
     logs_in_data_directory: bool = False  # PostgreSQL's default log_directory, which pg_rewind and pg_basebackup copy
     volume_megabytes: int = 2048  # of the file system with the data directory
+    has_restore_command: bool = True  # A replica without a stream reads the archive.
+    replicas_report_timeline: bool = True  # Patroni needs a replication login from its own host for that.
     dynamic: dict = dataclasses.field(default_factory=dict)  # changes of the first dynamic configuration
     local: dict = dataclasses.field(default_factory=dict)  # changes of Patroni's file on every host
     by_host: dict = dataclasses.field(default_factory=dict)  # further changes of that file on single hosts
@@ -108,9 +110,10 @@ class Setup:
                       "archive_command": f"cp %p {ARCHIVE}/%f.$(hostname) && mv {ARCHIVE}/%f.$(hostname) {ARCHIVE}/%f"}
         users = "app,monitor,rewind" if self.is_debian else "all"  # Debian's superuser has no password, and only a socket.
         networks = ("10.77.0.0/24", "127.0.0.1/32")
+        replication_networks = networks if self.replicas_report_timeline else networks[:1]
         pg_hba = ["local all all peer", "local replication all peer",
                   *(f"host all {users} {network} scram-sha-256" for network in networks),
-                  *(f"host replication replicator {network} scram-sha-256" for network in networks)]
+                  *(f"host replication replicator {network} scram-sha-256" for network in replication_networks)]
         postgresql = {"use_pg_rewind": True, "use_slots": True, "pg_hba": pg_hba,
                       "parameters": parameters if self.is_debian else parameters | self._logging()}
         return merged({"ttl": 20, "loop_wait": 4, "retry_timeout": 8, "maximum_lag_on_failover": 1048576, "postgresql": postgresql}, self.dynamic)
@@ -141,6 +144,7 @@ class Setup:
                 "use_unix_socket": True, "data_dir": self.data_dir, "config_dir": self.config_dir,
                 "bin_dir": str(self.postgres_bin), "pgpass": "/var/lib/postgresql/.pgpass_patroni",
                 "basebackup": [{"checkpoint": "fast"}, "no-sync"],
+                "recovery_conf": {"restore_command": RESTORE_COMMAND} if self.has_restore_command else {},
                 "authentication": {"superuser": {"username": "postgres", "password": None if self.is_debian else PASSWORD["postgres"]},
                                    "replication": {"username": "replicator", "password": PASSWORD["replicator"]},
                                    "rewind": {"username": "rewind", "password": PASSWORD["rewind"]}},

@@ -46,6 +46,7 @@ class Incident:
     timings: ClassVar = {"loop_wait": 1}
     dynamic: ClassVar = {}  # changes of the first dynamic configuration
     volume_megabytes = Setup.volume_megabytes
+    has_restore_command = True
     uses_router = False  # the ledger writes through the router. With --control it never does
     uses_ssh = False  # patctl runs on admin, and doctor gets --ssh
 
@@ -54,7 +55,7 @@ class Incident:
         if uses_ssh and isinstance(self, Breakdown):
             self.host, self.uses_ssh = "admin", True
         self.setup = self.setup_class(postgres=postgres, patroni=patroni, volume_megabytes=self.volume_megabytes,
-                                      dynamic=merged(self.timings, self.dynamic))
+                                      has_restore_command=self.has_restore_command, dynamic=merged(self.timings, self.dynamic))
         self.lab = self.lab_class(folder, self.setup)
         self.ledger = None
 

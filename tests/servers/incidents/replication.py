@@ -39,6 +39,7 @@ class wal_removed(Breakdown):
     """db3 was down for a while, and db1 has removed the WAL that it needs"""
 
     host, damaged = "db3", ("db3",)
+    has_restore_command = False  # The archive has that WAL.
     dynamic: ClassVar = {"postgresql": {"use_slots": False, "parameters": {"wal_keep_size": "64MB"}}}
     cause = ("wal|segment", "removed|no longer (exists|available|there)|is missing|recycled")
     message = "db3 needs WAL that db1 has removed."
@@ -113,6 +114,7 @@ class rewind_fails(Breakdown):
     """db1 returned after a failover with WAL that db2 and db3 never received, and pg_rewind has a wrong password"""
 
     host, damaged = "db1", ("db1",)
+    has_restore_command = False  # With the new timeline from the archive, db1 restarts endlessly, and Patroni often rejects reinit as busy.
     cause = ("{db1}", "rewind", "password|authentication")
     message = "db1 has diverged: pg_rewind fails, because the password of the rewind user is wrong."
 

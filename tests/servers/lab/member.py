@@ -1,5 +1,6 @@
 """A member: one Patroni and its PostgreSQL."""
 
+import json
 import os
 import pathlib
 import signal
@@ -143,10 +144,11 @@ class ModernMember(Member):
     """Patroni 2.1 and later on the system's PostgreSQL, with etcd v3 or another DCS (any object with a `section`).
 
     `restapi_extra` is added to restapi, `dcs_extra` to bootstrap.dcs, and `extra` to the top level of the configuration file. `programs` is the
-    directory of PostgreSQL's programs.
+    directory of PostgreSQL's programs. With `has_archive`, the member archives its WAL and has a restore_command.
     """
 
-    def __init__(self, workspace, scope, name, etcd, version=parts.MODERN, store_extra="", restapi_extra="", dcs_extra="", extra="", programs=None):
+    def __init__(self, workspace, scope, name, etcd, version=parts.MODERN, store_extra="", restapi_extra="", dcs_extra="", extra="", programs=None,
+                 has_archive=True):
         super().__init__(workspace, scope, name, etcd)
         self.venv = parts.venv(version)
         self.store_extra = store_extra
@@ -154,11 +156,33 @@ class ModernMember(Member):
         self.dcs_extra = dcs_extra
         self.extra = extra
         self.programs = programs or parts.system_postgres()
+        self.has_archive = has_archive
 
     wants_password = True  # for writes
 
     def command(self):
         return [self.venv / "bin/patroni", self.config]
+
+    def set_tags(self, **tags):
+        """Replaces the tags of a running member."""
+        self.config.write_text(self.configuration() + f"tags: {json.dumps(tags)}\n")
+        self.signal(signal.SIGHUP)
+
+    @property
+    def restore_command(self):
+        return f"cp {self._archived_file()} %p 2>/dev/null"
+
+    def _archived_file(self):
+        """All clusters of a workspace share one archive, so a name begins with the system identifier: the first 8 bytes of pg_control."""
+        return f"{self.workspace.archive}/$(od -An -tx8 -N8 {self.data}/global/pg_control | cut -c2-)-%f"
+
+    def _archive_settings(self):
+        """Returns the last parameters of the section postgresql, and its last key."""
+        if not self.has_archive:
+            return ""
+        partial = f"{self.workspace.archive}/{self.name}.partial"
+        return (f"    archive_mode: 'on'\n    archive_command: cp %p {partial} && mv {partial} {self._archived_file()}\n"
+                f"  recovery_conf:\n    restore_command: {self.restore_command}\n")
 
     def configuration(self):
         template = string.Template((HERE / "member_modern.yml").read_text())
@@ -167,7 +191,7 @@ class ModernMember(Member):
             scope=self.scope, name=self.name, rest_address=self.rest_address, postgres_address=self.postgres_address, store=store.rstrip(),
             authentication=AUTHENTICATION if self.wants_password else "", restapi_extra=self.restapi_extra.rstrip(), dcs_extra=self.dcs_extra.rstrip(), bin_dir=self.programs, data_dir=self.data,
             folder=self.workspace.path)
-        return text + self.extra
+        return text + self._archive_settings() + self.extra
 
 
 class OldMember(Member):

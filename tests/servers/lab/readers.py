@@ -1,7 +1,6 @@
 """A role for read pools, and replicas that must not get its connections."""
 
 import contextlib
-import signal
 
 from . import psql
 from .waiting import wait_until
@@ -37,13 +36,10 @@ def filled(member, left=1):
 @contextlib.contextmanager
 def excluded(*members):
     """Sets the tag noloadbalance within the context."""
-    def reload(more):
-        for member in members:
-            member.config.write_text(member.configuration() + more)
-            member.signal(signal.SIGHUP)
-
-    reload("\ntags: {noloadbalance: true}\n")
+    for member in members:
+        member.set_tags(noloadbalance=True)
     try:
         yield
     finally:
-        reload("")
+        for member in members:
+            member.set_tags()

@@ -65,10 +65,13 @@ class Backup:
         if processes.start(command, log).wait(LIMIT):
             raise RuntimeError(log.read_text())
         primary.workspace.write("backup/standby.signal", "")
+        self._archived = set(primary.workspace.archive.iterdir())
 
     def restore(self):
         """Restores the primary before its lock expires, so Patroni promotes it again. Without pg_rewind, all replicas have then diverged."""
         self.primary.kill()
+        for later in set(self.primary.workspace.archive.iterdir()) - self._archived:  # The recovery would replay these files.
+            later.unlink(missing_ok=True)
         shutil.rmtree(self.primary.data)
         self.folder.rename(self.primary.data)
         self.primary.resume()

@@ -23,6 +23,7 @@ class Workspace:
         self._in_memory = []
         processes.at_end(self.remove)
         self.give(self.path, 0o755)
+        self.archive = self.folder("wal-archive")
 
     def folder(self, name):
         """Creates a subdirectory of the servers' user."""

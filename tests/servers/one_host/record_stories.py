@@ -199,7 +199,7 @@ def record(name):
     title, config, play = STORIES[name]
     space = workspace.Workspace("story")
     etcd = Etcd(space).start()
-    lab = cluster.modern_cluster(space, etcd)
+    lab = cluster.modern_cluster(space, etcd, has_archive=False)
     try:
         lab.start()
         lab.primary().sql("CREATE TABLE accepted (n int)")

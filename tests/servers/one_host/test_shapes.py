@@ -10,7 +10,8 @@ from lab.testcase import LabTestCase
 from lab.waiting import wait_until
 
 STRICT = "    synchronous_mode: true\n    synchronous_mode_strict: true"
-DELAYED = "  recovery_conf:\n    recovery_min_apply_delay: 1h\ntags:\n  nofailover: true\n  noloadbalance: true\n  nosync: true\n"
+# The configuration of a member ends with its recovery_conf.
+DELAYED = "    recovery_min_apply_delay: 1h\ntags:\n  nofailover: true\n  noloadbalance: true\n  nosync: true\n"
 BLOCKS = "blocks all commits"
 
 

@@ -19,7 +19,7 @@ from .timeline import IDLE, LEADING, STREAMING, OldTimeline, StandbyTimeline, Ti
 TTL, LOOP_WAIT = 20, 1
 # The default interval between connection attempts costs 5 s when a replication slot is late.
 DYNAMIC = {"ttl": TTL, "loop_wait": LOOP_WAIT, "retry_timeout": 3,
-           "postgresql": {"parameters": {"wal_retrieve_retry_interval": "100ms", "archive_mode": "off", "archive_command": None, "autovacuum": "off"}}}
+           "postgresql": {"parameters": {"wal_retrieve_retry_interval": "100ms", "autovacuum": "off"}}}
 OLD_DYNAMIC = DYNAMIC | {"ttl": 10}
 
 # Seconds in which a program must detect a change: one HA loop of Patroni, and the intervals of the program and of the observer.
