@@ -2,11 +2,8 @@
 
 import bisect
 import contextlib
-import dataclasses
 import json
-import os
 import pathlib
-import subprocess
 import sys
 import threading
 import time
@@ -18,6 +15,7 @@ import lab.cluster  # type: ignore[import-not-found]
 from lab import parts, processes, psql, replica_faults
 from lab.etcd import Etcd  # type: ignore[import-not-found]
 from lab.ports import free_port  # type: ignore[import-not-found]
+from lab.replica_reader import Read, Reader  # type: ignore[import-not-found]
 from lab.waiting import TimedOut, wait_until  # type: ignore[import-not-found]
 from lab.workspace import Workspace  # type: ignore[import-not-found]
 
@@ -27,7 +25,6 @@ MAX_LAG_BYTES = 1024 * 1024
 COMMITS_IN_LIMIT = 20
 COMMIT_INTERVAL = 0.25
 LIBPQ_VERSION = 18  # load_balance_hosts needs 16 or later.
-LOGIN = "user=postgres password=super-pass dbname=postgres sslmode=disable gssencmode=disable"
 HAPROXY = """global
     maxconn 100
 defaults
@@ -55,58 +52,24 @@ control: {control}
 """
 
 
-@dataclasses.dataclass(frozen=True)
-class Read:
-    start: float  # time.monotonic()
-    port: int | None = None  # None: the read has failed
-    heartbeat: int = 0
-
-
-class Reader:
-    """A process of replica_reader.cpp."""
-
-    def __init__(self, title: str, program: pathlib.Path, mode: str, options: str, *arguments: str, libpq: str = "") -> None:
-        self.title = title
-        self.reads: list[Read] = []
-        self._command = [str(program), mode, f"{LOGIN} {options}", *arguments]
-        self._environment = {**os.environ, "LD_PRELOAD": libpq}
-        self._start()
-
-    def restart(self) -> None:
-        processes.kill(self._process)
-        self._start()
-
-    def between(self, begin: float, end: float) -> list[Read]:
-        return [read for read in self.reads if begin <= read.start < end]
-
-    def _start(self) -> None:
-        self._process = subprocess.Popen(self._command, stdout=subprocess.PIPE, text=True, env=self._environment)
-        processes.adopt(self._process)
-        threading.Thread(target=self._record, args=(self._process,), daemon=True).start()
-
-    def _record(self, process: "subprocess.Popen[str]") -> None:
-        for line in process.stdout or ():
-            match line.split():
-                case [start, port, heartbeat]:
-                    self.reads.append(Read(float(start), int(port), int(heartbeat)))
-                case [start, "failed"]:
-                    self.reads.append(Read(float(start)))
-
-
 class Heartbeat:
     """Counts its commits in a table. COMMITS_IN_LIMIT of them write MAX_LAG_BYTES of WAL."""
 
     def __init__(self, primary: Member) -> None:
         self._commit_times: list[float] = []
+        self._has_ended = threading.Event()
         primary.sql("CREATE TABLE heartbeat AS SELECT 0 AS n")
         threading.Thread(target=self._write, args=(primary,), daemon=True).start()
+
+    def end(self) -> None:
+        self._has_ended.set()
 
     def exceeds_limit(self, read: Read) -> bool:
         return bisect.bisect(self._commit_times, read.start) - read.heartbeat > COMMITS_IN_LIMIT
 
     def _write(self, primary: Member) -> None:
         statement = "UPDATE heartbeat SET n = %s; SELECT pg_logical_emit_message(true, 'padding', repeat('x', %s))"
-        while True:
+        while not self._has_ended.is_set():
             with contextlib.suppress(parts.library("psycopg2").Error), replica_faults.session(primary) as session:
                 while True:
                     session.execute(statement, (len(self._commit_times) + 1, MAX_LAG_BYTES // COMMITS_IN_LIMIT))
@@ -116,7 +79,7 @@ class Heartbeat:
 
 
 class ReadLab:
-    """A primary and two replicas, with Patroni's default timing. The primary stays the same."""
+    """A primary and two replicas, with Patroni's default timing. `primary` is the first one."""
 
     def __init__(self, reader: pathlib.Path, version: str) -> None:
         libpq = parts.postgres(LIBPQ_VERSION).parent / "lib/libpq.so.5"
@@ -134,6 +97,10 @@ class ReadLab:
         status, text = member.request(method, path, json.dumps(body))
         if status != 200:
             raise RuntimeError(f"{method} {path}: {status} {text}")
+
+    def stop(self) -> None:
+        self.heartbeat.end()
+        processes.end_all()
 
     def spread_readers(self) -> None:
         """Gives the readers a minute to use both replicas again. Kept sessions never return, so they start again."""

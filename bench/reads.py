@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Measures how faults of replicas affect programs that read:  bench/reads.py [--reader FILE] [--patroni VERSION] [SCENARIO...]
 
-Pools and routers read from a real cluster, beside HAProxy with /replica?lag= and libpq with load_balance_hosts=random. A run takes six
+Pools and routers read from a real cluster, beside HAProxy with /replica?lag= and libpq with load_balance_hosts=random. A run takes eight
 minutes, and prints the figures for docs/reference/performance.md, which also has the method. Fails if a target is missed.
 Needs haproxy and scripts/lab-install --postgres 18.
 """
@@ -18,7 +18,9 @@ from collections.abc import Iterator
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/servers"))
 from lab import parts, replica_faults  # type: ignore[import-not-found]
-from read_lab import LOOP_WAIT, ROOT, Member, Read, Reader, ReadLab
+from lab.replica_reader import Read, Reader  # type: ignore[import-not-found]
+from lab.rows import pauses  # type: ignore[import-not-found]
+from read_lab import LOOP_WAIT, ROOT, Member, ReadLab
 
 FAULT_SECONDS = 50
 SPREAD_SECONDS = 60
@@ -76,8 +78,16 @@ def diverged(lab: ReadLab) -> Period:
     return dataclasses.replace(observe(FAULT_SECONDS, *lab.replicas), has_discarded_data=True)
 
 
-# They run in this order, because the cluster does not recover from the last one.
-SCENARIOS = {scenario.__name__: scenario for scenario in (start, lost_stream, blocked_replay, rolling_restart, diverged)}
+def dead_primary(lab: ReadLab) -> Period:
+    """Patroni and PostgreSQL were killed on the primary, and a replica was promoted after `ttl`"""
+    lab.primary.kill()
+    period = observe(FAULT_SECONDS)
+    if not any(replica.is_primary() for replica in lab.replicas):
+        sys.exit(f"bench/reads.py: no replica was promoted within {FAULT_SECONDS} s")
+    return period
+
+
+SCENARIOS = {scenario.__name__: scenario for scenario in (start, lost_stream, blocked_replay, rolling_restart, diverged, dead_primary)}
 
 
 # ---------------------------------------------------------------- figures
@@ -91,6 +101,7 @@ class Figures:
     failed: int
     shares: list[float]  # replica 1, replica 2, the primary
     seconds_to_leave: float | None  # None: no read went to a bad replica. Infinite: they still go there.
+    longest_wait: float  # seconds without a successful read
 
     def row(self) -> str:
         shares = " / ".join(f"{share * 100:.0f}" for share in self.shares)
@@ -100,7 +111,7 @@ class Figures:
             left = "stays"
         else:
             left = f"{self.seconds_to_leave:.1f} s"
-        return f"{self.reads} | {self.stale / self.reads * 100:.0f} % | {self.failed} | {shares} | {left}"
+        return f"{self.reads} | {self.stale / self.reads * 100:.0f} % | {self.failed} | {shares} | {left} | {self.longest_wait:.1f} s"
 
 
 def is_stale(lab: ReadLab, period: Period, read: Read) -> bool:
@@ -118,6 +129,12 @@ def seconds_to_leave(reads: list[Read], period: Period) -> float | None:
     return max(0.0, last - period.begin)
 
 
+def longest_wait(reader: Reader, begin: float, end: float) -> float:
+    """It includes the 0.25 s of the read itself."""
+    successes = sorted(read.end for read in reader.reads if read.port and begin < read.end < end)
+    return float(max(pauses([begin, *successes, end])))
+
+
 def figures_of(lab: ReadLab, reader: Reader, begin: float, period: Period) -> Figures:
     reads = reader.between(begin, period.end)
     final_ports = [read.port for read in reader.between(period.end - FINAL_SECONDS, period.end)]
@@ -127,7 +144,8 @@ def figures_of(lab: ReadLab, reader: Reader, begin: float, period: Period) -> Fi
                    stale=sum(is_stale(lab, period, read) for read in reads),
                    failed=sum(read.port is None for read in reads),
                    shares=[final_ports.count(member.postgres_port) / len(final_ports) for member in (*lab.replicas, lab.primary)],
-                   seconds_to_leave=seconds_to_leave(reads, period))
+                   seconds_to_leave=seconds_to_leave(reads, period),
+                   longest_wait=longest_wait(reader, begin, period.end))
 
 
 def misses_in_leaving(lab: ReadLab, figures: dict[Reader, Figures]) -> Iterator[str]:
@@ -149,6 +167,13 @@ def misses_in_spreading(lab: ReadLab, figures: dict[Reader, Figures]) -> Iterato
             yield f"{pool.title} sends {primary:.0%} of its reads to the primary"
 
 
+def misses_in_waiting(lab: ReadLab, figures: dict[Reader, Figures]) -> Iterator[str]:
+    limit = figures[lab.haproxy].longest_wait + LOOP_WAIT
+    for reader in (*lab.pools, *lab.routers):
+        if figures[reader].longest_wait > limit:
+            yield f"{reader.title} had no read for more than {limit:.1f} s"
+
+
 def measure(lab: ReadLab, name: str) -> bool:
     """Prints the table of a scenario. Returns True if its targets are met."""
     scenario = SCENARIOS[name]
@@ -159,10 +184,15 @@ def measure(lab: ReadLab, name: str) -> bool:
     time.sleep(1)  # until the last reads have ended
     figures = {reader: figures_of(lab, reader, begin, period) for reader in lab.readers}
     print(f"{scenario.__doc__} (load average {os.getloadavg()[0]:.1f}):\n")
-    print("| reader | reads | stale | failed | % on replica 1 / replica 2 / primary | time to leave |\n" + "|---" * 6 + "|")
+    print("| reader | reads | stale | failed | % on replica 1 / replica 2 / primary | time to leave | longest wait |\n" + "|---" * 7 + "|")
     for reader, its_figures in figures.items():
         print(f"| {reader.title} | {its_figures.row()} |")
-    find_misses = misses_in_leaving if period.bad_ports else misses_in_spreading
+    if scenario is dead_primary:
+        find_misses = misses_in_waiting
+    elif period.bad_ports:
+        find_misses = misses_in_leaving
+    else:
+        find_misses = misses_in_spreading
     misses = [f"MISSED: {miss}." for miss in find_misses(lab, figures)]
     print("", *(misses or ["The targets are met."]), "", sep="\n", flush=True)
     return not misses
@@ -175,8 +205,14 @@ def main() -> int:
     parser.add_argument("--patroni", metavar="VERSION", default=parts.MODERN, help="such as 3.3.11 (default: %(default)s)")
     parser.add_argument("scenarios", nargs="*", metavar="SCENARIO", choices=[[], *SCENARIOS], help=", ".join(SCENARIOS))
     options = parser.parse_args()
-    lab = ReadLab(options.reader.resolve(), options.patroni)
-    results = [measure(lab, name) for name in SCENARIOS if name in (options.scenarios or SCENARIOS)]
+    lab, results = None, []
+    for name, scenario in SCENARIOS.items():
+        if name in (options.scenarios or SCENARIOS):
+            lab = lab or ReadLab(options.reader.resolve(), options.patroni)
+            results.append(measure(lab, name))
+            if scenario is diverged:  # The cluster does not recover.
+                lab.stop()
+                lab = None
     return 0 if all(results) else 1
 
 
