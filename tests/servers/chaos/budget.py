@@ -26,7 +26,8 @@ def is_waiting(client, at):
     """Whether a caller may be waiting for a primary."""
     if client.kind == "follower":
         return max(client.questions.last(at)[0], client.starts.last(at)[0]) > client.answers.last(at)[0]
-    return at - client.rows.last(at)[0] > 2 * INTERVAL
+    successes = client.reads if client.kind == "reader" else client.rows
+    return at - successes.last(at)[0] > 2 * INTERVAL
 
 
 def budget_of(client, begin, changes, switchovers, shape):

@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import pathlib
 import re
 import subprocess
 import threading
@@ -23,6 +24,7 @@ from hosts.observer import History, Threads
 from lab import parts
 from lab.rows import Row
 
+from . import haproxy
 from .documents import Status, console_alerts
 from .plan import FOLLOWERS
 from .record import ClientRecord, Usage
@@ -30,23 +32,28 @@ from .sources import REGISTRATOR, member_urls
 
 WRITERS = parts.REPOSITORY / "tests/servers/chaos/writers"
 PYTHON_WRITER = f"PATCTL={PROGRAMS}/patctl /usr/bin/python3 -B {PROGRAMS}/python/writer.py"
+PYTHON_READER = PYTHON_WRITER.replace("writer.py", "reader.py")
+READERS_FILE = "/etc/patroni/readers.yml"
+NO_LAG_LIMIT = 1 << 60  # bytes
 CONSOLE_PORT = 8010
 CONSOLE_FILE = "/etc/patroni/console.yml"
 MOST_STARTS = 16  # of a writer; each start has its own table
 
 
 def build(checkout, folder):
-    """Builds the writers with the packages of this checkout. Returns all files that the hosts need."""
+    """Builds the writers and readers with the packages of this checkout. Returns all files that the hosts need."""
     programs = programs_in()
-    pool = programs[0].with_name("09_pool")
-    if not pool.exists():
-        raise parts.Missing(f"no {pool} (build it: scripts/build dev)")
+    pools = [programs[0].with_name(name) for name in ("09_pool", "replica_reader")]
+    if not pools[0].exists():
+        raise parts.Missing(f"no {pools[0]} (build it: scripts/build dev)")
     requirements = (checkout / "bindings/python/tests/requirements.txt").read_text().split()
     call(parts.venv(parts.MODERN) / "bin/pip", "install", "--quiet", "--disable-pip-version-check", "--target", folder / "python",
          *(one for one in requirements if re.match(r"psycopg(-\w+)?==", one)))
-    call("cp", "--recursive", *checkout.glob("bindings/python/**/libpatroni/"), WRITERS / "writer.py", folder / "python")
-    call(parts.program("go"), "build", "-o", folder / "go-writer", WRITERS / "writer.go", cwd=checkout / "bindings/go/drivertest")
-    return [*programs, pool, folder / "python", folder / "go-writer"]
+    call("cp", "--recursive", *checkout.glob("bindings/python/**/libpatroni/"), *WRITERS.glob("*.py"), folder / "python")
+    for name in ("writer", "reader"):
+        call(parts.program("go"), "build", "-o", folder / f"go-{name}", WRITERS / f"{name}.go", cwd=checkout / "bindings/go/drivertest")
+    # The build of the benchmarks has no replica_reader, and leader_lock needs none.
+    return [*programs, *filter(pathlib.Path.exists, pools), folder / "python", folder / "go-writer", folder / "go-reader"]
 
 
 def host_named(name):
@@ -57,17 +64,17 @@ def host_named(name):
 class Client:
     """A program that is started again a second after its end, as by systemd.
 
-    At each start, the words of `clients.placeholders` are replaced in its command.
+    At each start, the words of `clients.placeholders` are replaced in its command. A client with a `site` does not follow a move.
     """
 
     kind = None
     first_input = ""
 
-    def __init__(self, clients, name, command, source="dcs"):
+    def __init__(self, clients, name, command, source="dcs", site=None):
         self.lab, self.timeline, self.has_ended = clients.lab, clients.timeline, clients.has_ended
         self._placeholders = clients.placeholders
         self._is_stopped, self._supervisor = False, None
-        self.name, self.command, self.source = name, command, source
+        self.name, self.command, self.source, self.site = name, command, source, site
         self.address, self.group = self.lab.add_alias(len(clients.by_name))
         self.starts = History()  # of the program or its Monitor
         self.crashes = History()
@@ -126,7 +133,7 @@ class Client:
         pass
 
     def record(self):
-        return ClientRecord(self.name, self.kind, self.source, self.address, self.starts, self.crashes)
+        return ClientRecord(self.name, self.kind, self.source, self.address, self.starts, self.crashes, site=self.site)
 
     def _processes(self):
         """Returns the directories in /proc of the program and its children."""
@@ -150,9 +157,9 @@ class Client:
 class Writer(Client):
     kind = "writer"
 
-    def __init__(self, clients, name, command, source):
+    def __init__(self, clients, name, command, source, site=None):
         login = f"user=app password={PASSWORD['app']} dbname=app options=-csearch_path={name}_{{start}}"
-        super().__init__(clients, name, command.replace("{login}", login), source)
+        super().__init__(clients, name, command.replace("{login}", login), source, site)
         self.rows = History()
         schemas = [f"{name}_{start}" for start in range(1, MOST_STARTS + 1)]
         self.lab.sql("db1", "SET ROLE app;" + "".join(f"CREATE SCHEMA {one}; CREATE TABLE {one}.written (n int);" for one in schemas), "app")
@@ -165,8 +172,35 @@ class Writer(Client):
         return super().record()._replace(rows=self.rows)
 
 
+class Reader(Client):
+    kind = "reader"
+
+    def __init__(self, clients, name, command, source, site=None):
+        super().__init__(clients, name, command.replace("{login}", f"user=app password={PASSWORD['app']} dbname=app"), source, site)
+        self.reads = History()
+
+    def read(self, line):
+        if found := re.fullmatch(r"read ([\d.]+)\n", line):
+            self.reads.add(host_named(found[1]))
+
+    def record(self):
+        return super().record()._replace(reads=self.reads)
+
+
+class CppReader(Reader):
+    """bench/replica_reader.cpp prints the number in `heartbeat`. Here that is the last byte of the server's address."""
+
+    def __init__(self, clients, *arguments):
+        super().__init__(clients, *arguments)
+        self.lab.sql("db1", "SET ROLE app; CREATE VIEW heartbeat AS SELECT split_part(host(inet_server_addr()), '.', 4) AS n", "app")
+
+    def read(self, line):
+        if found := re.fullmatch(r"[\d.]+ \d+ (\d+)\n", line):
+            self.reads.add(next(host for host in ALL_DB_HOSTS if ADDRESS[host].endswith(f".{found[1]}")))
+
+
 class Router(Client):
-    """`writer` is the name of its only client."""
+    """`writer` is the name of its only client that writes."""
 
     kind = "router"
 
@@ -240,25 +274,59 @@ class Console(Client):
             self.alerts.add(alerts)
 
 
+class Control:
+    """HAProxy, with a writer and a reader for each site. It runs on admin, so each cut link of our clients affects it too."""
+
+    def __init__(self, clients, sites, has_tls):
+        self._lab, self._sites, self._left = clients.lab, sites, set()
+        self._lab.write("admin", haproxy.FILE, haproxy.configuration(sites, has_tls))
+        self.proxy = clients.add(Client(clients, "haproxy", f"haproxy -db -f {haproxy.FILE}", "haproxy", site=0))
+        self.writers = [clients.add(Writer(clients, f"control{site}", f"{PYTHON_WRITER} 'host=127.0.0.1 port={haproxy.write_port(site)} {{login}}'", "haproxy", site))
+                        for site in range(len(sites))]
+        self.readers = [clients.add(Reader(clients, f"control{site}_reader", f"{PYTHON_READER} 'host=127.0.0.1 port={haproxy.read_port(site)} {{login}}'", "haproxy", site))
+                        for site in range(len(sites))]
+
+    def leave(self, host):
+        """Checks of a hung PostgreSQL would block all threads of Patroni, and so hide the harm that our clients do."""
+        if any(host in site for site in self._sites):
+            self._left.add(host)
+            haproxy.set_state(self._lab, self._sites, [host], "maint")
+
+    def use_all(self):
+        if self._left:
+            haproxy.set_state(self._lab, self._sites, self._left, "ready")
+            self._left.clear()
+
+    def record(self):
+        return [client.record() for client in (*self.writers, *self.readers)]
+
+
 class Clients(Threads):
+    """`by_name` has all clients, and `ours` those under test."""
+
     def __init__(self, lab, plan, timeline, sites):
         super().__init__()
         self.lab, self.timeline, self.sites = lab, timeline, sites
         self._scheme = "http" if plan.has_registrator else "https"
         self.placeholders = {}
+        self.active_site = History()
         self._configure(sites.active)
         self.by_name = {}
         self.statuses = History()  # at the end of each run
         self.commands = History()  # of the operator too; at the start of each run
-        self.console = self._add(Console(self))
+        self.console = self.add(Console(self))
         self.writers = self._add_writers(plan.sources)
+        self.readers = self._add_readers(plan.sources)
         urls = f"--cacert {CA} --api {{members}}"
-        self.followers = [self._add(Follower(self, f"follow-{number}", urls if number <= plan.followers_with_urls else ""))
+        self.followers = [self.add(Follower(self, f"follow-{number}", urls if number <= plan.followers_with_urls else ""))
                           for number in range(1, FOLLOWERS + 1)]
+        self.ours = dict(self.by_name)
+        self.control = Control(self, plan.shape.sites, has_tls=not plan.has_registrator)
 
     def _configure(self, scope):
         setup = self.lab.setup
         self.placeholders.update({"{scope}": scope, "{members}": member_urls(self._scheme, self.sites.hosts[scope])})
+        self.active_site.add(list(self.sites.hosts).index(scope))
         router = setup.router_config() | {"clusters": {scope: {"patroni": PATRONICTL_FILE}}}
         for path, config in ((PATRONICTL_FILE, setup.client_config() | {"scope": scope}), (ROUTER_FILE, router)):
             self.lab.write("admin", f"{path}.new", as_yaml(config))
@@ -269,28 +337,43 @@ class Clients(Threads):
         if (scope := self.sites.active) != self.placeholders["{scope}"]:
             self.timeline.add(f"the clients move to {scope}")
             self._configure(scope)
-            pids = [pid for client in self.by_name.values() if client is not self.console for pid in client.pids_to_kill()]
+            pids = [pid for client in self.by_name.values() if client is not self.console and client.site is None for pid in client.pids_to_kill()]
             self.lab.run("admin", f"kill -KILL {' '.join(pids)}")
 
-    def _add_writers(self, sources):
+    def _dcs_url(self):
         setup = self.lab.setup
         nodes = ",".join(f"{host}.{DOMAIN}:{DCS_PORT[setup.dcs]}" for host in DB_HOSTS)
         dcs = {"etcd": f"etcd3-tls://patroni:{PASSWORD['patroni']}@{nodes}", "zookeeper": f"zookeeper://{nodes}",
                "consul": f"consul://{ADDRESS['admin']}:{DCS_PORT['consul']}"}[setup.dcs]
-        urls = {"dcs": dcs + setup.namespace, "urls": "{members}", "registrator": REGISTRATOR}
+        return dcs + setup.namespace
+
+    def _add_writers(self, sources):
+        urls = {"dcs": self._dcs_url(), "urls": "{members}", "registrator": REGISTRATOR}
         files_or_urls = urls | {"dcs": PATRONICTL_FILE}
         if sources["routed"] == "dcs":
             arguments = f"-c {ROUTER_FILE}"
         else:
             arguments = f"{urls[sources['routed']]} {{scope}} --control /run/lab/router.control"
-        self._add(Router(self, "router", arguments, sources["routed"], "routed"))
+        self.add(Router(self, "router", arguments, sources["routed"], "routed"))
         commands = {"routed": f"{PYTHON_WRITER} 'host=127.0.0.1 port=5000 {{login}}'",
                     "python": f"{PYTHON_WRITER} '{{login}}' {files_or_urls[sources['python']]}",
                     "go": f"go-writer '{{login}}' {files_or_urls[sources['go']]}",
                     "cpp": f"09_pool {urls[sources['cpp']]} {{scope}} '{{login}}'"}
-        return [self._add(Writer(self, name, f"SSL_CERT_FILE={CA} {command}", sources[name])) for name, command in commands.items()]
+        return [self.add(Writer(self, name, f"SSL_CERT_FILE={CA} {command}", sources[name])) for name, command in commands.items()]
 
-    def _add(self, client):
+    def _add_readers(self, sources):
+        """The pools read from the last site, which begins as a standby cluster if there are two."""
+        site, (scope, hosts) = list(enumerate(self.sites.hosts.items()))[-1]
+        self.lab.write("admin", READERS_FILE, as_yaml(self.lab.setup.client_config() | {"scope": scope}))
+        urls = {"dcs": self._dcs_url(), "urls": member_urls(self._scheme, hosts), "registrator": REGISTRATOR}
+        files_or_urls = urls | {"dcs": READERS_FILE}
+        pools = [(Reader, "python_reader", f"{PYTHON_READER} '{{login}}' {files_or_urls[sources['python_reader']]}"),
+                 (Reader, "go_reader", f"go-reader '{{login}}' {files_or_urls[sources['go_reader']]}"),
+                 (CppReader, "cpp_reader", f"replica_reader pool '{{login}}' {urls[sources['cpp_reader']]} {NO_LAG_LIMIT}")]
+        return [self.add(Reader(self, "routed_reader", f"{PYTHON_READER} 'host=127.0.0.1 port=5001 {{login}}'", sources["routed"])),
+                *(self.add(kind(self, name, f"SSL_CERT_FILE={CA} {command}", sources[name], site)) for kind, name, command in pools)]
+
+    def add(self, client):
         self.by_name[client.name] = client
         return client
 

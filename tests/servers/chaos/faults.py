@@ -120,7 +120,7 @@ class ServiceFault(NamedTuple):
         lab, service = world.lab, self.service.lower()
         for host in filter(lab.pid, hosts_of(self.group, roles)):
             if self.service == "PostgreSQL":
-                self._strike_postgres(lab, host)
+                self._strike_postgres(world, host)
             elif lab.is_running(host, service):
                 try:
                     self._strike_service(world, host, service)
@@ -128,10 +128,12 @@ class ServiceFault(NamedTuple):
                     if lab.is_running(host, service):  # Otherwise it has just ended because of an earlier fault.
                         raise
 
-    def _strike_postgres(self, lab, host):
+    def _strike_postgres(self, world, host):
+        lab = world.lab
         if self.how == "killed":
             faults.kill_postgres(lab, host)
         elif self.how == "frozen":
+            world.clients.control.leave(host)
             faults.hang_postgres(lab, host)
         else:
             lab.run(host, f"pg_ctl stop --no-wait -D {lab.setup.data_dir}")  # Patroni starts it again.
@@ -182,6 +184,29 @@ class ClientKilled(NamedTuple):
 
     def begin(self, world, _roles):
         world.clients.by_name[self.name].kill_monitor()
+
+
+class Pause(NamedTuple):
+    """The other faults of its round meet a paused cluster. It ends after their repair."""
+    hides_dcs = hides_all_of_dcs = False
+
+    def __str__(self):
+        return "pause"
+
+    def begin(self, world, roles):
+        world.set_pause(world.shape.site_of(roles["the primary"]), True)
+
+
+class PromotionByHand(NamedTuple):
+    role: str
+    hides_dcs = hides_all_of_dcs = False
+
+    def __str__(self):
+        return f"pg_promote() on {self.role}"
+
+    def begin(self, world, roles):
+        """With its timeline in the archive, no replica would stream again after a restart. pg_rewind restores archive_command."""
+        world.lab.sql(roles[self.role], "ALTER SYSTEM SET archive_command = 'true'; SELECT pg_reload_conf(); SELECT pg_promote(false)")
 
 
 KINDS = (Cut, PowerLoss, ServiceFault, FullVolume, ClientKilled)

@@ -2,7 +2,7 @@
 
 from hosts.observer import BLOCKED, WRITABLE, moments
 
-from .faults import MEMBERS, Cut, FullVolume, PowerLoss, ServiceFault
+from .faults import MEMBERS, Cut, FullVolume, PowerLoss, PromotionByHand, ServiceFault
 from .invariants import accuracy, is_hang_of_postgres
 from .limits import LAST_HEARTBEAT, LOOP_WAIT
 
@@ -25,6 +25,8 @@ def causes_of(fault):
         return {"host_lost"} | ({"dcs_down"} if fault.group not in MEMBERS else set())
     if isinstance(fault, Cut):
         return {"dcs_unreachable_from_leader"} | (set() if fault.what == "DCS" else {"leader_isolated", "dcs_down"})
+    if isinstance(fault, PromotionByHand):
+        return {"promoted_without_patroni"}
     return {"postgres_crashed"} if isinstance(fault, FullVolume) else set()
 
 

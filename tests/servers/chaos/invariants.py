@@ -10,7 +10,7 @@ from hosts.observer import BLOCKED, WRITABLE, moments
 from lab.rows import is_lost
 
 from . import budget, limits
-from .faults import ClientKilled, Cut, PowerLoss, ServiceFault, hosts_of
+from .faults import ClientKilled, Cut, Pause, PowerLoss, ServiceFault, hosts_of
 from .limits import PRECISION, RECOVERY, SLOW_REQUEST, TTL
 from .witnesses import NOBODY, LivenessObserver
 
@@ -65,6 +65,10 @@ def failures_of(record, host, begin, end):
 def faults_at(record, moment):
     """A fault counts until the clients must have recovered from it."""
     return [fault for played in record.rounds for at, fault in played.faults if at <= moment <= played.repaired + RECOVERY]
+
+
+def is_paused(record, moment):
+    return any(isinstance(fault, Pause) and at <= moment <= played.repaired for played in record.rounds for at, fault in played.faults)
 
 
 def is_hang_of_postgres(fault):
@@ -197,12 +201,12 @@ def lost_rows(record):
 
 
 def lock_lost_at(record, host, moment):
-    """Returns since when the host no longer had the right to accept writes, or None. In failsafe mode it needs no lock."""
+    """Returns since when the host no longer had the right to accept writes, or None. In failsafe mode or a pause, it needs no lock."""
     since = None
     for at, holder in record.dcs.reads(whole_run(record)[0], moment):
         if holder == host:
             since = None
-        elif holder != NOBODY or not record.has_failsafe:
+        elif holder != NOBODY or not (record.has_failsafe or is_paused(record, at)):
             since = since or at
     return since
 

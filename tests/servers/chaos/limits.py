@@ -48,6 +48,11 @@ BUSY_POLL = 2  # A shorter outage can lie between two samples.
 RECOVERY = 10
 GROWTH_PERCENT, GROWTH_MEGABYTES, GROWTH_DESCRIPTORS = 50, 10, 20
 
+# ---- no needless refusal
+
+REFUSAL = 15  # in which the control is served, and a client is not
+CONTROL_GAP = 3  # between two successes of a control that counts as served
+
 # ---- the precision of the test
 
 LATE_STAMP = INTERVAL  # The test notes a commit only when it has read the confirmation.

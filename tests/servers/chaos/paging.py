@@ -5,7 +5,7 @@ import itertools
 from hosts.observer import DOWN, moments
 
 from .claims import is_silenced
-from .faults import ClientKilled, Cut, hosts_of
+from .faults import ClientKilled, Cut, Pause, hosts_of
 from .invariants import (
     accuracy,
     faults_at,
@@ -122,7 +122,7 @@ def count_causes(record, begin, end):
     changes = [change for _, change in record.changes.between(begin, whole_run(record)[1])
                if change.begin <= end and change.code == 0 and change.words.startswith(("switchover", "failover", "drain", "restart", "demote-cluster"))]
     shutdowns = record.reboots.between(round_at(record, begin).begin, end)
-    return sum(not isinstance(fault, ClientKilled) for fault in faults) + len(changes) + len(shutdowns)
+    return sum(not isinstance(fault, ClientKilled | Pause) for fault in faults) + len(changes) + len(shutdowns)
 
 
 def are_of_two_clusters(first, second):

@@ -4,9 +4,9 @@
 from hosts.machines import DB_HOSTS
 from hosts.observer import History, moments
 
-from . import claims, hindsight, invariants, limits, outages, paging
+from . import availability, claims, hindsight, invariants, limits, outages, paging
 from .documents import Incident, Operation, Status
-from .faults import ServiceFault
+from .faults import Pause, ServiceFault
 from .planting import insert, is_allowed_by, overwrite, remove, violates
 from .record import Change, Page, Usage
 from .witnesses import NOBODY, Request
@@ -57,7 +57,7 @@ def a_client_with_a_dcs_sends_a_burst_after_a_restart_of_the_primary(calm):
 
 @violates(invariants.requests_within_budget)
 def the_console_sends_a_burst_without_a_change_of_the_lock(calm):
-    calm.record.requests["db1"] += [Request(at, at, calm.record.console.address, "/patroni") for at in moments(calm.at, calm.at + 8)[:28]] * 4
+    calm.record.requests["db1"] += [Request(at, at, calm.record.console.address, "/patroni") for at in moments(calm.at, calm.at + 8)[:28]] * 6
 
 
 @is_allowed_by(invariants.requests_within_budget)
@@ -422,3 +422,133 @@ def a_client_is_hung(calm):
 def a_client_leaks_descriptors(calm):
     first = calm.record.rounds[0].usage["router"]
     calm.record.rounds[-1].usage["router"] = Usage(first.megabytes, first.descriptors + limits.GROWTH_DESCRIPTORS + 1)
+
+
+# ---- no needless refusal
+
+IS_SERVED = availability.clients_are_served_like_the_control
+
+
+@violates(availability.control_was_served)
+def haproxy_has_a_wrong_check(calm):
+    remove(calm.control("reader").reads, 0, calm.end)
+
+
+@violates(IS_SERVED)
+def a_writer_waits_in_a_healthy_cluster(calm):
+    calm.refuse("python", 16)
+
+
+@is_allowed_by(IS_SERVED)
+def a_writer_waits_shortly(calm):
+    calm.refuse("python", 14)
+
+
+@is_allowed_by(IS_SERVED)
+def the_control_is_interrupted_too(calm):
+    calm.refuse("python", 30)
+    remove(calm.control("writer").rows, calm.at + 13, calm.at + 17)
+
+
+@is_allowed_by(IS_SERVED)
+def the_router_of_a_reader_starts_again(calm):
+    calm.refuse("routed_reader", 20)
+    insert(calm.record.clients["router"].starts, calm.at + 10, True)
+
+
+@violates(IS_SERVED)
+def reads_stop_with_the_primary(calm):
+    calm.stop_primary()
+    calm.set_lock(NOBODY)
+    calm.refuse("go_reader", 20)
+
+
+@is_allowed_by(IS_SERVED)
+def only_a_diverged_replica_is_left(calm):
+    reads_stop_with_the_primary(calm)
+    insert(calm.record.postgres._commits[calm.replica], calm.at + 0.1, True)
+
+
+@violates(IS_SERVED)
+def reads_do_not_fall_back_from_a_diverged_replica(calm):
+    only_a_diverged_replica_is_left(calm)
+    calm.promote_replica()
+    calm.set_lock(calm.replica)
+
+
+@is_allowed_by(IS_SERVED)
+def a_reader_waits_for_a_hung_member(calm):
+    calm.add_fault(ServiceFault("PostgreSQL", "frozen", "replica 1"))
+    calm.refuse("go_reader", 30)
+
+
+@violates(IS_SERVED)
+def a_writer_waits_for_a_hung_replica(calm):
+    calm.add_fault(ServiceFault("PostgreSQL", "frozen", "replica 1"))
+    calm.refuse("go", 30, "urls")
+
+
+@is_allowed_by(IS_SERVED)
+def the_control_writes_without_the_lock(calm):
+    calm.record.has_failsafe = False
+    calm.set_lock(NOBODY)
+    calm.refuse("python", 20)
+
+
+@violates(IS_SERVED)
+def a_writer_waits_for_the_lock_in_failsafe_mode(calm):
+    the_control_writes_without_the_lock(calm)
+    calm.record.has_failsafe = True
+
+
+@violates(IS_SERVED)
+def a_writer_waits_for_the_lock_in_a_pause(calm):
+    the_control_writes_without_the_lock(calm)
+    calm.add_fault(Pause())
+
+
+def wait_for_a_hung_patroni(calm, source):
+    calm.add_fault(ServiceFault("Patroni", "frozen", "the primary"))
+    remove(calm.record.liveness_responses[calm.primary], calm.at - 1, calm.end)
+    calm.refuse("python", 20, source)
+
+
+@is_allowed_by(IS_SERVED)
+def a_writer_with_member_urls_waits_for_a_hung_patroni(calm):
+    wait_for_a_hung_patroni(calm, "urls")
+
+
+@violates(IS_SERVED)
+def a_writer_with_a_dcs_waits_for_a_hung_patroni(calm):
+    wait_for_a_hung_patroni(calm, "dcs")
+
+
+@violates(IS_SERVED)
+def a_writer_waits_after_a_promotion_by_hand(calm):
+    calm.promote_replica()
+    calm.refuse("python", 20, "urls")
+
+
+@is_allowed_by(IS_SERVED)
+def a_writer_waits_with_two_primaries_and_no_dcs(calm):
+    a_writer_waits_after_a_promotion_by_hand(calm)
+    calm.stop_dcs()
+
+
+@violates(IS_SERVED)
+def a_running_writer_waits_without_the_dcs(calm):
+    calm.stop_dcs()
+    calm.refuse("cpp", 30)
+
+
+@is_allowed_by(IS_SERVED)
+def a_writer_without_a_cache_starts_without_the_dcs(calm):
+    a_running_writer_waits_without_the_dcs(calm)
+    insert(calm.record.clients["cpp"].starts, calm.at, True)
+
+
+@violates(IS_SERVED)
+def a_writer_with_a_cache_starts_without_the_dcs(calm):
+    calm.stop_dcs()
+    calm.refuse("go", 30)
+    insert(calm.record.clients["go"].starts, calm.at, True)

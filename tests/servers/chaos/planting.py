@@ -58,6 +58,7 @@ class Calm:
                                            roles=dict(zip(MEMBERS, (self.primary, self.replica, self.other_replica), strict=True))))
         for history in (*record.postgres._states.values(), *record.postgres._commits.values(), *record.dcs._reads.values(),
                         *record.liveness_responses.values(), record.is_healthy, *(one.rows for one in record.clients_of("writer")),
+                        *(one.reads for one in record.clients_of("reader")), *(one.rows or one.reads for one in record.controls),
                         *(one.answers for one in record.clients_of("follower"))):
             overwrite(history, self.begin, self.end, history.last(self.begin)[1])
         for history, value in ((record.alerts, []), (record.firing, set()), (record.silences, 0)):
@@ -71,6 +72,25 @@ class Calm:
         overwrite(self.record.postgres._commits[self.primary], begin, begin + seconds, False)
         for writer in self.record.clients_of("writer"):
             remove(writer.rows, begin, begin + seconds)
+
+    def refuse(self, name, seconds, source="dcs"):
+        """The control stays served."""
+        client = self.record.clients[name] = self.record.clients[name]._replace(source=source)
+        remove(client.rows or client.reads, self.at, self.at + seconds)
+
+    def control(self, kind):
+        return next(one for one in self.record.controls if one.kind == kind)
+
+    def stop_primary(self):
+        """The control reads from a replica that has all commits."""
+        overwrite(self.record.postgres._states[self.primary], self.at, self.end, None)
+        overwrite(self.record.postgres._commits[self.primary], self.at, self.end, False)
+        overwrite(self.control("reader").reads, self.begin, self.end, self.other_replica)
+        overwrite(self.record.replayed[self.other_replica], self.at, self.end, self.at)
+
+    def stop_dcs(self):
+        for reads in self.record.dcs._reads.values():
+            remove(reads, self.at - 5, self.end)
 
     def lose_synchronous_standby(self, seconds_later):
         self.record.mode = "synchronous"

@@ -59,14 +59,16 @@ class Page(NamedTuple):
 
 class ClientRecord(NamedTuple):
     name: str
-    kind: str  # writer, router, follower or console
-    source: str  # dcs, urls or registrator
+    kind: str  # writer, reader, router, follower or console
+    source: str  # dcs, urls or registrator; haproxy for the control
     address: str
     starts: History  # of the program or its Monitor. A restart by the test first adds its signal
     crashes: History
     rows: History | None = None  # of a writer, or of the only client of a router
     questions: History | None = None  # to a follower
     answers: History | None = None  # of a follower: the primary
+    reads: History | None = None  # of a reader: the host
+    site: int | None = None  # its index in Shape.sites. None: the client follows a move
 
 
 @dataclasses.dataclass
@@ -84,6 +86,7 @@ class Record:
     # The servers.
     postgres: PostgresRecord
     synchronous_standbys: dict  # {host: History}, as its PostgreSQL lists them
+    replayed: dict  # {host: History} of the time of the last commit that it has replayed
     dcs: DcsRecord  # of the site that was promoted last
     other_leaders: History  # of the other site
     is_healthy: History
@@ -92,8 +95,12 @@ class Record:
     requests: dict  # {host: [Request]}
     kept_rows: dict  # {table: set of numbers}, on the primary after the run
 
+    # The writer and the reader of each site that use HAProxy.
+    controls: list  # of ClientRecord
+
     # The programs under test.
     clients: dict  # {name: ClientRecord}
+    active_site: History  # of the clients that follow a move
     statuses: History  # at the end of each run
     alerts: History  # of the console: a list of (severity, problem)
     outages: list  # of the console, as in patroni.outages/1
@@ -133,7 +140,8 @@ class Record:
         return json.loads(lzma.decompress(path.read_bytes()), object_hook=decoded)
 
 
-TUPLES = {kind.__name__: kind for kind in (Row, Usage, Played, Change, Page, ClientRecord, Incident, Operation, Status, Request, Shape, *faults.KINDS)}
+TUPLES = {kind.__name__: kind for kind in (Row, Usage, Played, Change, Page, ClientRecord, Incident, Operation, Status, Request, Shape, *faults.KINDS,
+                                           faults.Pause, faults.PromotionByHand)}
 OBJECTS = {kind.__name__: kind for kind in (Record, History, PostgresRecord, DcsRecord)}
 COLLECTIONS = {"tuple": tuple, "set": set}
 

@@ -2,11 +2,10 @@
 
 from typing import NamedTuple
 
-from hosts.layout import RESTORE_COMMAND
 from hosts.machines import ALL_DB_HOSTS, DB_HOSTS
 
 DELAY = 15  # seconds of a delayed replica
-ARCHIVE_TIMEOUT = 15  # seconds until a nostream replica can get the newest WAL
+ARCHIVE_TIMEOUT = 15  # seconds until the archive has the newest WAL
 # What each purpose adds to Patroni's file. db1 and db2 never have one.
 PURPOSES = {
     "cascading": {"tags": {"replicatefrom": "db2"}},
@@ -14,7 +13,7 @@ PURPOSES = {
                 "postgresql": {"recovery_conf": {"recovery_min_apply_delay": f"{DELAY}s"}}},
     "nofailover": {"tags": {"nofailover": True}},
     "nosync": {"tags": {"nosync": True}},
-    "nostream": {"tags": {"nostream": True}, "postgresql": {"recovery_conf": {"restore_command": RESTORE_COMMAND}}}}
+    "nostream": {"tags": {"nostream": True}}}
 
 
 class Shape(NamedTuple):
@@ -23,6 +22,7 @@ class Shape(NamedTuple):
     purposes: dict = {}  # noqa: RUF012 (It is never changed.) By host.
     is_strict: bool = False
     synchronous_count: int = 1
+    has_archive_site: bool = False  # The second site reads only the archive.
 
     @classmethod
     def choose(cls, chance, is_synchronous, can_demote):
@@ -39,6 +39,8 @@ class Shape(NamedTuple):
     def __str__(self):
         words = [f"two sites of {self.members} members" if self.has_two_sites else f"{self.members} members"]
         words += [f"{host} {purpose}" for host, purpose in self.purposes.items()]
+        if self.has_archive_site:
+            words.append("the second reads only the archive")
         if self.is_strict:
             words.append("strict")
         if self.synchronous_count > 1:
@@ -67,6 +69,12 @@ class Shape(NamedTuple):
     def can_be_promoted(self, host):
         return self.purposes.get(host) not in ("delayed", "nofailover")
 
+    @property
+    def archive_readers(self):
+        """The hosts that may get their WAL only from the archive."""
+        nostream = [host for host, purpose in self.purposes.items() if purpose == "nostream"]
+        return self.sites[1] if self.has_archive_site else nostream
+
     def dynamic_config(self):
-        parameters = {"archive_timeout": ARCHIVE_TIMEOUT} if "nostream" in self.purposes.values() else {}
+        parameters = {"archive_timeout": ARCHIVE_TIMEOUT} if self.archive_readers else {}
         return {"synchronous_mode_strict": self.is_strict, "synchronous_node_count": self.synchronous_count, "postgresql": {"parameters": parameters}}

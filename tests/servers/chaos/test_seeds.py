@@ -7,9 +7,11 @@ import time
 
 import pytest
 from hosts.cluster import Lab
+from lab import parts
 from lab.reporting import assert_no_findings
 
 from . import (
+    availability,  # noqa: F401 (registers its invariants)
     claims,  # noqa: F401 (registers its invariants)
     hindsight,  # noqa: F401 (registers its checks)
     invariants,
@@ -71,6 +73,7 @@ def plan(options):
         rounds = [f"  round {number}: {chosen.round(number)}" for number in options.round or range(1, 1 + round(options.minutes))]
         pytest.skip("\n".join([f"only the plan of seed {options.seed}: {chosen}", *rounds]))
     pager.programs()
+    parts.program("haproxy")
     return chosen
 
 

@@ -23,7 +23,7 @@ from lab.waiting import TimedOut, wait_until
 from . import faults
 from .clients import Clients
 from .documents import Incident, time_of
-from .limits import NO_RESPONSE, RECOVERY
+from .limits import LOOP_WAIT, NO_RESPONSE, RECOVERY
 from .on_duty import Operator
 from .pager import Pager
 from .record import Played, Record
@@ -70,6 +70,7 @@ class World(Threads):
     def start(self):
         self.repeat(0.5, self._look)
         self.repeat(0.5, self._restart_services)
+        self._set_stream_to_second_site(False)
         self._wait_healed(RECOVERY_LIMIT)
         begin = time.time()
         self.timeline.add("the clients start")
@@ -83,8 +84,10 @@ class World(Threads):
         self._rest(begin, [], begin, self.plan.roles(0, self.lab.primary()))
 
     def _are_clients_ready(self):
-        histories = [self.clients.statuses, *(one.rows for one in self.clients.writers), *(one.answers for one in self.clients.followers)]
-        return self.clients.console.cluster and all(history.last(time.time())[1] for history in histories)
+        clients = self.clients
+        histories = [clients.statuses, *(one.rows for one in (*clients.writers, clients.control.writers[0])),
+                     *(one.reads for one in (*clients.readers, *clients.control.readers)), *(one.answers for one in clients.followers)]
+        return clients.console.cluster and all(history.last(time.time())[1] for history in histories)
 
     # ---- the state of the servers
 
@@ -100,10 +103,9 @@ class World(Threads):
         self.timeline.add_if_changed("servers", ", ".join(f"{host} {state}" for host, state in states.items()) + f"; lock: {lock}; {len(serving)} DCS nodes")
 
     def _replicates(self, host, at):
-        """A nostream replica gets the commits from the archive."""
-        if self.shape.purposes.get(host) != "nostream":
+        if host not in self.shape.archive_readers:
             return self.postgres.state(host, at) == STREAMING
-        return self.postgres.state(host, at) == IDLE and at - (self.sync.replayed[host].last(at)[1] or 0) < 2 * ARCHIVE_TIMEOUT
+        return self.postgres.state(host, at) in (IDLE, STREAMING) and at - (self.sync.replayed[host].last(at)[1] or 0) < 2 * ARCHIVE_TIMEOUT
 
     def _has_synchronous_standbys(self, primary):
         """Patroni can take 20 s to choose them among standbys that are streaming."""
@@ -118,6 +120,41 @@ class World(Threads):
 
     def _wait_healed(self, seconds):
         wait_until("the servers are healthy", lambda: self.was_healthy(time.time() - 2, time.time()), seconds, 0.25)
+
+    # ---- the dynamic configuration
+
+    def _configure(self, site, change):
+        """The site needs no primary."""
+        def accepts(host):
+            with contextlib.suppress(OSError):
+                return self.lab.request(host, "PATCH", "/config", change)[0] == 200
+            return False
+        wait_until(f"a member accepts {change}", lambda: any(map(accepts, site)), RECOVERY_LIMIT, 1)
+
+    def set_pause(self, site, is_paused):
+        self._configure(site, {"pause": is_paused or None})
+        if is_paused:
+            wait_until("the pause", lambda: all(json.loads(self.lab.request(host, "GET", "/patroni")[1]).get("pause") for host in site), RECOVERY_LIMIT, 0.5)
+
+    def _resume(self, site):
+        """As the manual says, each Patroni must be running first. Otherwise a failover can replace a primary that accepts writes."""
+        def is_ready():
+            now = time.time()
+            return self.dcs.serving(now) and all(self.liveness.responses[host].last(now)[0] > self._repaired_at for host in site)
+        try:
+            wait_until("the DCS and each Patroni", is_ready, RECOVERY_LIMIT, 0.5)
+        except TimedOut:
+            self._restart_dcs()
+            wait_until("the DCS and each Patroni", is_ready, RECOVERY_LIMIT, 0.5)
+        time.sleep(2 * LOOP_WAIT)  # until the primary has its lock again
+        self.timeline.add("RESUME")
+        self.set_pause(site, False)
+
+    def _set_stream_to_second_site(self, has_stream):
+        """A site that reads only the archive needs a stream for its first copy, and for pg_rewind."""
+        if self.shape.has_archive_site:
+            upstream = self.lab.setup.upstream(self.shape.sites[0]) if has_stream else {"host": None, "port": None}
+            self._configure(self.shape.sites[1], {"standby_cluster": upstream})
 
     # ---- hosts
 
@@ -153,7 +190,8 @@ class World(Threads):
         begin, begun, has_healed = time.time(), [], threading.Event()
         self._has_faults = True
         operator = threading.Thread(target=self._operate, args=(planned.task, roles, begin, has_healed), daemon=True)
-        operator.start()
+        if not planned.is_paused:  # The advice would end the pause.
+            operator.start()
         console = threading.Thread(target=self._act_on_console, args=(planned.console_actions, roles, begin), daemon=True)
         console.start()
         for second, fault in planned.faults:
@@ -168,12 +206,17 @@ class World(Threads):
             self._restarting.clear()
             self.timeline.add("REPAIR")
             faults.repair(self.lab)
+            self.clients.control.use_all()
+        if planned.is_paused:
+            self._resume(self.shape.site_of(primary))
+            operator.start()
         repaired = time.time()
         self._recover()
         has_healed.set()
         operator.join()
         console.join()
         self._recover()
+        self._set_stream_to_second_site(False)
         self._rest(begin, begun, repaired, roles)
 
     def _operate(self, task, roles, begin, has_healed):
@@ -197,6 +240,7 @@ class World(Threads):
             if not self.dcs.serving(time.time()):
                 self._restart_dcs()
                 continue
+            self._set_stream_to_second_site(True)
             for host in self.lab.replicas():
                 if not self._replicates(host, time.time()):
                     self.timeline.add(f"the lab {verb} {host}, which has not recovered")
@@ -232,7 +276,7 @@ class World(Threads):
         end, clients = time.time(), self.clients
         silent = [one.name for one in clients.followers if end - one.last_line_at > 15]
         silent += ["console"] * (end - clients.console.alerts.last(end)[0] > 15) + ["status"] * (end - clients.statuses.last(end)[0] > 15)
-        self.rounds.append(Played(begin, begun, repaired, healed, end, {name: one.usage() for name, one in clients.by_name.items()}, silent, roles))
+        self.rounds.append(Played(begin, begun, repaired, healed, end, {name: one.usage() for name, one in clients.ours.items()}, silent, roles))
 
     # ---- the record
 
@@ -248,8 +292,8 @@ class World(Threads):
             other_leaders=self.sites.other_leaders,
             postgres=self.postgres.record(), dcs=self.dcs.record(), is_healthy=self.is_healthy, liveness_responses=self.liveness.responses,
             liveness_waits=self.liveness.waits, requests=requests_to_members(self.lab), kept_rows=self._kept_rows(),
-            synchronous_standbys=self.sync.standbys,
-            clients={name: client.record() for name, client in clients.by_name.items()}, statuses=clients.statuses,
+            synchronous_standbys=self.sync.standbys, replayed=self.sync.replayed, controls=clients.control.record(),
+            clients={name: client.record() for name, client in clients.ours.items()}, active_site=clients.active_site, statuses=clients.statuses,
             alerts=clients.console.alerts, outages=outages, pages=self.pager.pages, firing=self.pager.firing,
             incidents=[incident for site in self.shape.sites for incident in self._incidents(site)],
             commands=clients.commands, advice=operator.advice, changes=operator.changes, reboots=operator.reboots,
