@@ -24,7 +24,8 @@ BUSY_MODULES = ("test_replica_progress", "test_router_logins")
 # These download packages, and then enter a network of their own.
 DOWNLOADING = ("chaos", "leader_lock", "systemd")
 # These start first. Otherwise the last one would run alone.
-LONGEST_MODULES = ("test_changes", "test_incidents_kubernetes", "test_many_clusters", "test_pager", "test_patronictl_tour", "test_situations")
+LONGEST_MODULES = ("test_changes", "test_incidents_kubernetes", "test_many_clusters", "test_ordinary_clusters", "test_pager", "test_patronictl_tour",
+                   "test_situations")
 PRODUCT_MODULES = ("test_changes", "test_many_clusters", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
 
 
