@@ -136,13 +136,23 @@ LockReport ReportedLock::judge(ClusterStatus status, const OverviewFacts& overvi
     const MemberHealth* defender =
         rival != nullptr ? find_defender(status, *rival, last_holder, overview.config, contacts)
                          : nullptr;
+    if (rival != nullptr && defence_ && defence_->rival == rival->name &&
+        defence_->timeline == rival->timeline) {
+        defender = find_by_own_name(status, defence_->holder);
+    }
     if (defender != nullptr && !overview.read_at) {
         return contest(contacts.at(defender->discovered.api), contacts.at(rival->discovered.api));
     }
     split_ = Split::none;
     const bool is_defended = defender != nullptr && overview.leader != nullptr &&
                              is_leader_of_overview(*defender, *overview.leader);
+    if (overview.read_at) {
+        defence_.reset();
+    }
     if (is_defended) {
+        if (contacts.at(defender->discovered.api).has_result()) {
+            defence_ = {defender->name, rival->name, rival->timeline};
+        }
         std::erase_if(status.primaries_seen,
                       [&](const std::string& name) { return name != defender->name; });
     }

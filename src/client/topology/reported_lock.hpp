@@ -47,9 +47,18 @@ public:
     void on_leader_named(std::string in_patroni, std::string in_source);
 
 private:
+    /// `GET /cluster` has named `holder`, so this timeline of `rival` began with no failover. It
+    /// outvotes the holder no longer, even if that one loses the DCS or restarts.
+    struct Defence {
+        std::string holder;
+        std::string rival;
+        std::optional<std::int64_t> timeline;
+    };
+
     LockReport contest(const Contact& defender, const Contact& rival);
 
     Split split_ = Split::none;  ///< Of the contest that `GET /cluster` has yet to decide.
+    std::optional<Defence> defence_;
     std::string in_patroni_;
     std::string in_source_;
     std::optional<std::int64_t> timeline_;  ///< By which the names were matched.
