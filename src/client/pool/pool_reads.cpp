@@ -118,7 +118,9 @@ PoolEntry* PoolReads::find_in_standby_cluster(PoolCall& call, PoolQueue::Turn& t
         entry = find_standby(call, turn, topology::fallback_of(selector_, *now), timeline);
     }
     if (entry == nullptr) {
-        call.last_error = not_replayed(call, "Check the lag of this standby cluster");
+        call.last_error = not_replayed(
+            call,
+            "Check the lag of this standby cluster, and that its members report this timeline");
     }
     return entry;
 }

@@ -217,7 +217,9 @@ void LiveCluster::on_status(const ClusterStatus& status, OverviewFacts overview,
         rules_.lock_expiry().on_lock_read(*overview.read_at);
     }
     if (source_ == RouteRules::Source::members) {
-        is_standby_cluster_ = status.standby_leader.has_value();
+        // Between two standby leaders, it is still a standby cluster.
+        is_standby_cluster_ =
+            status.standby_leader || (is_standby_cluster_ && status.primaries_seen.empty());
         const auto leader = lock ? std::optional(lock->holder) : std::nullopt;
         rules_.on_config_changed(
             {.standby_cluster = is_standby_cluster_,
