@@ -6,30 +6,13 @@
 
 namespace patroni::topology {
 
-void KeyGrace::on_dcs_lost() {
-    is_dcs_lost_ = true;
-    ends_at_.reset();
-    responsive_.clear();
-    kept_.clear();
-}
-
-void KeyGrace::on_dcs_returned(Time grace_ends_at) {
-    is_dcs_lost_ = false;
-    ends_at_ = grace_ends_at;
-}
-
-void KeyGrace::on_result(const std::string& member, bool has_responded) {
-    if (has_responded && is_dcs_lost_) {
-        responsive_.insert(member);
-    } else if (!has_responded) {
-        responsive_.erase(member);
-    }
-}
-
 std::vector<TopologyMember> KeyGrace::complete(std::vector<TopologyMember> with_key,
                                                const std::vector<TopologyMember>& before,
                                                Time now) {
     kept_.clear();
+    std::erase_if(has_responded_, [&](const auto& entry) {
+        return !std::ranges::binary_search(before, entry.first, {}, &TopologyMember::name);
+    });
     for (const TopologyMember& member : before) {
         if (is_replica(member.role) && may_stay(member.name, now) &&
             std::ranges::count(with_key, member.name, &TopologyMember::name) == 0) {
@@ -43,14 +26,20 @@ std::vector<TopologyMember> KeyGrace::complete(std::vector<TopologyMember> with_
     return with_key;
 }
 
-void KeyGrace::remove_overdue(std::vector<TopologyMember>& members, Time now) {
+void KeyGrace::update(std::vector<TopologyMember>& members, Time now) {
     std::erase_if(members, [&](const TopologyMember& member) {
         return !may_stay(member.name, now) && kept_.erase(member.name) > 0;
     });
+    for (TopologyMember& member : members) {
+        if (kept_.contains(member.name) && !has_responded_.contains(member.name)) {
+            member.round_trip.reset();
+        }
+    }
 }
 
 bool KeyGrace::may_stay(const std::string& member, Time now) const {
-    return now < ends_at_ && responsive_.contains(member);
+    const auto last = has_responded_.find(member);
+    return now < ends_at_ && (last == has_responded_.end() || last->second);
 }
 
 }  // namespace patroni::topology

@@ -453,7 +453,7 @@ void LiveCluster::update(Time now) {
     const std::string leader =
         is_standby_cluster_ && lock ? lock->holder : rules_.route().writable.value_or("");
     stops_.update(leader, now);
-    key_grace_.remove_overdue(members_, now);
+    key_grace_.update(members_, now);
     replicas_.judge(members_, lock.has_value() || !leader.empty(), now);
     update_topology();
 }
