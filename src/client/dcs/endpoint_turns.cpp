@@ -70,8 +70,15 @@ private:
 
 }  // namespace
 
-bool StoreAccess::renew_credentials() const {
-    return credential_file && credential_file->read_again();
+const DcsCredentials* StoreAccess::current_credentials() const {
+    return credential_file ? &credential_file->current() : nullptr;
+}
+
+bool StoreAccess::renew_credentials(const DcsCredentials* rejected) const {
+    if (credential_file) {
+        credential_file->read_again();
+    }
+    return current_credentials() != rejected;
 }
 
 bool StoreAccess::is_configured(std::size_t index) const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/credential_file.hpp"
 #include "dcs/dialogues.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "transport/http_client.hpp"
@@ -36,8 +37,11 @@ struct StoreAccess {
     unsigned lane = 0;              ///< See transport::Call.
     std::shared_ptr<CredentialFile> credential_file = nullptr;
 
-    /// After a rejected login, reads the credentials again. True if they have changed.
-    bool renew_credentials() const;
+    /// Identifies the credentials that a request would use now. nullptr: they are from no file.
+    const DcsCredentials* current_credentials() const;
+    /// After a rejected login, reads the credentials again. True if they are no longer the
+    /// `rejected` ones, even if another request has found the change first.
+    bool renew_credentials(const DcsCredentials* rejected) const;
     /// True if the endpoint is configured, false if the DCS reported it.
     bool is_configured(std::size_t index) const;
     /// True if no other server is known that could be tried.

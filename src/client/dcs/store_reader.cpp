@@ -157,7 +157,8 @@ private:
         }
         if (auto* refusal = std::get_if<Refusal>(&step)) {
             if (refusal->error.kind == ErrorKind::unauthorized &&
-                !std::exchange(was_rejected_, true) && turns_.access().renew_credentials()) {
+                !std::exchange(was_rejected_, true) &&
+                turns_.access().renew_credentials(first_credentials_)) {
                 return send(dialogue_->start());
             }
             return on_refused(std::move(*refusal));
@@ -231,6 +232,7 @@ private:
     std::uint64_t turn_ = 0;                        ///< Earlier timers are ignored.
     std::optional<std::size_t> prepared_for_;       ///< The dialogue expects its first response.
     std::map<std::size_t, Operation> first_calls_;  ///< By endpoint, until it responds.
+    const DcsCredentials* first_credentials_ = turns_.access().current_credentials();
     bool was_rejected_ = false;  ///< The DCS has rejected the credentials of this read.
     bool has_endpoint_ = false;  ///< The dialogue continues at one.
     Operation call_;

@@ -110,8 +110,9 @@ void WatchRunner::try_endpoint() {
         return;
     }
     if (std::exchange(was_rejected_, false)) {
-        access_.renew_credentials();  // The file may have changed during the delay.
+        access_.renew_credentials(credentials_);  // The file may have changed during the delay.
     }
+    credentials_ = access_.current_credentials();
     if (access_.endpoints.empty()) {
         access_.endpoints = access_.search->known();
     }
@@ -342,7 +343,7 @@ void WatchRunner::probe(milliseconds limit) {
 void WatchRunner::on_failed(Refusal refusal) {
     cancel_requests();
     was_rejected_ = refusal.error.kind == ErrorKind::unauthorized;
-    if (was_rejected_ && access_.renew_credentials()) {
+    if (was_rejected_ && access_.renew_credentials(credentials_)) {
         was_rejected_ = false;
         return try_endpoint_after(retry_delay());
     }

@@ -87,6 +87,7 @@ private:
     bool served_ = false;
     bool probing_ = false;
     bool has_snapshot_ = false;
+    const DcsCredentials* credentials_ = nullptr;  ///< Those of the last attempt.
     bool was_rejected_ = false;  ///< The last attempt has failed because of the credentials.
     std::size_t failures_ = 0;   ///< Endpoints in a row that reported nothing.
     std::chrono::milliseconds first_retry_{50};
