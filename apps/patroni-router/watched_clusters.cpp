@@ -79,14 +79,8 @@ void WatchedClusters::use(ByName clusters) {
     clusters_ = std::move(clusters);
 }
 
-/// The event `store_lost` has the first error of an outage. A rejection can follow later.
-void WatchedClusters::on_store_warning(const std::string& cluster,
-                                       const monitoring::StoreWarning::Notice& notice) {
-    const auto found = clusters_.find(cluster);
-    if (notice.is_rejection && found != clusters_.end() &&
-        !notice.text.ends_with(found->second.logged_store_error)) {
-        log_(cluster + ": " + notice.text);
-    }
+void WatchedClusters::on_store_warning(const std::string& cluster, const std::string& warning) {
+    log_(cluster + ": " + (warning.empty() ? "the source can be read again" : warning));
 }
 
 /// Only a DCS has an event for a source that does not respond.
@@ -106,10 +100,8 @@ void WatchedClusters::on_event(const std::string& cluster, const TopologyEvent& 
     using Kind = TopologyEvent::Kind;
     const std::string name = cluster + ": ";
     if (event.kind == Kind::store_lost || (event.kind == Kind::current && event.now->store_lost)) {
-        log_(name + "the source cannot be read" +
-             (event.now->members.empty() ? ", and no member is known: " : ": ") + event.why);
-        if (const auto found = clusters_.find(cluster); found != clusters_.end()) {
-            found->second.logged_store_error = event.why;
+        if (event.now->members.empty()) {  // Otherwise `on_store_warning` follows.
+            log_(name + "the source cannot be read, and no member is known: " + event.why);
         }
     } else if (event.kind == Kind::current && !event.why.empty()) {
         log_(name + event.why);
@@ -118,7 +110,7 @@ void WatchedClusters::on_event(const std::string& cluster, const TopologyEvent& 
              " yet. Check the name");
     } else if (event.kind == Kind::lock_moved) {
         log_(name + shown_word(event.member) + " now holds the leader lock");
-    } else if (event.kind == Kind::store_back) {
+    } else if (event.kind == Kind::store_back && event.before->members.empty()) {
         log_(name + "the source can be read again");
     } else if (event.kind == Kind::ended) {
         log_(name + "the cluster cannot be watched; the router tries again in 10 s: " + event.why);

@@ -25,7 +25,6 @@ public:
         Operation events;
         bool has_store = false;  ///< The source is a DCS.
         bool has_ended = false;
-        std::string logged_store_error = {};
         std::shared_ptr<monitoring::StoreWarning::Listener> on_store_warning = nullptr;
     };
     using ByName = std::map<std::string, Cluster>;
@@ -43,8 +42,7 @@ public:
 private:
     std::shared_ptr<Monitor> make_monitor(const ClusterSettings& settings) const;
     void on_event(const std::string& cluster, const TopologyEvent& event);
-    void on_store_warning(const std::string& cluster,
-                          const monitoring::StoreWarning::Notice& notice);
+    void on_store_warning(const std::string& cluster, const std::string& warning);
     void log_silent_members(const std::string& cluster, Monitor& monitor);
     void schedule_restart();
 

@@ -77,10 +77,10 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     }
     Log warnings = log_until(user_detached(), options.log);
     warnings.write = user_callback(runtime_, std::move(warnings.write));
-    store_log_ = std::make_shared<monitoring::StoreWarning::Listener>(
-        [warnings](const monitoring::StoreWarning::Notice& notice) {
-            if (!notice.text.empty()) {
-                write_log(warnings, LogLevel::warning, notice.text);
+    store_log_ =
+        std::make_shared<monitoring::StoreWarning::Listener>([warnings](const std::string& text) {
+            if (!text.empty()) {
+                write_log(warnings, LogLevel::warning, text);
             }
         });
     watcher_->store_warning().add(store_log_);

@@ -59,10 +59,10 @@ void StoreWarning::warn() {
 
 /// A listener may destroy the Monitor, and with it this object.
 void StoreWarning::notify() const {
-    const Notice notice{text_, is_rejection()};
+    const std::string text = text_;
     for (const auto& weak : std::vector(listeners_)) {
         if (const auto listener = weak.lock()) {
-            (*listener)(notice);
+            (*listener)(text);
         }
     }
 }

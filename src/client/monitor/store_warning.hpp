@@ -17,12 +17,8 @@ namespace patroni::monitoring {
 /// once more if the DCS returns and rejects this client.
 class StoreWarning {
 public:
-    struct Notice {
-        std::string text;  ///< Empty if the DCS has returned.
-        /// The reason is a password or a certificate, which waiting does not cure.
-        bool is_rejection = false;
-    };
-    using Listener = std::function<void(const Notice&)>;
+    /// `text` is empty if the DCS has returned.
+    using Listener = std::function<void(const std::string& text)>;
 
     /// `has_cluster` is false while the Monitor cannot work at all, which has its own warning.
     StoreWarning(boost::asio::io_context& context, std::function<bool()> has_cluster)

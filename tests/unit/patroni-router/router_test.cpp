@@ -267,8 +267,9 @@ TEST_F(RouterWithPostgres, LogsWhichSourceCannotBeRead) {
     const auto is_logged = [this] {
         const std::lock_guard lock(log_mutex_);
         return std::ranges::any_of(log_, [this](const std::string& line) {
-            return line.starts_with("batman: the source cannot be read: http://" +
-                                    sim_.etcd().text());
+            return line.starts_with(
+                "batman: the DCS cannot be read, so the members are queried instead: http://" +
+                sim_.etcd().text());
         });
     };
     for (int i = 0; i < 1000 && !is_logged(); ++i) {
