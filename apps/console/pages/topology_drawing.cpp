@@ -5,6 +5,7 @@
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
 #include "topology/member_health.hpp"
+#include "topology/member_kind.hpp"
 
 #include <algorithm>
 #include <map>
@@ -113,8 +114,7 @@ private:
 
     void add_edge(Html& html, const MemberHealth& member, const Place& from,
                   const Place& to) const {
-        const bool is_sync =
-            member.role == Role::sync_standby || member.role == Role::quorum_standby;
+        const bool is_sync = patroni::topology::is_sync(member.role);
         const bool is_late =
             member.has_reason(problem_kind::lagging) || member.has_reason(problem_kind::replay_lag);
         const bool is_broken = !member.observed_at || (member.replication_state &&

@@ -13,6 +13,7 @@
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/document_values.hpp"
+#include "topology/member_kind.hpp"
 #include "topology/standby_progress.hpp"
 
 #include <algorithm>
@@ -152,8 +153,9 @@ void RollingRestarter::check_responses() {
 
 /// The reason why a member is down could stop the others as well.
 void RollingRestarter::check_running() {
-    const auto down = std::ranges::find_if(
-        before_.members, [](const MemberHealth& member) { return member.state != "running"; });
+    const auto down = std::ranges::find_if(before_.members, [](const MemberHealth& member) {
+        return !topology::serves_queries(member.state);
+    });
     if (down == before_.members.end()) {
         return;
     }

@@ -45,8 +45,8 @@ private:
         }
         // PostgreSQL stays stopped while the cluster is paused. A member without data gets the
         // configuration with the data.
-        if (!member.state.empty() && member.state != "running" && cluster.paused != true &&
-            member.role != Role::uninitialized) {
+        if (!member.state.empty() && !topology::serves_queries(member.state) &&
+            cluster.paused != true && member.role != Role::uninitialized) {
             return " is \"" + escape_untrusted(member.state) + '"';
         }
         // Members report this since Patroni 2.1.2.
