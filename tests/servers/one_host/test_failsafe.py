@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import json
+import signal
 import time
 
 from lab import cluster, http_client
@@ -78,3 +79,15 @@ class HungDcs(FailsafeTestCase):
     def test_the_primary_stays(self):
         with self.etcd.frozen():
             self.assert_primary_stays()
+
+
+class HungLeader(FailsafeTestCase):
+
+    def test_a_replica_lists_the_members_after_its_next_loop(self):
+        def status():
+            result = self.patctl("status", "--api", self.urls, "demo", "-f", "json")
+            print(f"        status: {[problem['kind'] for problem in result.problems()]}")
+            return result.cluster()
+
+        self.primary.signal(signal.SIGSTOP)
+        wait_until("a status shows the lock of the hung leader", lambda: status()["lock_holder"] == self.primary.name, limit=25, every=1)

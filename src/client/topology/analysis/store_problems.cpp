@@ -60,8 +60,8 @@ void add_store_problem(ClusterStatus& cluster, const MemberHealth* leader,
                  consequence(cluster, leader)});
     } else if (leader == nullptr && std::ranges::any_of(cluster.problems, is_unread)) {
         cluster.problems.push_back({problem_kind::store_silent, "",
-                                    "Patroni does not answer GET /cluster. Its DCS is probably "
-                                    "down: " +
+                                    "no leader responds, and the leader lock is unknown. Either a "
+                                    "Patroni is hung or the DCS is down. Without the DCS, " +
                                         consequence(cluster, leader)});
     }
 }
