@@ -135,6 +135,7 @@ class World(Threads):
         self._configure(site, {"pause": is_paused or None})
         if is_paused:
             wait_until("the pause", lambda: all(json.loads(self.lab.request(host, "GET", "/patroni")[1]).get("pause") for host in site), RECOVERY_LIMIT, 0.5)
+            time.sleep(1)  # The HA loop that has read the pause would still restart a promoted replica.
 
     def _resume(self, site):
         """As the manual says, each Patroni must be running first. Otherwise a failover can replace a primary that accepts writes."""

@@ -47,7 +47,8 @@ class Testbed(contextlib.ExitStack):
         if self.is_old:
             self.lab, self._timeline = OldLab(folder, OldSetup(dynamic=OLD_DYNAMIC)), OldTimeline
         elif is_standby_cluster:
-            self.lab, self._timeline = StandbyLab(folder, StandbySetup(postgres, version, dynamic=DYNAMIC)), StandbyTimeline
+            # Its situations are about a lost stream. With the archive, the members would get WAL without one.
+            self.lab, self._timeline = StandbyLab(folder, StandbySetup(postgres, version, has_restore_command=False, dynamic=DYNAMIC)), StandbyTimeline
         else:
             self.lab, self._timeline = SingleEtcdLab(folder, SingleEtcdSetup(postgres, version, dynamic=DYNAMIC)), Timeline
         self.upstream = self.lab.upstream if is_standby_cluster else None
