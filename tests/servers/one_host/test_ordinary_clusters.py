@@ -26,6 +26,15 @@ LIMIT = 120
 MAX_LAG_BYTES = 1024 * 1024  # of the pools that read. The routers have no limit.
 READS = 20  # in a row, which take a client with one connection 5 s
 ARCHIVE_RECOVERY = "in archive recovery"
+ROUTER = """clusters:
+  {scope}:
+    {source}
+    ports:
+      primary: {{listen: "127.0.0.1:{primary}", role: primary}}
+      replica: {{listen: "127.0.0.1:{replica}", role: replica}}
+status_listen: off
+control: {folder}/control
+"""
 
 
 def unmet(clients, condition):
@@ -59,8 +68,9 @@ class OrdinaryCluster(LabTestCase):
         """Returns its ports for the primary and for replicas."""
         primary, replica = free_port(), free_port()
         folder = self.workspace.folder(f"router-{primary}")  # It has no cache of another router.
-        command = [parts.built("patroni-router"), source, scope, "--primary", f"127.0.0.1:{primary}", "--replica", f"127.0.0.1:{replica}",
-                   "--control", folder / "control"]
+        section = f'etcd3: {{hosts: ["{self.etcd.address}"]}}' if source.startswith("etcd3") else f"api: {json.dumps(source.split(','))}"
+        config = ROUTER.format(scope=scope, source=section, primary=primary, replica=replica, folder=folder)
+        command = [parts.built("patroni-router"), "-c", self.workspace.write(f"{folder.name}.yml", config)]
         self.addCleanup(processes.kill, processes.start(command, folder.with_suffix(".log"), folder=folder))
         return primary, replica
 
@@ -75,6 +85,12 @@ class OrdinaryCluster(LabTestCase):
         for reader in readers:
             self.addCleanup(reader.stop)
         return readers
+
+    def replace_readers(self, readers, members):
+        """One server has too few connections for both sets."""
+        for reader in readers:
+            reader.stop()
+        return self.start_readers(members)
 
     def assert_reads_on(self, readers, members):
         """From now on, each reader gets to a row of reads from only these members."""
@@ -140,7 +156,7 @@ class DivergedCascade(OrdinaryCluster):
         backup.restore()
         self.assertEqual(self.primary.sql("SELECT n FROM heartbeat"), "1")
         self.assert_reads_on(readers, [self.primary])
-        self.assert_reads_on(self.start_readers(self.cluster.members), [self.primary])
+        self.assert_reads_on(self.replace_readers(readers, self.cluster.members), [self.primary])
         self.assertEqual(last.sql("SELECT status, n FROM pg_stat_wal_receiver, heartbeat"), "streaming|2")
 
 
@@ -165,7 +181,8 @@ class StandbyCluster(OrdinaryCluster):
         only_archive = {"standby_cluster": {"host": None, "port": None, "restore_command": leader.restore_command}}
         self.assertEqual(leader.request("PATCH", "/config", json.dumps(only_archive))[0], 200)
         self.wait_for_key(leader, replication_state=ARCHIVE_RECOVERY)
-        self.assert_reads_on(readers + self.start_readers(members), [leader])
+        self.assert_reads_on(readers, [leader])
+        self.assert_reads_on(self.replace_readers(readers, members), [leader])
 
 
 def insert_with_pool(pool, title, number):
