@@ -65,6 +65,21 @@ std::chrono::milliseconds wal_receiver_timeout_of(const Value& config) {
     return std::chrono::milliseconds(*number);
 }
 
+bool has_setting(const Value* section, std::string_view name) {
+    const Value* value = section == nullptr ? nullptr : section->find(name);
+    return value != nullptr && !value->is_null();
+}
+
+void apply_archive(ClusterState& cluster) {
+    const Value* postgresql = cluster.config.find("postgresql");
+    const Value* recovery = postgresql == nullptr ? nullptr : postgresql->find("recovery_conf");
+    const Value* standby = cluster.standby_of ? cluster.config.find("standby_cluster") : nullptr;
+    cluster.has_restore_command =
+        has_setting(recovery, "restore_command") || has_setting(standby, "restore_command");
+    cluster.is_source_an_archive = has_setting(standby, "restore_command") &&
+                                   !has_setting(standby, "host") && !has_setting(standby, "port");
+}
+
 /// The configured synchronous mode, if this version supports it. A standby cluster has none.
 SimulatedSync sync_of(const ClusterState& cluster) {
     const Value* mode = cluster.config.find("synchronous_mode");
@@ -117,6 +132,7 @@ void apply_config(ClusterState& cluster) {
         standby == nullptr || standby->if_object() == nullptr) {
         cluster.standby_of.reset();
     }
+    apply_archive(cluster);
     cluster.paused = cluster.since(1, 4) && config_flag(cluster, "pause");
     if (const SimulatedSync mode = sync_of(cluster); mode != cluster.sync) {
         cluster.sync = mode;

@@ -23,6 +23,20 @@ std::uint64_t xlog_location(const ClusterState& cluster, const MemberState& memb
     return cluster.since(1) ? std::max(member.location, member.replayed) : member.replayed;
 }
 
+/// Returns the member that the `replicatefrom` tag names, or nullptr.
+const MemberState* tagged_sender(const ClusterState& cluster, const MemberState& member) {
+    const Value* tag = member.tags.find("replicatefrom");
+    const std::string* name = tag == nullptr ? nullptr : tag->if_string();
+    return name == nullptr || *name == member.name ? nullptr : cluster.find(*name);
+}
+
+/// `touch_member` also takes the timeline from the WAL receiver, or for a standby leader from
+/// `pg_control`.
+bool publishes_timeline(const ClusterState& cluster, const MemberState& member) {
+    return cluster.has_local_replication_login || member.primary || cluster.streaming(member) ||
+           cluster.standby_leader(member);
+}
+
 }  // namespace
 
 std::string_view state_word(Postgres state) {
@@ -75,7 +89,7 @@ std::string_view replication_state(const ClusterState& cluster, const MemberStat
     if (cluster.streaming(member)) {
         return "streaming";
     }
-    return cluster.follows(member) ? "in archive recovery" : "";
+    return cluster.in_archive_recovery(member) ? "in archive recovery" : "";
 }
 
 /// Patroni omits standard tags that are false. Other tags stay as configured.
@@ -106,6 +120,14 @@ const MemberState* ClusterState::find(std::string_view name) const {
 
 /// The lock holder is a source only while its PostgreSQL runs in the right role.
 MemberState* ClusterState::source() {
+    if (!lock && has_exact_timing) {
+        // In a pause or in failsafe mode, a free lock does not end the replication.
+        const auto keeps_standbys = [this](const MemberState& member) {
+            return member.running() && member.primary && (paused || failsafe_active(member));
+        };
+        const auto found = std::ranges::find_if(members, keeps_standbys);
+        return found == members.end() ? nullptr : &*found;
+    }
     MemberState* holder = lock ? find(*lock) : nullptr;
     const bool leads = holder != nullptr && holder->running();
     return leads && (holder->primary || standby_of) ? holder : nullptr;
@@ -115,34 +137,49 @@ const MemberState* ClusterState::source() const {
     return const_cast<ClusterState*>(this)->source();
 }
 
+/// `_get_node_to_follow` falls back to the leader only when the tagged member has no key.
+const MemberState* ClusterState::sender(const MemberState& member) const {
+    const MemberState* tagged = has_exact_timing ? tagged_sender(*this, member) : nullptr;
+    if (tagged == nullptr || !tagged->has_key || lock == member.name || lock == tagged->name) {
+        return source();
+    }
+    // PostgreSQL refuses a stream that would begin beyond its own WAL.
+    return tagged->running() && tagged->location >= member.location ? tagged : nullptr;
+}
+
 bool ClusterState::follows(const MemberState& member) const {
-    const MemberState* leader = source();
+    const MemberState* from = sender(member);
     if (!member.running() || member.primary || !member.connected || member.is_stream_refused ||
-        leader == nullptr) {
+        member.seeks_foreign_timeline || from == nullptr) {
         return false;
     }
     const auto has_timed_out = [this](std::optional<SimulatedMoment> since) {
         return since && wal_receiver_timeout.count() > 0 && time >= *since + wal_receiver_timeout;
     };
     return !has_timed_out(member.stalled_since) && !has_timed_out(member.postgres_hung_since) &&
-           !has_timed_out(leader->postgres_hung_since);
+           !has_timed_out(from->postgres_hung_since);
 }
 
 bool ClusterState::streaming(const MemberState& member) const {
+    if (is_source_an_archive && standby_leader(member)) {
+        return false;
+    }
     // The `nostream` tag (3.3) makes a standby read WAL only from the archive.
     return follows(member) && !(since(3, 3) && member.has_tag("nostream"));
 }
 
-/// The `replicatefrom` tag names another standby. If that one is down, the member streams from the
-/// leader.
+bool ClusterState::in_archive_recovery(const MemberState& member) const {
+    return member.running() && !member.primary && !streaming(member) &&
+           (has_restore_command || follows(member));
+}
+
+/// Without exact timing, a member streams from the leader as soon as the tagged standby is down.
 const MemberState* ClusterState::upstream(const MemberState& member) const {
     if (!streaming(member) || standby_leader(member)) {
         return nullptr;
     }
-    const Value* tag = member.tags.find("replicatefrom");
-    const std::string* name = tag == nullptr ? nullptr : tag->if_string();
-    const MemberState* wanted = name == nullptr ? nullptr : find(*name);
-    return wanted != nullptr && wanted != &member && wanted->running() ? wanted : source();
+    const MemberState* tagged = has_exact_timing ? nullptr : tagged_sender(*this, member);
+    return tagged != nullptr && tagged->running() ? tagged : sender(member);
 }
 
 bool ClusterState::in_sync_set(const MemberState& member) const {
@@ -177,14 +214,14 @@ Value member_key(const ClusterState& cluster, const MemberState& member) {
         if (!member.primary && cluster.since(4, 1)) {
             key.set("replay_lsn", member.replayed);
             if (member.received_since_start) {
-                key.set("receive_lsn", member.location);
+                key.set("receive_lsn", member.receive_lsn());
             }
         }
         const std::string_view replication = replication_state(cluster, member);
         if (!replication.empty() && cluster.since(3, 0, 4)) {
             key.set("replication_state", replication);
         }
-        if (cluster.since(1, 4)) {
+        if (cluster.since(1, 4) && publishes_timeline(cluster, member)) {
             key.set("timeline", member.timeline);
         }
     }

@@ -95,12 +95,17 @@ struct MemberState {
     bool connected = true;            ///< For a standby: it receives WAL if there is a source.
     /// It cannot open a replication connection, as after the removal of WAL that it needs.
     bool is_stream_refused = false;
+    /// It has found a later timeline than the leader's in the archive, and recovers towards that.
+    /// So it takes no WAL of the leader, until it is reinitialized.
+    bool seeks_foreign_timeline = false;
     /// Since when its replication connection carries no WAL.
     std::optional<SimulatedMoment> stalled_since;
     std::optional<SimulatedMoment> postgres_hung_since;
     /// REST handlers that continue when PostgreSQL is no longer hung.
     std::vector<std::function<void()>> blocked_handlers;
     bool received_since_start = false;
+    /// Where its last stream ended, if it has restored later WAL from the archive.
+    std::optional<std::uint64_t> streamed_until;
     bool replay_paused = false;
     std::uint64_t receive_lag = 0;
     std::uint64_t replay_lag = 0;
@@ -111,6 +116,8 @@ struct MemberState {
 
     Value published;  ///< The JSON of its member key.
 
+    /// `pg_last_wal_receive_lsn()`, which ignores WAL from the archive.
+    std::uint64_t receive_lsn() const { return streamed_until.value_or(location); }
     bool running() const { return alive && state == Postgres::running; }
     /// The HA loop queries PostgreSQL without a timeout on the client side.
     bool is_loop_blocked() const { return hangs || postgres_hung_since; }
@@ -138,9 +145,12 @@ struct ClusterState {
     bool automatic = false;
     /// If true, `dcs_last_seen`, `cluster_unlocked`, failsafe mode and the published facts of
     /// standbys change exactly when they do in Patroni. That needs clients with the same clock.
-    /// Otherwise a member with a DCS is always up to date.
+    /// Otherwise a member with a DCS is always up to date, and a cascade delays no WAL.
     bool has_exact_timing = false;
     bool publishes_https = false;
+    /// `pg_hba` lets Patroni open a replication connection to its own PostgreSQL. It needs that to
+    /// read the timeline of a standby.
+    bool has_local_replication_login = true;
     /// The DCS has a quorum.
     bool store_decides = true;
     SimulatedMoment time{0};
@@ -154,6 +164,8 @@ struct ClusterState {
     std::chrono::seconds loop_wait{10};
     std::chrono::seconds retry_timeout{10};
     std::chrono::milliseconds wal_receiver_timeout = k_wal_receiver_timeout;  ///< 0: none.
+    bool has_restore_command = false;
+    bool is_source_an_archive = false;  ///< The standby leader has no server to stream from.
     std::string system_identifier;
     std::vector<MemberState> members;  ///< Sorted by name.
     std::optional<std::string> lock;   ///< The holder of the leader lock.
@@ -162,6 +174,7 @@ struct ClusterState {
     bool paused = false;
     /// The source of a standby cluster, whose leader is a standby.
     std::optional<HostPort> standby_of;
+    std::uint64_t remote_location = 0;  ///< The end of that source's WAL, if it is an archive.
     SimulatedSync sync = SimulatedSync::off;
     std::vector<std::string> sync_standbys;
     std::string sync_leader;
@@ -187,10 +200,15 @@ struct ClusterState {
     /// leader.
     const MemberState* source() const;
     MemberState* source();
+    /// Returns the running PostgreSQL whose WAL the member gets while it `follows`: the source, or
+    /// the standby before it in a cascade.
+    const MemberState* sender(const MemberState& member) const;
     /// True for a standby that receives WAL, by streaming or (with the `nostream` tag) from an
     /// archive. A dead connection counts until `wal_receiver_timeout`.
     bool follows(const MemberState& member) const;
     bool streaming(const MemberState& member) const;
+    /// True for a standby that has a `restore_command` and no stream, even if no WAL arrives.
+    bool in_archive_recovery(const MemberState& member) const;
     /// Returns the member that it streams from. nullptr if there is none or if it is outside the
     /// cluster.
     const MemberState* upstream(const MemberState& member) const;

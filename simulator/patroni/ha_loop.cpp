@@ -4,6 +4,7 @@
 #include "simulator/patroni/restart_filter.hpp"
 #include "simulator/patroni/transitions.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace patroni::simulation {
@@ -14,6 +15,15 @@ namespace {
 bool waits_for_loop(const ClusterState& cluster, const MemberState& member) {
     return cluster.has_exact_timing && !member.primary && cluster.lock != member.name &&
            member.interim == Interim::none && !member.published.is_null();
+}
+
+/// Takes back a promotion by hand. The archive keeps the history file of the abandoned timeline.
+void rewind(const ClusterState& cluster, const MemberState& leader, MemberState& member) {
+    member.primary = false;
+    member.interim = Interim::demoted;
+    member.timeline = leader.timeline;
+    member.location = std::min(member.location, leader.location);
+    member.seeks_foreign_timeline = cluster.has_restore_command;
 }
 
 }  // namespace
@@ -306,6 +316,10 @@ void HaLoop::run_scheduled_restart(MemberState& member) {
 
 void HaLoop::step_down(MemberState& member) {
     begin(member, "demote");
+    if (const MemberState* leader = cluster_.source();
+        leader != nullptr && member.timeline > leader->timeline) {
+        rewind(cluster_, *leader, member);
+    }
     member.state = Postgres::stopping;
     step(member, cluster_.timings.stop, [this](MemberState& stopped) {
         stopped.primary = false;

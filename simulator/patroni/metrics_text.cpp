@@ -148,7 +148,7 @@ std::string metrics_text(const ClusterState& cluster, const MemberState& member,
                  cluster.streaming(member));
         page.add("postgres_in_archive_recovery",
                  "Value is 1 if Postgres is replicating from archive, 0 otherwise.",
-                 cluster.follows(member) && !cluster.streaming(member));
+                 cluster.in_archive_recovery(member));
     }
     // Older versions have a bug: a blank before the labels.
     page.add("postgres_server_version", "Version of Postgres (if running), 0 otherwise.",

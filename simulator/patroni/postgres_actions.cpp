@@ -111,6 +111,7 @@ void HaLoop::reinitialize(MemberState& member) {
     member.state = Postgres::stopping;
     step(member, cluster_.timings.stop, [this](MemberState& stopped) {
         stopped.state = Postgres::creating_replica;
+        stopped.seeks_foreign_timeline = false;
         step(stopped, cluster_.timings.copy, [this](MemberState& copied) {
             if (const MemberState* leader = cluster_.source()) {
                 copied.location = leader->location;

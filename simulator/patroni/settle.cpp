@@ -10,28 +10,68 @@
 namespace patroni::simulation {
 namespace {
 
-/// The position of a standby is limited by its primary and its configured lag.
-void follow(const MemberState& primary, MemberState& member, bool streams) {
-    const auto behind = [&](std::uint64_t bytes) {
-        return primary.location - std::min(primary.location, bytes);
-    };
-    member.timeline = primary.timeline;
-    // It can be ahead of the primary only after a failover with data loss; pg_rewind then runs.
-    member.location =
-        std::min(std::max(member.location, behind(member.receive_lag)), primary.location);
-    member.received_since_start = member.received_since_start || streams;
+constexpr std::uint64_t k_segment_bytes = 16U << 20U;
+
+std::uint64_t behind(std::uint64_t end, std::uint64_t bytes) {
+    return end - std::min(end, bytes);
+}
+
+/// The lag counts from `end`.
+void replay(MemberState& member, std::uint64_t end) {
     if (!member.replay_paused) {
         member.replayed =
-            std::max(member.replayed, behind(std::max(member.receive_lag, member.replay_lag)));
+            std::max(member.replayed, behind(end, std::max(member.receive_lag, member.replay_lag)));
     }
     member.replayed = std::min(member.replayed, member.location);
 }
 
-/// The standby leader has all WAL that the remote primary sent.
-void follow_remote(MemberState& leader) {
+/// The position of a standby is limited by its sender and its configured lag.
+void follow(const ClusterState& cluster, MemberState& member) {
+    const MemberState& sender = *cluster.sender(member);
+    const MemberState* leader = cluster.source();
+    const std::uint64_t end = std::max(sender.location, leader != nullptr ? leader->location : 0);
+    member.timeline = sender.timeline;
+    // It can be ahead of the primary only after a failover with data loss; pg_rewind then runs.
+    member.location =
+        std::min(std::max(member.location, behind(end, member.receive_lag)), sender.location);
+    if (cluster.streaming(member)) {
+        member.received_since_start = true;
+        member.streamed_until.reset();
+    }
+    replay(member, end);
+}
+
+/// An archive has only the complete segments before `end`. The replay fetches each when it needs
+/// it.
+void restore_segments(MemberState& member, std::uint64_t end) {
+    const std::uint64_t needed = behind(end, member.replay_lag);
+    const std::uint64_t archived = needed - needed % k_segment_bytes;
+    if (archived > member.location && !member.replay_paused) {
+        member.streamed_until = member.receive_lsn();
+        member.location = archived;
+    }
+    replay(member, end);
+}
+
+/// A standby leader that streams has all WAL that the remote primary sent.
+void follow_remote(const ClusterState& cluster, MemberState& leader) {
+    if (cluster.is_source_an_archive) {
+        return restore_segments(leader, std::max(cluster.remote_location, leader.location));
+    }
     leader.received_since_start = true;
-    if (!leader.replay_paused) {
-        leader.replayed = leader.location;
+    replay(leader, leader.location);
+}
+
+void receive_wal(const ClusterState& cluster, MemberState& member) {
+    const MemberState* leader = cluster.source();
+    if (cluster.follows(member)) {
+        if (!member.receives_nothing() && !cluster.sender(member)->postgres_hung_since) {
+            follow(cluster, member);
+        }
+    } else if (cluster.in_archive_recovery(member) && !member.postgres_hung_since &&
+               !member.seeks_foreign_timeline && leader != nullptr &&
+               leader->timeline == member.timeline) {
+        restore_segments(member, leader->location);
     }
 }
 
@@ -42,7 +82,8 @@ void choose_sync_standbys(ClusterState& cluster) {
     const auto count = static_cast<std::size_t>(
         std::max<std::int64_t>(1, config_integer(cluster, "synchronous_node_count", 1)));
     for (const MemberState& member : cluster.members) {
-        if (cluster.streaming(member) && !member.has_tag("nosync")) {
+        if (cluster.streaming(member) && cluster.sender(member) == cluster.source() &&
+            !member.has_tag("nosync")) {
             eligible.push_back(member.name);
         }
     }
@@ -66,16 +107,19 @@ void choose_sync_standbys(ClusterState& cluster) {
 
 void stream(ClusterState& cluster) {
     MemberState* leader = cluster.source();
-    if (leader == nullptr || leader->postgres_hung_since) {
-        return;
+    if (leader != nullptr && !leader->primary && !leader->postgres_hung_since) {
+        follow_remote(cluster, *leader);
     }
-    if (!leader->primary) {
-        follow_remote(*leader);
-    }
+    std::vector<MemberState*> cascaded;
     for (MemberState& member : cluster.members) {
-        if (&member != leader && cluster.follows(member) && !member.receives_nothing()) {
-            follow(*leader, member, cluster.streaming(member));
+        if (cluster.sender(member) != leader) {
+            cascaded.push_back(&member);
+        } else if (&member != leader) {
+            receive_wal(cluster, member);
         }
+    }
+    for (MemberState* member : cascaded) {
+        receive_wal(cluster, *member);
     }
 }
 

@@ -16,7 +16,7 @@ Value xlog(const ClusterState& cluster, const MemberState& member) {
     if (member.primary) {
         return Value::object({{"location", member.location}});
     }
-    Value received = member.location;
+    Value received = member.receive_lsn();
     if (!member.received_since_start) {
         // The received position of a standby that was never connected: null up to 1.1, later its
         // replay position.
@@ -79,7 +79,8 @@ void add_sql_part(Value& document, const ClusterState& cluster, const MemberStat
                      true);
     }
     if (cluster.since(1, 4)) {
-        document.set("timeline", member.timeline);
+        const bool is_known = member.primary || cluster.has_local_replication_login;
+        document.set("timeline", is_known ? Value(member.timeline) : Value());
     }
     const std::string_view state = replication_state(cluster, member);
     if (!state.empty() && cluster.since(3, 0, 4)) {

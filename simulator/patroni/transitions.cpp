@@ -46,6 +46,7 @@ void restart_postgres(ClusterState& cluster, MemberState& member, WallTime now) 
     cluster.last_start = member.started_at;
     member.replayed_at.reset();
     member.received_since_start = false;
+    member.streamed_until.reset();
     member.replay_paused = false;
 }
 
@@ -59,6 +60,10 @@ void begin_timeline(ClusterState& cluster, MemberState& member, WallTime now) {
         row.emplace_back(member.name);
     }
     cluster.history.push_back(Value(std::move(row)));
+    end_recovery(member);
+}
+
+void end_recovery(MemberState& member) {
     member.primary = true;
     ++member.timeline;
     member.location += promotion_bytes;
@@ -189,7 +194,9 @@ void pause_replay(ClusterState& cluster, MemberState& member, bool on, WallTime 
 void write(ClusterState& cluster, std::uint64_t bytes, WallTime now) {
     require(cluster.source() != nullptr || bytes == 0,
             "cluster '" + cluster.scope + "' has no leader");
-    if (MemberState* leader = cluster.source()) {
+    if (MemberState* leader = cluster.source(); leader != nullptr && cluster.is_source_an_archive) {
+        cluster.remote_location = std::max(cluster.remote_location, leader->location) + bytes;
+    } else if (leader != nullptr) {
         leader->location += bytes;  // for a standby cluster: received from the remote primary
     }
     std::vector<std::uint64_t> before;

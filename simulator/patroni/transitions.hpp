@@ -32,6 +32,8 @@ void require_responsive(const MemberState& member);
 void restart_postgres(ClusterState& cluster, MemberState& member, WallTime now);
 /// Promotes the member's PostgreSQL. The old timeline ends at its position.
 void begin_timeline(ClusterState& cluster, MemberState& member, WallTime now);
+/// `pg_promote()` alone. Only a leader adds its new timeline to the history in the DCS.
+void end_recovery(MemberState& member);
 void finish_wal(ClusterState& cluster, MemberState& leader);
 void drop_keys(ClusterState& cluster, MemberState& member);
 
