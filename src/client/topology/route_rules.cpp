@@ -154,6 +154,9 @@ void RouteRules::on_cluster_replaced() {
 }
 
 void RouteRules::on_split(Split split, Time now) {
+    if (split_ == Split::none && split != Split::none) {
+        split_began_at_ = now;
+    }
     split_ = split;
     decide(now);
 }
@@ -481,8 +484,9 @@ std::optional<Probe> RouteRules::probe() const {
     }
     const Member& leader = members_.find(last_leader_)->second;
     const auto probe_for = [&](ProbeReason reason) {
-        return Probe{last_leader_, reason,
-                     std::max(leader.evidence_valid_from, leader.session_lost_at)};
+        return Probe{
+            last_leader_, reason,
+            std::max({leader.evidence_valid_from, leader.session_lost_at, split_began_at_})};
     };
     if (!route_.writable && !config_.standby_cluster) {
         return probe_for(!lock_                 ? ProbeReason::lock_lost

@@ -206,6 +206,7 @@ private:
     Time valid_from_before_release_{};        ///< The last leader's `evidence_valid_from`.
     std::optional<Time> switchover_ends_at_;  ///< Set by `early_hold`.
     Split split_ = Split::none;
+    Time split_began_at_{};  ///< Only a later response shows that the last leader is still primary.
     Time opened_at_{};
     bool any_member_responded_ = false;
     std::map<std::string, Member, std::less<>> members_;
