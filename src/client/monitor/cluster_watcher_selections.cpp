@@ -299,6 +299,10 @@ std::string ClusterWatcher::missing_cluster_text(const Selector& selector) const
     const std::string text = "no cluster" + name + " found";
     std::set<std::string> others = clusters_.scopes();
     others.erase(scope);
+    if (!others.empty() && scope.empty() && !selector.group && !store_) {
+        return "the members of " + in_quotes(*others.begin()) +
+               " have not reported their leader yet. Run patctl status";
+    }
     if (!others.empty()) {
         return text + ", only " + topology::some_scopes({others.begin(), others.end()}) +
                ". Check its name";
