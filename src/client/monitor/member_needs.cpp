@@ -317,6 +317,8 @@ void MemberNeeds::add_samples(const Facts& facts, Time now, Needs& needs) {
         const Contact& contact = facts.contacts.at(member.api);
         if (replicas.lacks_first_sample(member) && !contact.has_result()) {
             needs.push_back(status_of(*member.api, member.postgres, Time()));
+            // A member whose key was missing has lost its results, but not its past requests.
+            needs.back().interval = k_while_stated;
             if (!contact.is_late(now)) {
                 awaits_first_samples_ = true;
                 due_ = earlier(due_, std::optional(contact.open_since.value_or(now) +
