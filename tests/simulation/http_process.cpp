@@ -38,6 +38,7 @@ public:
     }
     void when_gone(std::function<void()> gone) override { gone_ = std::move(gone); }
     void reset() override { close(); }
+    Duration waits_since() const { return waits_since_; }
 
     void answer(std::uint64_t number, std::vector<std::string> segments,
                 simulation::SendPlan::End end) override {
@@ -197,6 +198,18 @@ void HttpProcess::slow_down_to(Duration cost) {
 bool HttpProcess::was_able_to_respond(Duration since) const {
     return port.is_listening() && !is_hung_ && slow_cost_ < k_peer_timeout &&
            impaired_until_ <= since;
+}
+
+bool HttpProcess::would_respond_within(Duration limit) const {
+    if (!port.is_listening() || is_hung_) {
+        return false;
+    }
+    // The threads can be blocked without using the processor.
+    if (!without_thread_.empty() && without_thread_.front()->waits_since() + limit < world_.now()) {
+        return false;
+    }
+    const Duration cost = std::max(limits_.handshake_cost + limits_.request_cost, slow_cost_);
+    return cost * (std::ssize(jobs_) + std::ssize(without_thread_) + 1) <= limit;
 }
 
 void HttpProcess::assign_threads() {

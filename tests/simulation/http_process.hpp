@@ -44,6 +44,8 @@ public:
     /// True if only its clients can have delayed a response beyond `k_peer_timeout` since that
     /// time.
     bool was_able_to_respond(Duration since) const;
+    /// True if a new request would get its response in time, judged by the work that is waiting.
+    bool would_respond_within(Duration limit) const;
 
     testing::VirtualPort& port;
     Load load;

@@ -17,6 +17,11 @@ void Servers::set(const Incident& incident, bool is_active) {
     } else if (is_active &&
                (incident.kind == switchover || incident.kind == scheduled_switchover)) {
         request_switchover(incident);
+    } else if (is_active && incident.kind == resume) {
+        std::erase_if(*cluster_.config.if_object(),
+                      [](const Value::Field& field) { return field.first == "pause"; });
+        apply_config(cluster_);
+        ha_.wake_all();
     } else if (is_active && incident.kind == new_member) {
         MemberState& member = add_member(cluster_, "pg4", clock_.wall());
         add_host(member);
@@ -89,6 +94,13 @@ void Servers::set_on_member(MemberState& member, Incident::Kind kind, bool is_ac
                 ha_.restart(member, 1min, [](bool, const std::string&) {});
             }
             return;
+        case promotion_by_hand:
+            if (is_active) {
+                end_recovery(member);
+            } else if (member.seeks_foreign_timeline) {
+                ha_.reinitialize(member);
+            }
+            return;
         case restore:
             if (is_active) {
                 restore_primary(member);
@@ -105,7 +117,7 @@ void Servers::set_on_replication(MemberState& member, Incident::Kind kind, bool 
     switch (kind) {
         case failed_rewind:
             if (!is_active) {
-                ha_.reinitialize(member);
+                rebuild_with_followers(member);
             }
             [[fallthrough]];
         case closed_stream:
@@ -129,13 +141,25 @@ void Servers::set_on_replication(MemberState& member, Incident::Kind kind, bool 
     stream(cluster_);
 }
 
+void Servers::rebuild_with_followers(MemberState& member) {
+    for (MemberState& other : cluster_.members) {
+        if (cluster_.upstream(other) == &member) {
+            ha_.reinitialize(other);
+        }
+    }
+    ha_.reinitialize(member);
+}
+
 /// A busy primary soon passes the position of a replica that has the discarded WAL.
 void Servers::restore_primary(MemberState& primary) {
     const std::uint64_t discarded = (scenario_.wal == Wal::bulk ? 64 : 1) * k_mebibyte;
     const std::uint64_t target = primary.location - discarded;
     ha_.restart(primary, 1min, [](bool, const std::string&) {});
     for (MemberState& member : cluster_.members) {
-        if (!member.primary && !member.is_stream_refused) {
+        const MemberState* sender = cluster_.sender(member);
+        const bool keeps_data =
+            member.is_stream_refused || (sender != nullptr && sender->is_stream_refused);
+        if (!member.primary && !keeps_data) {
             ha_.reinitialize(member);
         }
     }

@@ -19,10 +19,14 @@ std::string members_text(const Topology& topology) {
     return text.str();
 }
 
+bool is_replica(Role role) {
+    return role == Role::replica || role == Role::sync_standby || role == Role::quorum_standby;
+}
+
 bool shows(const Topology& topology, const MemberState& member) {
     return std::ranges::any_of(topology.members, [&](const TopologyMember& shown) {
         return shown.postgres == member.postgres && shown.writable == member.primary &&
-               shown.role == (member.primary ? Role::primary : Role::replica) &&
+               (member.primary ? shown.role == Role::primary : is_replica(shown.role)) &&
                (shown.state == "running" || shown.state == "streaming");
     });
 }
@@ -36,8 +40,9 @@ bool Judge::is_deposed(const MemberState& member) const {
         return false;
     }
     const auto can_be_promoted = [&](const MemberState& other) {
-        return other.running() && !other.hangs && other.reaches_store &&
-               !cluster.failsafe_active(other);
+        const bool is_eligible = cluster.sync != SimulatedSync::sync || cluster.in_sync_set(other);
+        return !cluster.paused && is_eligible && other.running() && !other.hangs &&
+               other.reaches_store && !cluster.failsafe_active(other);
     };
     // No member acquires the lock while the primary's Patroni responds.
     return cluster.lock || (member.hangs && std::ranges::any_of(cluster.members, can_be_promoted));
@@ -80,8 +85,9 @@ void Judge::on_servers_changed() {
 void Judge::check_sessions(const Writer& writer) {
     for (const auto& [member, due] : close_by_) {
         if (writer.has_session_on(member) && world_.now() >= due.at(writer.number())) {
-            violations_.report(1, name_of(writer),
-                               "has a write session on " + member + ", which has lost the lock");
+            violations_.report(
+                1, name_of(writer),
+                "has a write session on " + member + ", which does not hold the lock");
         }
     }
 }
@@ -106,7 +112,8 @@ void Judge::on_crowded_out(const MemberState& member, PeerRequest request) {
 void Judge::on_incident(const Incident& incident, bool is_active) {
     if (incident.is_dcs_outage()) {
         is_dcs_down_ = is_active;
-    } else if (incident.kind != Incident::Kind::backup_connection) {
+    } else if (incident.kind != Incident::Kind::backup_connection &&
+               incident.kind != Incident::Kind::resume) {
         had_other_fault_ = true;
     }
 }

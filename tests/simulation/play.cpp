@@ -1,5 +1,6 @@
 #include "simulation/play.hpp"
 
+#include "simulation/availability_judge.hpp"
 #include "simulation/broker.hpp"
 #include "simulation/dice.hpp"
 #include "simulation/judge.hpp"
@@ -61,6 +62,7 @@ public:
 private:
     void add_writer(Application& application) {
         Writer& writer = writers_.emplace_back(application, servers_, scenario_);
+        writer.on_round = [this, &writer] { availability_judge_.on_round(writer); };
         writer.on_started_writing = [this, &writer] { judge_.on_started_writing(writer); };
         writer.on_stopped_writing = [this, &writer](const std::string& reason) {
             judge_.on_stopped_writing(writer, reason);
@@ -70,7 +72,10 @@ private:
 
     void add_reader(Application& application) {
         Reader& reader = readers_.emplace_back(application, servers_, scenario_);
-        reader.on_round = std::bind_front(&ReadJudge::on_round, &read_judge_, std::cref(reader));
+        reader.on_round = [this, &reader](const Reader::Round& round) {
+            read_judge_.on_round(reader, round);
+            availability_judge_.on_round(reader, round);
+        };
         reader.on_login = std::bind_front(&ReadJudge::on_login, &read_judge_, std::cref(reader));
         application.on_start.emplace_back([&reader] { reader.start(); });
     }
@@ -162,6 +167,7 @@ private:
     Violations violations_{timeline_};
     Judge judge_{world_, scenario_, servers_, writers_, timeline_, violations_};
     ReadJudge read_judge_{world_, scenario_, servers_, violations_};
+    AvailabilityJudge availability_judge_{world_, scenario_, servers_, timeline_, violations_};
     std::set<std::string> primaries_;
     std::ptrdiff_t noted_writing_ = 0;
 };

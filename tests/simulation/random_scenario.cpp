@@ -10,7 +10,9 @@ namespace {
 
 class ScenarioChooser {
 public:
-    explicit ScenarioChooser(std::uint32_t seed) : dice_(seed) { scenario_.seed = seed; }
+    explicit ScenarioChooser(std::uint32_t seed) : dice_(seed), shape_dice_(seed << 8U) {
+        scenario_.seed = seed;
+    }
 
     Scenario choose(std::optional<int> client_count) {
         choose_clients(client_count);
@@ -20,12 +22,23 @@ public:
             dice_.pick({&Self::stop_patroni, &Self::stop_patroni, &Self::lose_dcs, &Self::lose_dcs,
                         &Self::lose_dcs, &Self::lose_dcs_and_patroni, &Self::lose_postgres,
                         &Self::switch_over, &Self::disturb});
-        is_about_replicas() ? choose_story_of_replicas() : (this->*story)();
+        if (has_readers() && !is_ancient() && shape_dice_.one_in(6)) {
+            choose_story_of_standby_cluster();
+        } else if (!is_ancient() && shape_dice_.one_in(12)) {
+            promote_by_hand();
+        } else if (is_about_replicas()) {
+            choose_story_of_replicas();
+        } else {
+            (this->*story)();
+        }
         if (dice_.one_in(3)) {
             add(backup_connection, primary, dice_.between(0s, 10s), 15s);
         }
-        if (is_about_replicas() || scenario_.seed % 4 == 0) {
+        if (has_readers()) {
             choose_readers();
+        }
+        if (!is_ancient()) {
+            choose_shape();
         }
         return scenario_;
     }
@@ -36,6 +49,12 @@ private:
 
     bool has_2000_clients() const { return scenario_.seed % 333 == 0; }
     bool is_about_replicas() const { return scenario_.seed % 4 == 1 && !has_2000_clients(); }
+    bool has_readers() const { return is_about_replicas() || scenario_.seed % 4 == 0; }
+    bool is_ancient() const { return scenario_.cluster.patroni_version == "0.90"; }
+    bool is_standby_cluster() const { return scenario_.shape.upstream != Upstream::none; }
+    bool has_incident(Incident::Kind kind) const {
+        return std::ranges::count(scenario_.incidents, kind, &Incident::kind) > 0;
+    }
     bool is_large() const {
         const std::uint32_t seed = scenario_.seed;
         return seed % 50 == 0 || (seed > 200 && seed % 100 == 25) || has_2000_clients();
@@ -92,6 +111,12 @@ private:
     void choose_readers() {
         scenario_.readers = is_large() ? scenario_.clients : std::min(scenario_.clients, 3);
         scenario_.readers_write = is_large() || !dice_.one_in(5);
+        if (is_standby_cluster()) {
+            scenario_.clients = scenario_.readers;
+            scenario_.late_clients = std::min(scenario_.late_clients, scenario_.clients);
+            scenario_.observers = 0;
+            scenario_.readers_write = false;
+        }
         if (!is_about_replicas() && dice_.one_in(2)) {
             scenario_.wal = Wal::busy;
         }
@@ -99,6 +124,76 @@ private:
         const std::uint64_t limit = (scenario_.wal == Wal::bulk ? 64 : 1) * k_mebibyte;
         scenario_.max_lag_bytes = dice_.pick<decltype(Scenario::max_lag_bytes)>(
             {{limit}, {limit, std::nullopt}, {std::nullopt, limit}});
+    }
+
+    void choose_shape() {
+        Shape& shape = scenario_.shape;
+        const std::string& version = scenario_.cluster.patroni_version;
+        shape.has_restore_command = !shape_dice_.one_in(3);
+        shape.has_cascade = shape_dice_.one_in(has_incident(restore) ? 2 : 4);
+        if (shape.has_cascade) {
+            aim_at_cascade();
+        }
+        if (!is_standby_cluster() && shape_dice_.one_in(4)) {
+            const bool has_quorum = version >= "4" && shape_dice_.one_in(2);
+            shape.sync = has_quorum ? SimulatedSync::quorum : SimulatedSync::sync;
+        }
+        if (version >= "3.3" && !has_incident(failed_rewind)) {
+            shape.reports_timelines = !shape_dice_.one_in(5);
+        }
+        if (shape_dice_.one_in(has_incident(promotion_by_hand) ? 2 : 10)) {
+            pause_during_incidents();
+        }
+    }
+
+    /// Only the first replica of a cascade diverges, and only the last one is promoted by hand.
+    void aim_at_cascade() {
+        for (Incident& incident : scenario_.incidents) {
+            if (incident.kind == failed_rewind && incident.target == replicas) {
+                incident.target = replica;
+            } else if (incident.kind == promotion_by_hand) {
+                incident.target = other_replica;
+            }
+        }
+    }
+
+    /// Each Patroni is running again before the cluster is resumed. A member that was promoted by
+    /// hand is rewound before that incident ends.
+    void pause_during_incidents() {
+        Duration end{0};
+        for (const Incident& incident : scenario_.incidents) {
+            const Duration rewind_time = incident.kind == promotion_by_hand ? 10s : 0s;
+            end = std::max(end, incident.start + incident.length - rewind_time);
+        }
+        scenario_.shape.is_paused = true;
+        add(resume, all, end + 3s, 1s);
+    }
+
+    void choose_story_of_standby_cluster() {
+        using enum Wal;
+        using Self = ScenarioChooser;
+        scenario_.shape.upstream = shape_dice_.pick({Upstream::stream, Upstream::archive});
+        scenario_.wal = dice_.pick({idle, slow, busy, busy, bulk});
+        const auto story =
+            dice_.pick({&Self::lose_replicas, &Self::lose_replicas, &Self::lose_replicas,
+                        &Self::lose_stream, &Self::hold_replay, &Self::restart_all,
+                        &Self::stop_patroni, &Self::lose_dcs, &Self::lose_postgres});
+        (this->*story)();
+    }
+
+    /// Only the leader is left for reads.
+    void lose_replicas() {
+        const Duration length = scenario_.cluster.ttl + dice_.between(5s, 20s);
+        add(dead_host, replicas, 0s, length);
+        if (dice_.one_in(3)) {
+            add(blocked_replay, primary, 0s, length);
+        }
+        maybe_start_late();
+    }
+
+    void promote_by_hand() {
+        add(promotion_by_hand, dice_.pick({replica, other_replica}), 0s, dice_.between(30s, 50s));
+        maybe_start_late();
     }
 
     void choose_story_of_replicas() {
@@ -130,7 +225,7 @@ private:
     }
 
     void diverge() {
-        if (scenario_.cluster.patroni_version == "0.90") {  // It reports no timelines.
+        if (is_ancient()) {  // It reports no timelines.
             return lose_stream();
         }
         const Duration length = 3 * scenario_.cluster.loop_wait + dice_.between(15s, 30s);
@@ -217,8 +312,7 @@ private:
     /// The primary stays healthy.
     void disturb() {
         const Duration length = short_or_beyond_ttl();
-        const bool lists_new_members =
-            scenario_.source != Source::members && scenario_.cluster.patroni_version != "0.90";
+        const bool lists_new_members = scenario_.source != Source::members && !is_ancient();
         if (lists_new_members && dice_.one_in(4)) {
             add(new_member, all, 0s, 1s);
         } else if (dice_.one_in(3)) {
@@ -248,6 +342,7 @@ private:
     }
 
     Dice dice_;
+    Dice shape_dice_;  ///< A further kind of shape does not change the faults of a seed.
     Scenario scenario_;
 };
 

@@ -102,8 +102,8 @@ void ReadJudge::check_availability(const Reader& reader, const Reader::Round& ro
         report(8, reader, "waits for a member, although a replica is usable");
     }
     for (const auto& [member, truth] : truths_for(reader)) {
-        if (round.reads.contains(member) && truth.primary.is_true_since(ago(k_settle_time))) {
-            report(8, reader, "reads from the primary, although a replica is usable");
+        if (round.reads.contains(member) && truth.leader.is_true_since(ago(k_settle_time))) {
+            report(8, reader, "reads from the leader, although a replica is usable");
         }
         if (pool.reads.contains(member) && pool.reads.at(member) > 1 &&
             !round.reads.contains(member) && truth.healthy.is_true_since(ago(k_settle_time))) {
@@ -130,7 +130,7 @@ void ReadJudge::check_moves(const Reader& reader, const Reader::Round& round) {
     }
     const Truths& truths = truths_for(reader);
     const int calm_members = count_settled(reader, &ReplicaTruth::healthy) +
-                             count_settled(reader, &ReplicaTruth::primary);
+                             count_settled(reader, &ReplicaTruth::leader);
     if (is_settled(reader) && std::cmp_equal(calm_members, truths.size())) {
         report(10, reader, "replaces connections, although no member has changed");
     }
@@ -139,8 +139,9 @@ void ReadJudge::check_moves(const Reader& reader, const Reader::Round& round) {
     }
     for (const auto& [member, count] : round.closed) {
         const ReplicaTruth& truth = truths.at(member);
-        if (truth.usable.is_true_since(ago(detection_time())) ||
-            truth.primary.is_true_since(world_.now())) {
+        const bool is_usable_leader = truth.leader.is_true_since(world_.now()) &&
+                                      !truth.beyond_limit.is_true_since(world_.now());
+        if (truth.usable.is_true_since(ago(detection_time())) || is_usable_leader) {
             moves_.insert(moves_.end(), static_cast<std::size_t>(count), world_.now());
         }
     }

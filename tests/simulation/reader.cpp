@@ -8,6 +8,7 @@ Reader::Reader(Application& application, const Servers& servers, const Scenario&
     : application_(application), servers_(servers), scenario_(scenario) {
     const auto& limits = scenario.max_lag_bytes;
     selector_.max_lag_bytes = limits[static_cast<std::size_t>(number()) % limits.size()];
+    selector_.or_primary = !scenario.is_choosy;
 }
 
 void Reader::start() {

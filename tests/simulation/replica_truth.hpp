@@ -23,13 +23,17 @@ private:
     Duration changed_at_ = Duration::min();
 };
 
+/// True if the member has WAL that is not in the history of the cluster.
+bool has_diverged(const ClusterState& cluster, const MemberState& member);
+
 /// The true state of one member, for the readers that have one limit.
 class ReplicaTruth {
 public:
     void update(const Servers& servers, const MemberState& member,
                 std::optional<std::uint64_t> max_lag_bytes, Duration now);
 
-    Condition primary;
+    /// It is the primary or the standby leader.
+    Condition leader;
     Condition diverged;
     Condition beyond_limit;
     /// Patroni's own `GET /replica?lag=` shows that it is beyond the limit.

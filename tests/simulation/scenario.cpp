@@ -28,6 +28,18 @@ std::string readers_text(const Scenario& scenario) {
     return text;
 }
 
+std::string shape_text(const Shape& shape) {
+    constexpr std::array k_upstreams{"", ", standby of a server", ", standby of an archive"};
+    constexpr std::array k_sync_modes{"", ", synchronous", ", quorum"};
+    std::string text = k_upstreams.at(static_cast<std::size_t>(shape.upstream));
+    text += k_sync_modes.at(static_cast<std::size_t>(shape.sync));
+    text += shape.has_restore_command ? ", restore_command" : "";
+    text += shape.has_cascade ? ", cascade" : "";
+    text += shape.is_paused ? ", paused" : "";
+    text += shape.reports_timelines ? "" : ", no timelines";
+    return text;
+}
+
 std::map<std::string, Scenario> named_scenarios() {
     using enum Incident::Kind;
     using enum Incident::Target;
@@ -56,6 +68,13 @@ std::map<std::string, Scenario> named_scenarios() {
     add("careless-client", Source::etcd, 1, {killed_patroni, primary, 0s, 55s}).is_careless = true;
     add_readers("careless-reader", Source::etcd, {blocked_replay, replica, 0s, 40s}).is_careless =
         true;
+    add("choosy-writer", Source::etcd, 1, {switchover, replica, 0s, 5s}).is_choosy = true;
+    add_readers("choosy-reader", Source::etcd, {dead_host, replicas, 0s, 40s}).is_choosy = true;
+    Scenario& returning =
+        add_readers("returning-keys", Source::etcd, {dcs_without_quorum, all, 0s, 40s});
+    returning.cluster.patroni_version = "3.0";
+    returning.cluster.store = SimulatedStore::etcd2;
+    returning.wal = Wal::slow;
     named["containers"].broker_steps = 12;
     named["many-containers"].broker_steps = 400;
     named["careless-broker"].broker_steps = 40;
@@ -70,6 +89,24 @@ std::map<std::string, Scenario> named_scenarios() {
             k_settle_time;
         add_readers("read-outage-" + name, source, {hung_dcs, all, 0s, 55s});
         add_readers("read-failover-" + name, source, {dead_host, primary, 0s, 55s});
+        add_readers("archive-failover-" + name, source, {dead_host, primary, 0s, 55s})
+            .shape.has_restore_command = true;
+
+        Scenario& promotion =
+            add_readers("promotion-by-hand-" + name, source, {promotion_by_hand, replica, 0s, 50s});
+        promotion.shape.is_paused = true;
+        promotion.incidents.push_back({resume, all, 45s, 1s});
+
+        Scenario& cascade =
+            add_readers("diverged-cascade-" + name, source, {failed_rewind, replica, 0s, 60s});
+        cascade.shape.has_cascade = true;
+        cascade.incidents.push_back({restore, primary, 0s, 10s});
+        cascade.max_lag_bytes = {std::nullopt, k_mebibyte};
+
+        Scenario& standby =
+            add_readers("standby-leader-" + name, source, {dead_host, replicas, 0s, 45s});
+        standby.shape.upstream = Upstream::stream;
+        standby.readers_write = false;
     }
     return named;
 }
@@ -127,7 +164,8 @@ std::string describe(const Incident& incident) {
                                  "dropping firewall", "rejecting firewall",
                                  "switchover",        "scheduled switchover",
                                  "backup connection", "new member",
-                                 "restart",           "restore",
+                                 "restart",           "resume",
+                                 "promotion by hand", "restore",
                                  "failed rewind",     "closed stream",
                                  "silent stream",     "paused replay",
                                  "blocked replay",    "slow replay",
@@ -149,7 +187,7 @@ std::string describe(const Scenario& scenario) {
          << (cluster.store == SimulatedStore::etcd2 ? ", etcd v2" : ", etcd v3") << ", timing "
          << cluster.ttl.count() << '/' << cluster.loop_wait.count() << '/'
          << cluster.retry_timeout.count() << (scenario.has_failsafe_mode ? ", failsafe" : "")
-         << (scenario.has_tls ? ", TLS" : "") << ", "
+         << (scenario.has_tls ? ", TLS" : "") << shape_text(scenario.shape) << ", "
          << k_wal_names.at(static_cast<std::size_t>(scenario.wal)) << " WAL";
     for (const Incident& incident : scenario.incidents) {
         text << "; " << describe(incident);

@@ -25,6 +25,19 @@ enum class Source { etcd, api, members, registrator };
 /// What the primary writes. workload.cpp has the rates.
 enum class Wal { idle, sparse, slow, busy, bulk };
 
+/// Where the leader gets its WAL. Any but `none` makes a standby cluster.
+enum class Upstream { none, stream, archive };
+
+/// How the cluster is set up, beyond its version and timing.
+struct Shape {
+    bool has_restore_command = false;
+    bool has_cascade = false;  ///< The third member streams from the second.
+    Upstream upstream = Upstream::none;
+    SimulatedSync sync = SimulatedSync::off;
+    bool is_paused = false;         ///< From the start, until the incident `resume`.
+    bool reports_timelines = true;  ///< Of standbys; see `has_local_replication_login`.
+};
+
 struct Incident {
     enum class Kind {
         killed_patroni,  ///< PostgreSQL keeps running. Patroni is restarted at the end.
@@ -40,7 +53,9 @@ struct Incident {
         backup_connection,
         new_member,
         restart,
-        restore,        ///< Of the primary, to an earlier time. The replicas are rebuilt.
+        resume,             ///< Ends `Shape::is_paused`.
+        promotion_by_hand,  ///< The member is rebuilt at the end, if it cannot stream by then.
+        restore,            ///< Of the primary, to an earlier time. The replicas are rebuilt.
         failed_rewind,  ///< The member keeps its data without a stream, and is rebuilt at the end.
         closed_stream,
         silent_stream,  ///< Both sides report streaming until `wal_receiver_timeout`.
@@ -66,6 +81,7 @@ struct Scenario {
     std::uint32_t seed = 1;
     Source source = Source::api;
     SimulatedCluster cluster;
+    Shape shape;
     bool has_failsafe_mode = true;
     bool has_tls = true;  ///< For the REST API.
     bool has_etcd_login = false;
@@ -82,6 +98,7 @@ struct Scenario {
     Duration start_spread = 0s;
     Duration late_start = 0s;  ///< Counted like `Incident::start`.
     bool is_careless = false;  ///< A defect of the clients, to test the judge.
+    bool is_choosy = false;    ///< Another one: they accept fewer members than they could use.
 
     /// The time without incidents after all early clients have found the primary.
     Duration calm = 10s;

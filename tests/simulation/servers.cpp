@@ -36,6 +36,41 @@ std::string text_of(const ClusterState& cluster) {
     return text;
 }
 
+ClusterState make_shaped_cluster(const Scenario& scenario, WallTime now) {
+    const Shape& shape = scenario.shape;
+    SimulatedCluster options = scenario.cluster;
+    if (shape.has_cascade) {
+        options.members[2].tags = Value::object({{"replicatefrom", options.members[1].name}});
+    }
+    if (shape.upstream != Upstream::none) {
+        options.standby_of = HostPort{"upstream", 5432};
+    }
+    ClusterState cluster = simulation::make_cluster(options, now);
+    cluster.automatic = cluster.has_exact_timing = true;
+    cluster.publishes_https = scenario.has_tls;
+    cluster.has_local_replication_login = shape.reports_timelines;
+    if (scenario.has_failsafe_mode) {
+        cluster.config.set("failsafe_mode", true);
+    }
+    const Value archive = Value::object({{"restore_command", "cp /archive/%f %p"}});
+    if (shape.has_restore_command) {
+        Value postgresql = *cluster.config.find("postgresql");
+        postgresql.set("recovery_conf", archive);
+        cluster.config.set("postgresql", std::move(postgresql));
+    }
+    if (shape.upstream == Upstream::archive) {
+        cluster.config.set("standby_cluster", archive);
+    }
+    if (shape.is_paused) {
+        cluster.config.set("pause", true);
+    }
+    apply_config(cluster);
+    if (shape.sync != SimulatedSync::off) {
+        set_sync(cluster, shape.sync);
+    }
+    return cluster;
+}
+
 }  // namespace
 
 Servers::Servers(testing::VirtualWorld& world, const Scenario& scenario, Timeline timeline)
@@ -49,15 +84,10 @@ Servers::Servers(testing::VirtualWorld& world, const Scenario& scenario, Timelin
                      statuses_.clear();
                  });
              }),
-      cluster_(simulation::make_cluster(scenario.cluster, clock_.wall())),
+      cluster_(make_shaped_cluster(scenario, clock_.wall())),
       keys_(cluster_, etcd_.store(cluster_.store), etcd_.leases()),
       ha_(cluster_, clock_, {.write = [this] { publish(); }, .read = [] { return false; }},
           std::bind_front(&Servers::query_peers, this)) {
-    cluster_.automatic = cluster_.has_exact_timing = true;
-    cluster_.publishes_https = scenario.has_tls;
-    if (scenario.has_failsafe_mode) {
-        cluster_.config.set("failsafe_mode", true);
-    }
     clock_.when_time_passes([this] {
         cluster_.time = clock_.time();
         etcd_.store(cluster_.store).set_time(clock_.time());
@@ -140,8 +170,28 @@ bool Servers::is_healthy() const {
 }
 
 bool Servers::has_working_watch(int client) const {
-    return scenario_.source == Source::etcd && cluster_.store_decides &&
+    return scenario_.source == Source::etcd && is_etcd_usable(client);
+}
+
+bool Servers::etcd_responds_within(Duration limit, int client) const {
+    return is_etcd_usable(client) &&
+           std::ranges::all_of(etcd_nodes_, [limit](const HttpProcess& node) {
+               return node.would_respond_within(limit);
+           });
+}
+
+bool Servers::is_etcd_usable(int client) const {
+    return cluster_.store_decides &&
            etcd_nodes_.front().port.firewall(client) == MemberHost::Packets::pass;
+}
+
+MemberHost::Packets Servers::api_packets(const MemberState& member, int client) const {
+    return hosts_.at(member.name).patroni.port.firewall(client);
+}
+
+bool Servers::responds_within(Duration limit, const MemberState& member, int client) const {
+    return api_packets(member, client) == MemberHost::Packets::pass &&
+           hosts_.at(member.name).patroni.would_respond_within(limit);
 }
 
 bool Servers::is_observable(const MemberState& member) const {
@@ -151,8 +201,17 @@ bool Servers::is_observable(const MemberState& member) const {
 }
 
 bool Servers::keeps_pace(const MemberState& replica) const {
-    return cluster_.streaming(replica) && !replica.receives_nothing() && !replica.replay_paused &&
+    return receives_stream(replica) && !replica.replay_paused &&
            workload_.replay_of(replica) == Workload::Replay::normal;
+}
+
+/// True if WAL flows from the leader to the replica, also through a cascade.
+bool Servers::receives_stream(const MemberState& replica) const {
+    if (!cluster_.streaming(replica) || replica.receives_nothing()) {
+        return false;
+    }
+    const MemberState* sender = cluster_.sender(replica);
+    return sender == cluster_.source() || receives_stream(*sender);
 }
 
 std::string Servers::take_load_text() {

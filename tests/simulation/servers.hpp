@@ -41,6 +41,11 @@ public:
     /// True if all members are running, and the replicas follow the primary.
     bool is_healthy() const;
     bool has_working_watch(int client) const;
+    bool etcd_responds_within(Duration limit, int client) const;
+    /// What happens to the client's packets to the member's REST API.
+    MemberHost::Packets api_packets(const MemberState& member, int client) const;
+    /// True if a request of the client to the member's REST API would get a response in time.
+    bool responds_within(Duration limit, const MemberState& member, int client) const;
     /// True if the member has a key, and no incident keeps clients from querying its Patroni.
     bool is_observable(const MemberState& member) const;
     bool keeps_pace(const MemberState& replica) const;
@@ -53,6 +58,8 @@ public:
 
 private:
     // servers.cpp
+    bool is_etcd_usable(int client) const;
+    bool receives_stream(const MemberState& replica) const;
     void add_host(MemberState& member);
     void add_etcd_node(const std::string& host);
     void catch_up();
@@ -70,6 +77,7 @@ private:
     void set_dcs_outage(const Incident& incident, bool is_active);
     void restart_patroni(MemberState& member);
     void set_on_replication(MemberState& member, Incident::Kind kind, bool is_active);
+    void rebuild_with_followers(MemberState& member);
     void restore_primary(MemberState& primary);
     void request_switchover(const Incident& incident);
 

@@ -44,11 +44,13 @@ Workload::Replay Workload::replay_of(const simulation::MemberState& member) cons
 
 void Workload::write(simulation::ClusterState& cluster, WallTime now) {
     const Rate rate = rate_of(cluster.source() != nullptr ? wal_ : Wal::idle);
+    // Between two segments from an archive, no WAL is in transit.
+    const std::uint64_t trailing_bytes = cluster.is_source_an_archive ? 0 : rate.trailing_bytes;
     for (simulation::MemberState& member : cluster.members) {
-        member.receive_lag = up_to(rate.trailing_bytes);
+        member.receive_lag = up_to(trailing_bytes);
         switch (replay_of(member)) {
             case Replay::normal:
-                member.replay_lag = member.receive_lag + up_to(rate.trailing_bytes);
+                member.replay_lag = member.receive_lag + up_to(trailing_bytes);
                 if (!member.replay_paused &&
                     (!cluster.follows(member) || member.receives_nothing())) {
                     member.replayed = member.location;  // The replay needs no stream.

@@ -19,7 +19,11 @@ void Writer::start() {
 }
 
 void Writer::select() {
-    application_.monitor().start_select({}, 30s, [this](const Result<Selection>& selection) {
+    Selector selector;
+    if (scenario_.is_choosy) {
+        selector.names = {scenario_.cluster.members.front().name};
+    }
+    application_.monitor().start_select(selector, 30s, [this](const Result<Selection>& selection) {
         if (!selection) {
             last_error_ = selection.error().message;
             application_.note("SELECT FAILS: " + last_error_);
@@ -72,6 +76,7 @@ void Writer::begin_transaction() {
         stop_writing("new writes wait");
         select();
     }
+    on_round();
 }
 
 void Writer::on_clear(const PoolClear& clear) {

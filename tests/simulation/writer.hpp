@@ -23,6 +23,8 @@ public:
     Writer(Application& application, const Servers& servers, const Scenario& scenario)
         : application_(application), servers_(servers), scenario_(scenario) {}
 
+    /// Called every second.
+    std::function<void()> on_round;
     std::function<void()> on_started_writing;
     std::function<void(const std::string& reason)> on_stopped_writing;
 
