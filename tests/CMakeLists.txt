@@ -210,7 +210,7 @@ endforeach()
 add_custom_target(test_programs)
 add_dependencies(test_programs patctl patroni-router console_day simulation simulated-etcd capability_table
     broker_tour member_tour monitor_tour pool_tour registrator_tour store_tour
-    08_always_write 09_pool 10_near_replica 11_maintenance 13_failover failover_writer)
+    08_always_write 09_pool 10_near_replica 11_maintenance 13_failover failover_writer replica_reader)
 
 # The pool and its drivers, for tests/servers/one_host/test_broker.py and test_pool.py.
 foreach(tour IN ITEMS broker_tour pool_tour)
