@@ -80,7 +80,7 @@ void WatchedClusters::use(ByName clusters) {
 }
 
 void WatchedClusters::on_store_warning(const std::string& cluster, const std::string& warning) {
-    log_(cluster + ": " + (warning.empty() ? "the source can be read again" : warning));
+    log_(cluster + ": " + (warning.empty() ? "the DCS can be read again" : warning));
 }
 
 /// Only a DCS has an event for a source that does not respond.
