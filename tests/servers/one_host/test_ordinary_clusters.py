@@ -142,11 +142,12 @@ class DivergedCascade(OrdinaryCluster):
 
     def test_reads_leave_a_replica_behind_a_diverged_one(self):
         upstream, last = self.replicas
-        self.configure(ttl=120, postgresql={"use_pg_rewind": False})
-        upstream.set_tags(noloadbalance=True)  # So all sessions are on the last one.
-        last.set_tags(replicatefrom=upstream.name)
+        # If the restored member fails to start once, it releases the lock. It must be the only candidate then.
+        self.configure(ttl=120, maximum_lag_on_failover=2**40, postgresql={"use_pg_rewind": False})
+        upstream.set_tags(noloadbalance=True, nofailover=True)  # So all sessions are on the last one.
+        last.set_tags(replicatefrom=upstream.name, nofailover=True)
         wait_until("the cascade", lambda: upstream.sql("SELECT state FROM pg_stat_replication") == "streaming", LIMIT, 0.5)
-        self.wait_for_key(upstream, tags={"noloadbalance": True})
+        self.wait_for_key(upstream, tags={"noloadbalance": True, "nofailover": True})
         backup = replica_faults.Backup(self.primary)
         self.primary.sql("CREATE TABLE discarded AS SELECT generate_series(1, 100000); UPDATE heartbeat SET n = 2")
         wait_until("the last replica has the rows", lambda: last.sql("SELECT n FROM heartbeat") == "2", LIMIT)
