@@ -140,7 +140,7 @@ void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, 
             replicas_.insert(earlier_replicas.extract(member.name));
             Replica& replica = replicas_[member.name];
             confirm_unchanged_key(replica, now);
-            judge_alone(replica, member.tags, has_leader);
+            update_own_judgement(replica, member.tags, has_leader);
         }
     }
     due_.reset();
@@ -226,7 +226,8 @@ ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
     return evidence;
 }
 
-void ReplicaWatch::judge_alone(Replica& replica, const Value& tags, bool has_leader) const {
+void ReplicaWatch::update_own_judgement(Replica& replica, const Value& tags,
+                                        bool has_leader) const {
     if (replica.stays_diverged()) {
         return;
     }

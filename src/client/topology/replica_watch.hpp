@@ -91,7 +91,7 @@ private:
     std::chrono::milliseconds max_key_age() const;
     void confirm_unchanged_key(Replica& replica, Time now) const;
     ReplicaEvidence evidence_of(const Replica& replica) const;
-    void judge_alone(Replica& replica, const Value& tags, bool has_leader) const;
+    void update_own_judgement(Replica& replica, const Value& tags, bool has_leader) const;
     ReplicaProgress progress_in_cascade(const Replica& replica) const;
     std::optional<ConfirmedLag::Sample> sample_of(std::optional<Lsn> position,
                                                   std::optional<Lsn> end, Time time) const;
