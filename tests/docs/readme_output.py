@@ -1,6 +1,6 @@
-"""Checks that the README shows the output of this command below its program:  readme_output.py COMMAND...
+"""Checks that the README shows the output of this command:  readme_output.py COMMAND...
 
-A command that ends in `failover` is compared with the second program, and any other one with the first.
+The last word of the command says which output that is: `failover`, `status` (of patctl-demo), or otherwise the first program's.
 """
 
 import re
@@ -9,8 +9,12 @@ import sys
 
 from documents import read
 
-demo = "failover" if sys.argv[-1] == "failover" else "examples/01_status.cpp"
-shown = re.search(rf"^\$ \./scripts/demo {re.escape(demo)}.*\n([^`]*)```", read("README.md"), re.MULTILINE)
+PROMPTS = {"failover": "./scripts/demo failover", "status": "patctl status --registrator"}
+
+prompt = PROMPTS.get(sys.argv[-1], "./scripts/demo examples/01_status.cpp")
+shown = re.search(rf"^\$ {re.escape(prompt)}.*\n([^`]*)```", read("README.md"), re.MULTILINE)
 printed = subprocess.run(sys.argv[1:], stdout=subprocess.PIPE, text=True, check=True).stdout
+if sys.argv[-1] == "status":  # The first scene, up to its advice.
+    printed = printed.partition(f"$ {prompt}")[2].partition("\n")[2].partition("Next:")[0]
 if not shown or shown[1] != printed:
-    sys.exit(f"The README does not show this output of scripts/demo {demo}:\n{printed}")
+    sys.exit(f"The README does not show this output of {prompt}:\n{printed}")
