@@ -88,6 +88,7 @@ Result<void> check_end_of_failsafe(const ClusterStatus& cluster, const MemberHea
 
 Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const MemberFilter& filter) {
     auto members = cluster.successors();
+    // A promotion waits until all WAL is replayed, and a long query can block the replay.
     std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
         return std::tuple(codec::is_being_deleted(member->pod),
                           member->has_reason(problem_kind::not_streaming), member->replays_late(),

@@ -18,6 +18,7 @@ using topology::last_position;
 
 }  // namespace
 
+/// A replica behind a broken connection still reports `streaming`, so only new WAL counts.
 Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& now,
                                      const advice::MemberFilter& filter) {
     PolledMembers behind{.system_identifier = now.system_identifier.value_or("")};

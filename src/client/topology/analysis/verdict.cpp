@@ -218,8 +218,8 @@ Verdict with_free_lock(ClusterStatus& cluster, bool is_complete) {
     return Verdict::no_leader;
 }
 
-/// The rules of docs/reference/status.md, in the same order. The verdict is `no_leader` only if
-/// that is certain: docs/contributors/decisions/0004-unknown-or-no-leader.md.
+/// The verdict is `no_leader` only if that is certain:
+/// docs/contributors/decisions/0004-unknown-or-no-leader.md.
 Verdict without_leader(ClusterStatus& cluster, bool is_complete) {
     if (const auto leader = std::ranges::find_if(cluster.members, is_hidden_by_tls);
         leader != cluster.members.end() && !may_have_other_problem(cluster)) {
