@@ -2,7 +2,7 @@
 """Measures how faults of replicas affect programs that read:  bench/reads.py [--reader FILE] [--patroni VERSION] [SCENARIO...]
 
 Pools and routers read from a real cluster, beside HAProxy with /replica?lag= and libpq with load_balance_hosts=random. A run takes eight
-minutes, and prints the figures for docs/reference/performance.md, which also has the method. Fails if a target is missed.
+minutes, and prints the figures for docs/reference/performance.md. bench/README.md has the method. Fails if a target is missed.
 Needs haproxy and scripts/lab-install --postgres 18.
 """
 
