@@ -108,13 +108,13 @@ func followProcess(t *testing.T) *os.Process {
 	return nil
 }
 
-// Runs the program in the section "Changes" of README.md.
+// Runs the program in the section "Change a cluster" of README.md.
 func TestReadmeChangesWithRegistrator(t *testing.T) {
 	readme, err := os.ReadFile("../README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(readme), "\n## Changes\n")
+	_, section, _ := strings.Cut(string(readme), "\n## Change a cluster\n")
 	_, example, _ := strings.Cut(section, "```go\n")
 	example, _, _ = strings.Cut(example, "```")
 	file := filepath.Join(t.TempDir(), "main.go")
