@@ -1,7 +1,15 @@
-# Installs headers, library, find_package(patroni), pkg-config and programs.
+# Installs headers, library, find_package(patroni), pkg-config, programs and manual.
 # `cmake --install` has two components: program, and development for the rest.
 include(CMakePackageConfigHelpers)
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME development)
+
+# Messages of the library and of the programs name pages of the manual, so each component has it.
+function(patroni_install_manual_in directory component)
+    install(CODE "
+        set(MANUAL_DESTINATION \"${directory}\")
+        cmake_path(ABSOLUTE_PATH MANUAL_DESTINATION BASE_DIRECTORY \"\${CMAKE_INSTALL_PREFIX}/\")
+        include(\"${PROJECT_SOURCE_DIR}/cmake/install_manual.cmake\")" COMPONENT ${component})
+endfunction()
 
 get_target_property(library_type patroni TYPE)
 string(COMPARE EQUAL "${library_type}" SHARED_LIBRARY PATRONI_SHARED)
@@ -66,6 +74,7 @@ if(TARGET patctl)
         apps/console/patctl-serve.service
         DESTINATION lib/systemd/system COMPONENT program)
     install(FILES docs/monitoring/alerts.yml docs/monitoring/grafana.json DESTINATION share/patctl COMPONENT program)
+    patroni_install_manual_in(share/doc/patctl program)
     # For use in front of Patroni's own program, or in place of it. The directory is lib/ on every distribution,
     # whatever its library directory is, because users have this path in their PATH.
     file(RELATIVE_PATH to_patctl "/lib/patctl/compat" "/${CMAKE_INSTALL_BINDIR}/patctl")
@@ -92,5 +101,5 @@ if(TARGET patctl)
                 COMMAND_ERROR_IS_FATAL ANY)" COMPONENT program)
     endforeach()
 endif()
-install(FILES LICENSE README.md DESTINATION "${CMAKE_INSTALL_DOCDIR}")
+patroni_install_manual_in("${CMAKE_INSTALL_DOCDIR}" development)
 install(FILES cmake/library_notices.txt DESTINATION "${CMAKE_INSTALL_DOCDIR}" RENAME NOTICES)

@@ -13,14 +13,15 @@ installed_version() { dpkg-query -W -f '${Version}' "$1"; }
 # An updated library has the date of its package, which can be older than the programs. Ninja would then not link them again.
 remove_programs() { rm -f "$1"/bin/{patctl,patroni-router}; } # BUILD
 
-# The programs of an archive or a wheel are in $work/programs, with the licence and the notices.
+# The programs of an archive or a wheel are in $work/programs, with the licence, the notices and the manual.
 collect_programs() { # BUILD [OPTION of scripts/lib/notices...]
     mkdir "$work/programs" && cp -a "$1"/bin/{patctl,patronictl,check_patroni,patroni-router} LICENSE "$work/programs" &&
-        scripts/lib/notices "${@:2}" >"$work/programs/NOTICES"
+        scripts/lib/notices "${@:2}" >"$work/programs/NOTICES" &&
+        quietly cmake "-DMANUAL_DESTINATION=$work/programs/manual" -P cmake/install_manual.cmake
 }
 
 archive() { # FILE
-    (cd "$work/programs" && export LC_ALL=C && tar --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -c -- *) |
+    (cd "$work/programs" && export LC_ALL=C && tar --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -c -- *) |
         gzip -9n >"$1"
 }
 

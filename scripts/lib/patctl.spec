@@ -32,4 +32,5 @@ cp -a "%{package_files}/." "%{buildroot}"
 /usr/share/man/man1/*
 /usr/share/patctl
 /usr/share/zsh/site-functions/*
+%doc /usr/share/doc/patctl
 %license /usr/share/licenses/patctl
