@@ -20,9 +20,9 @@ GENERATED_DIRECTORIES = ("build", ".git", "__pycache__", ".*_cache")
 # Only a step that names one of these files depends on it. Every step depends on all other files.
 # So a new directory causes needless runs at worst. In a pattern, * also matches a slash.
 SPECIFIC = (
-    "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "conanfile.py", "tests/fuzz/*",
-    "scripts/api-reference", "scripts/fuzz", "scripts/lint", "scripts/package*", "scripts/release", "scripts/test",
-    "scripts/lib/debian_root.bash", "scripts/lib/packaging.bash", "scripts/lib/suite/needs.py", "scripts/lib/suite/*parts.py", "scripts/lib/tidy",
+    "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "conanfile.py", "mkdocs.yml", "tests/fuzz/*",
+    "scripts/api-reference", "scripts/fuzz", "scripts/lint", "scripts/manual", "scripts/package*", "scripts/release", "scripts/test",
+    "scripts/lib/debian_root.bash", "scripts/lib/packaging.bash", "scripts/lib/site/*", "scripts/lib/suite/needs.py", "scripts/lib/suite/*parts.py", "scripts/lib/tidy",
     "tests/servers/browser/*", "tests/servers/chaos/*", "tests/compat/*", "tests/packaging/conan/*", "tests/docs/check_*", "tests/packaging/examples/*",
     "tests/recorded/drop_ins/*", "tests/packaging/headers/*", "tests/servers/hosts/*", "tests/servers/incidents/*", "tests/packaging/installs/*", "tests/servers/lab/*",
     "tests/servers/one_host/test_*", "tests/servers/leader_lock/*", "tests/servers/predictions/*", "tests/packaging/packages/*", "tests/recorded/postmortem/*", "tests/scripts/*", "tests/support/*",

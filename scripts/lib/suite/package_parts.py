@@ -8,9 +8,8 @@ PACKAGED_FILES = ("README.md", "bindings/*", "scripts/lib/*.bash", "scripts/pack
 
 
 def headers(_options: Options) -> list[Step]:
-    """each public header by itself, with GCC and clang; the API reference"""
-    return [Step("headers/alone", "tests/packaging/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/packaging/headers/*",)),
-            Step("headers/reference", "scripts/api-reference", Load.COMPILES, reads=("*.md", "scripts/api-reference"))]
+    """each public header by itself, with GCC and clang"""
+    return [Step("headers/alone", "tests/packaging/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/packaging/headers/*",))]
 
 
 def release(_options: Options) -> list[Step]:
@@ -21,7 +20,7 @@ def release(_options: Options) -> list[Step]:
             Step("release/examples", f"{OFFLINE} tests/packaging/examples/run", Load.COMPILES, built, PACKAGED_FILES),
             Step("release/versions", "tests/packaging/versions/run", Load.WAITS),
             Step("release/packages", "tests/packaging/packages/run", Load.COMPILES, (*built, needs.PROGRAMS),
-                 (*PACKAGED_FILES, "tests/packaging/packages/*"))]
+                 (*PACKAGED_FILES, "*.md", "tests/docs/check_links.py", "tests/packaging/packages/*"))]
 
 
 def installs(_options: Options) -> list[Step]:

@@ -117,6 +117,11 @@ def demo(options: Options) -> list[Step]:
     return [Step("demo", command, options.load, needed, (*LAB_FILES, "README.md"))]
 
 
+def manual(_options: Options) -> list[Step]:
+    """scripts/manual: the site with its links, and the API reference"""
+    return [Step("manual", "scripts/manual", Load.COMPILES, reads=EVERYTHING)]
+
+
 def lint(options: Options) -> list[Step]:
     """scripts/lint for the changes since the branch point from main, or since the last release"""
     command = "scripts/lint --quick" if options.is_full else "scripts/lint --branch"  # The part tidy has the rest.
@@ -176,7 +181,7 @@ def day(_options: Options) -> list[Step]:
 
 # Earlier parts start first. The full test begins with a part that needs the short build of the programs.
 DEFAULT: list[Part] = [source, unit, story, recorded, predictions, simulation, postmortem]
-CI: list[Part] = [source, unit, bindings, products, recorded, predictions, simulation, postmortem, story, demo, lint]
-FULL: list[Part] = [descriptors, source, unit, bindings, recorded, predictions, simulation, postmortem, demo, lint,  # one_host includes story and products
+CI: list[Part] = [source, unit, bindings, products, recorded, predictions, simulation, postmortem, story, demo, manual, lint]
+FULL: list[Part] = [descriptors, source, unit, bindings, recorded, predictions, simulation, postmortem, demo, manual, lint,  # one_host includes story and products
                     sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, places,
                     one_host, browser, day, hosts, status_reports, write_checks, leader_lock, failover, patronis, incidents, systemd, chaos]
