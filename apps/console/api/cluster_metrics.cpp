@@ -107,7 +107,8 @@ public:
 
     void add_info() {
         page_.begin("patroni_cluster_info", "gauge",
-                    "Lowest versions and system identifier of a cluster; always 1.");
+                    "Always 1. The labels patroni and postgres have the lowest versions in the "
+                    "cluster, and system_identifier has its identifier.");
         for (auto [labels, cluster, store] : clusters_) {
             const ClusterStatus& status = cluster->status();
             labels["system_identifier"] = status.system_identifier.value_or("");
@@ -137,8 +138,8 @@ public:
     /// For alerts. A label that changes while the problem lasts would create a new series.
     void add_texts(const std::string& url) {
         page_.begin("patroni_cluster_problem_text", "gauge",
-                    "Message of an open problem, as it was when it opened, and the URL of its "
-                    "page; always 1.");
+                    "1 for each series of patroni_cluster_problem. The label text has the first "
+                    "message of the problem, and url has its page.");
         for_each_problem([&](Labels labels, const TimedProblem& problem, const Row& row) {
             patroni::ClusterProblem opening = problem.what;
             opening.message = problem.opening_message;
@@ -150,8 +151,9 @@ public:
 
     void add_problems() {
         page_.begin("patroni_cluster_problem", "gauge",
-                    "A problem that has lasted longer than its alert delay; always 1, and absent "
-                    "when it is over.");
+                    "1 for each problem that has outlasted its alert delay and is not silenced, "
+                    "with the labels problem, severity and member. Alert on patctl_alert instead, "
+                    "which omits the consequences of other problems.");
         for_each_problem([&](Labels labels, const TimedProblem& problem, const Row&) {
             labels["severity"] = to_string(problem.what.severity);
             page_.add(labels, std::uint64_t{1});
@@ -170,11 +172,13 @@ private:
         };
         add_gauge("_outages", "Outages that began in " + words + " (UTC) and have ended.",
                   [](const MonthTotal& total) { return std::uint64_t{total.count}; });
-        add_gauge("_unmeasured_outages", "Those of them whose length is unknown.",
+        add_gauge("_unmeasured_outages", "Ended outages of " + words + " whose length is unknown.",
                   [](const MonthTotal& total) { return std::uint64_t{total.unmeasured}; });
-        add_gauge("_outage_seconds", "How long the measured ones have lasted, at most.",
+        add_gauge("_outage_seconds",
+                  "Total length of the measured outages of " + words + ", at most.",
                   [](const MonthTotal& total) { return seconds_of(total.length); });
-        add_gauge("_planned_outage_seconds", "How long the planned ones have lasted, at most.",
+        add_gauge("_planned_outage_seconds",
+                  "Total length of the planned outages of " + words + ", at most.",
                   [](const MonthTotal& total) { return seconds_of(total.planned_length); });
     }
 
@@ -300,7 +304,8 @@ void add_stores(const FleetMonitor& fleet, MetricsPage& page) {
             page.add({{"store", store->name()}}, std::uint64_t{pick(*store)});
         }
     };
-    add("connected", "gauge", "Whether the clusters of the DCS are monitored.",
+    add("connected", "gauge",
+        "1 while the console can read the DCS and monitors its clusters, else 0.",
         [](const auto& store) { return store.is_current() ? 1U : 0U; });
     add("clusters", "gauge", "Clusters in the DCS.",
         [](const auto& store) { return store.clusters().size(); });
@@ -309,7 +314,7 @@ void add_stores(const FleetMonitor& fleet, MetricsPage& page) {
     add("gaps_total", "counter", "How often changes in the DCS may have been missed.",
         [](const auto& store) { return store.counts().gaps; });
     page.begin("patctl_probes_total", "counter",
-               "Requests to members by result: an error kind, or ok.");
+               "Requests to members. The label result is an error kind, or ok.");
     for (const auto& store : fleet.stores()) {
         for (const auto& [result, times] : store->counts().responses) {
             page.add({{"store", store->name()}, {"result", result}}, times);
@@ -342,14 +347,16 @@ void add_alerts(const FleetMonitor& fleet, const std::string& url, MetricsPage& 
     page.add({}, std::uint64_t{alerts.size()});
     page.begin(
         "patctl_alert", "gauge",
-        "One series for each cause that needs attention; always 1, and absent when it is over.");
+        "1 for each cause that needs attention, with the labels store, scope, group, problem, "
+        "severity and member. The scope is empty if the cause affects several clusters.");
     for (const auto& [store, alert] : alerts) {
         Labels labels = labels_of(store, alert);
         labels["severity"] = to_string(alert.problem.severity);
         page.add(labels, std::uint64_t{1});
     }
     page.begin("patctl_alert_text", "gauge",
-               "Message of an alert, as it was when it began, and the URL of its page; always 1.");
+               "1 for each series of patctl_alert. The label text has the first message of the "
+               "alert, and url has its page.");
     for (const auto& [store, alert] : alerts) {
         Labels labels = labels_of(store, alert);
         labels["text"] = alert.problem.message;
@@ -361,11 +368,13 @@ void add_alerts(const FleetMonitor& fleet, const std::string& url, MetricsPage& 
 }
 
 void add_process(const FleetMonitor& fleet, const OwnCounts& own, MetricsPage& page) {
-    page.begin("patctl_http_requests_total", "counter", "HTTP requests to this process.");
+    page.begin("patctl_http_requests_total", "counter",
+               "HTTP requests to this process, with the labels route and code.");
     for (const auto& [key, times] : own.requests) {
         page.add({{"route", key.first}, {"code", std::to_string(key.second)}}, times);
     }
-    page.begin("patctl_actions_total", "counter", "Changes to clusters made in the console.");
+    page.begin("patctl_actions_total", "counter",
+               "Changes to clusters made in the console, with the labels call and outcome.");
     for (const auto& [key, times] : own.changes) {
         page.add({{"call", key.first}, {"outcome", key.second}}, times);
     }
@@ -378,7 +387,8 @@ void add_process(const FleetMonitor& fleet, const OwnCounts& own, MetricsPage& p
                    "Events that could not be written to the history file.");
         page.add({}, history->lost_events());
     }
-    page.begin("patctl_build_info", "gauge", "Version of this process; always 1.");
+    page.begin("patctl_build_info", "gauge",
+               "Always 1. The label version has the version of patctl.");
     page.add({{"version", patroni::build_version()}}, std::uint64_t{1});
     rusage usage{};
     getrusage(RUSAGE_SELF, &usage);
