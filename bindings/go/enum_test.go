@@ -183,14 +183,10 @@ func TestConstantsCoverTheHeaders(t *testing.T) {
 	}
 }
 
-// Only the manual lists the kinds of problems.
 func TestConstantsCoverTheProblems(t *testing.T) {
-	page := projectFile(t, "docs/reference/status.md")
-	for _, title := range []string{"Reasons", "Problems of a cluster", "Problems of a source"} {
-		_, section, _ := strings.Cut(page, "\n## "+title+"\n")
-		section, _, _ = strings.Cut(section, "\n## ")
-		expectConstants(t, "ProblemKind", firstGroups("(?m)^\\| `(\\w+)` \\|", section))
-	}
+	page := projectFile(t, "docs/reference/problems.md")
+	page, _, _ = strings.Cut(page, "\n## Problems that only the console reports\n")
+	expectConstants(t, "ProblemKind", firstGroups("(?m)^### `(\\w+)`$", page))
 }
 
 func expectConstants(t *testing.T, goType string, values []string) {

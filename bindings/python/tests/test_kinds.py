@@ -32,9 +32,8 @@ def in_header(name: str, enum: str) -> set[str]:
 
 
 def source_problems() -> set[str]:
-    page = (REPOSITORY / "docs" / "reference" / "status.md").read_text(encoding="utf-8")
-    section = page.partition("## Problems of a source")[2].partition("\n## ")[0]
-    return set(re.findall(r"^\| `(\w+)` \|", section, re.MULTILINE))
+    schema = json.loads((REPOSITORY / "docs" / "schema" / "status-1.json").read_text(encoding="utf-8"))
+    return {entry["const"] for entry in schema["$defs"]["source_problem_kinds"]["anyOf"]}
 
 
 VALUES = [
