@@ -57,7 +57,7 @@ type ScheduledSwitchover struct {
 }
 
 // Event is a change of a cluster. Kind is "current" (the first event of each cluster, and again after a restart of patctl), "writable", "cut" and
-// so on: see docs/library/follow.md.
+// so on: see EventKind.
 type Event struct {
 	Kind    string
 	At      time.Time

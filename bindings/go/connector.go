@@ -27,6 +27,9 @@ const (
 //
 // Stale connections are never handed out. If writes could be lost, a connection is closed even in the middle of a statement, which then fails
 // with ErrReset and may or may not have been carried out.
+//
+// sql.Conn.Raw passes a wrapper around the driver's connection. To get that connection, call
+// wrapper.(interface{ Unwrap() driver.Conn }).Unwrap().
 type Connector struct {
 	watcher  *Watcher
 	open     func(dsn string) (driver.Connector, error)

@@ -85,7 +85,7 @@ const (
 
 func (k ClusterKind) Value() ClusterKind { return k }
 
-// EventKind is the kind of an Event. docs/library/follow.md explains the events.
+// EventKind is the kind of an Event. include/patroni/topology.hpp explains the events.
 type EventKind string
 
 const (
@@ -178,7 +178,7 @@ const (
 
 func (r Reason) Value() Reason { return r }
 
-// ProblemKind is the kind of a problem. docs/reference/status.md explains the kinds. If a source
+// ProblemKind is the kind of a problem. docs/reference/problems.md explains the kinds. If a source
 // cannot be read, the problem has the kind of that error, such as ProblemKind(ErrTimeout).
 type ProblemKind string
 

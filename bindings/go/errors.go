@@ -9,7 +9,7 @@ import (
 //
 //	if errors.Is(err, patroni.ErrTimeout) { ... }
 //
-// docs/reference/errors.md has the causes and next steps. New kinds can be added.
+// docs/reference/error-kinds.md has the causes and next steps. New kinds can be added.
 type Kind string
 
 const (

@@ -13,7 +13,7 @@ type Target string
 const (
 	Primary       Target = "primary"        // The member that accepts writes.
 	Replica       Target = "replica"        // Any running replica. Without one, the primary (see NoPrimary).
-	Sync          Target = "sync"           // A synchronous standby.
+	Sync          Target = "sync"           // A synchronous standby. In quorum mode, it can still lack a commit.
 	Async         Target = "async"          // An asynchronous replica.
 	StandbyLeader Target = "standby_leader" // The leader of a standby cluster.
 	Any           Target = "any"            // Any running member.

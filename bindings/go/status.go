@@ -65,7 +65,7 @@ type Partner struct {
 
 // Problem is a problem of a cluster or member.
 type Problem struct {
-	Kind     string `json:"kind"`     // See docs/reference/status.md.
+	Kind     string `json:"kind"`     // See docs/reference/problems.md.
 	Member   string `json:"member"`   // Empty for the whole cluster.
 	Severity string `json:"severity"` // "warning", or "critical" if writes are impossible or can be lost.
 	Message  string `json:"message"`

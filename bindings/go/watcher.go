@@ -398,6 +398,9 @@ func (w *Watcher) observeReplicas() {
 
 // Cluster returns the last known state of a cluster, or nil. An empty scope selects the only cluster. The default group of a Citus cluster is the
 // coordinator's.
+//
+// Without a DCS, a Watcher that only selects the primary does not poll the replicas. The first call of Cluster or Events starts those polls, so
+// its state of a replica can be outdated.
 func (w *Watcher) Cluster(scope string, group ...int) *Cluster {
 	w.observeReplicas()
 	w.mu.Lock()

@@ -28,6 +28,9 @@ const (
 
 // Follow adds hooks to the config of a new pool, and keeps the existing ones. Host and port in the config are ignored. Stale connections are closed
 // as by patroni.Connector.
+//
+// A login skips up to three full replicas. Its errors list these attempts as "spare member", and Conn.Config keeps the host of the first attempt.
+// If a server does not respond to a login, pgxpool returns that error, and does not try the next member.
 func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) {
 	if config.ConnConfig.ConnectTimeout <= 0 {
 		config.ConnConfig.ConnectTimeout = connectTime

@@ -51,8 +51,8 @@ class BaseMonitor:
     `addresses` replaces published addresses that do not work on this host. It maps the name of a member to `HOST:POSTGRES_PORT[:REST_PORT]`, and
     stands for the option `--address`.
 
-    With `sql`, `status_report` also logs in to each primary, with `PGUSER` and `~/.pgpass`. `test_write` implies that, and also commits an empty
-    message to the WAL. They stand for the options `--sql` and `--test-write`; see docs/operations/write-checks.md.
+    With `sql`, `status_report` also logs in to each primary, with `PGUSER` and `~/.pgpass`. `test_write` implies that, and also commits a
+    transaction that changes no data. They stand for the options `--sql` and `--test-write`; see docs/operations/write-checks.md.
 
     The source `unix:/PATH` is the socket of a shared `patctl follow --listen unix:/PATH`. The Monitor then starts no process, and refuses
     `options`, `program`, `known_file` and credentials. It connects again if the socket is missing or closed. Changes, `forget` and
@@ -120,7 +120,11 @@ class BaseMonitor:
 
     @property
     def clusters(self) -> tuple[Cluster, ...]:
-        """The last known state of every cluster. Empty at the start."""
+        """The last known state of every cluster. Empty at the start.
+
+        Without a DCS, a Monitor that only selects the primary does not poll the replicas. The first use of `clusters`, `cluster` or `events`
+        starts those polls, so its state of a replica can be outdated.
+        """
         return self._follower.known_clusters()
 
     def cluster(self, scope: str | None = None, group: int | None = None) -> Cluster | None:

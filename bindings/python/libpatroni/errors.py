@@ -14,7 +14,7 @@ LASTING = frozenset({"cancelled", "config", "not_found", "tls", "unauthorized", 
 
 
 class PatroniError(Exception):
-    """The base class. Code should compare `kind` and `delivery` only, not the text. docs/reference/errors.md lists the kinds, such as `connect_refused`.
+    """The base class. Code should compare `kind` and `delivery` only, not the text. docs/reference/error-kinds.md lists the kinds.
 
     `delivery` is how far a request got: `not_sent` (not carried out), `may_have_been_sent` (check the cluster before you repeat it) or `answered`.
     """

@@ -36,7 +36,7 @@ SynchronousModeSetting = Literal["off", "on", "quorum"]
 SourceKind = Literal[
     "registrator", "etcd2", "etcd3", "consul", "zookeeper", "kubernetes", "api", "members", "postgres",
 ]
-#: What has happened in a cluster. docs/library/follow.md explains the events.
+#: What has happened in a cluster. include/patroni/topology.hpp explains the events.
 EventKind = Literal[
     "current", "lock_moved", "lock_lost", "split", "cut", "not_writable", "writable", "member_joined",
     "member_left", "role", "state", "tags", "timeline", "paused", "resumed", "failsafe", "switchover_scheduled",
@@ -44,7 +44,7 @@ EventKind = Literal[
 ]
 #: On what `ClusterStatus.accepts_writes` rests.
 WriteEvidence = Literal["patroni", "login", "test_write"]
-#: A problem of a cluster or a member. docs/reference/status.md explains the problems.
+#: A problem of a cluster or a member. docs/reference/problems.md explains the problems.
 ProblemKind = Literal[
     "ambiguous_cluster", "archiving_fails", "bad_value", "certificate_expires", "cluster_unread",
     "connections_hang", "connections_used_up", "demoted", "failsafe", "few_standbys", "former_leader_unseen",
@@ -57,7 +57,7 @@ ProblemKind = Literal[
     "two_system_identifiers", "unfenced_leader", "uninitialized", "unlisted_member", "without_lock",
     "writable_partner", "writes_wait",
 ]
-#: A problem that only a source can have. docs/reference/status.md explains the problems.
+#: A problem that only a source can have. docs/reference/problems.md explains the problems.
 SourceProblemKind = Literal[
     "addresses_unreachable", "config_unread", "empty_directory", "local_address", "no_state", "not_host_port", "not_queried",
     "partial_view", "partner_unread", "postgres_unread", "same_member", "seed_failed", "seed_without_cluster",
@@ -77,7 +77,7 @@ OutcomeReason = Literal[
     "other_member_won", "conflict", "no_cluster", "no_config", "write_failed", "status_unknown", "empty_reply",
     "connection_lost", "no_answer", "cancelled", "candidate_behind", "data_lost", "check_failed",
 ]
-#: The cause of an error. docs/reference/errors.md explains the kinds.
+#: The cause of an error. docs/reference/error-kinds.md explains the kinds.
 ErrorKind = Literal[
     "resolve", "connect_refused", "unreachable", "timeout", "reset", "tls", "protocol", "decode", "http_status",
     "unauthorized", "not_found", "conflict", "cancelled", "config", "unsupported", "limit", "internal",

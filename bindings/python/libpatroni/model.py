@@ -148,7 +148,7 @@ class Cluster:
 class Event:
     """A change, with the state of the cluster after it.
 
-    `kind` is `current` (the first event of each cluster), `writable`, `cut` and so on: see docs/library/follow.md. New kinds can be added.
+    `kind` is `current` (the first event of each cluster), `writable`, `cut` and so on: see `EventKind`. New kinds can be added.
     """
 
     kind: EventKind

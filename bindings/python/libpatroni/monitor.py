@@ -158,5 +158,9 @@ class Plan(BasePlan):
     is_doubtful: bool = False
 
     def execute(self) -> Outcome:
-        """Carries out the change once, and waits until the cluster shows it. The `delivery` of a PatroniError says whether it was sent."""
+        """Carries out the change once, and waits until the cluster shows it. The `delivery` of a PatroniError says whether it was sent.
+
+        A rejected change is an `Outcome`, not an exception. Raises ChangeError if the last step has succeeded but the whole change has not,
+        as in a switchover that has lost WAL.
+        """
         return self.monitor._carry_out(self.change.execute())

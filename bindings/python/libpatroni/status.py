@@ -144,7 +144,7 @@ class MemberStatus:
 class Problem:
     """A problem of a cluster or of a member."""
 
-    #: See docs/reference/status.md.
+    #: See docs/reference/problems.md.
     kind: ProblemKind | ErrorKind
     #: None for the whole cluster.
     member: str | None
