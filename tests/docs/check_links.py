@@ -16,7 +16,8 @@ from documents import ROOT, Report, markdown_files
 
 LINK = re.compile(r"\[[^\]]*\]\(([^)\s]+)\)")
 CODE = re.compile(r"```.*?```|^    .*?$", re.DOTALL | re.MULTILINE)
-REFERENCE = re.compile(r"(?:(?<![\w/-])|(?<=\\n)|(?<=\.\./))docs/[a-z0-9_/-]+(?:README)?\.md(?:#[\w-]+)?")
+# Not the end of a URL or of another path, and not git's COMMIT:PATH.
+REFERENCE = re.compile(r"(?:(?<![\w/:-])|(?<=\\n)|(?<=\.\./))docs/[a-z0-9_/-]+(?:README)?\.md(?:#[\w-]+)?")
 SOURCE_DIRECTORIES = ("apps", "bench", "bindings", "cmake", "conformance", "docs", "examples", "include", "scripts", "simulator", "src", "tests")
 IGNORED_DIRECTORIES = {"build", "__pycache__", "node_modules"}
 
