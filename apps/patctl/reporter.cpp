@@ -17,6 +17,11 @@ void print_advice(Terminal& terminal, const std::string& text) {
     }
 }
 
+void print_problem(Terminal& terminal, const std::string& where, const std::string& message) {
+    const std::string place = where.empty() ? std::string() : render::safe(where) + ": ";
+    terminal.err("patctl: " + place + render::safe(message) + "\n");
+}
+
 void Reporter::say(const std::string& text) const {
     if (format() == Format::pretty) {
         terminal_.out(text);

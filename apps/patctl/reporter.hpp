@@ -14,6 +14,8 @@ namespace patctl {
 void print_warning(Terminal& terminal, const std::string& text);
 /// Prints "patctl: TEXT" on standard error. Empty: nothing.
 void print_advice(Terminal& terminal, const std::string& text);
+/// Prints text from servers. `where` is empty if the cluster or the entry has no name.
+void print_problem(Terminal& terminal, const std::string& where, const std::string& message);
 
 /// Prints the messages of a command, beside its result.
 class Reporter {

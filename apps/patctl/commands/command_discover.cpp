@@ -3,6 +3,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/reporter.hpp"
 #include "patctl/source/source.hpp"
 
 #include <algorithm>
@@ -70,8 +71,7 @@ int run_discover(const Options& options, Terminal& terminal) {
         terminal.out(render::discovery_text(discovery, format));
         if (format == Format::tsv) {
             for (const auto& problem : discovery.problems) {
-                terminal.err("patctl: " + render::safe(problem.where) + ": " +
-                             render::safe(problem.message) + "\n");
+                print_problem(terminal, problem.where, problem.message);
             }
         }
         return exit_code(discovery);

@@ -3,6 +3,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/reporter.hpp"
 #include "patctl/source/source.hpp"
 
 #include <patroni/problem_kind.hpp>
@@ -31,8 +32,7 @@ int run_fleet(const Options& options, Terminal& terminal) {
         terminal.out(render::fleet_text(fleet, kind, format));
         if (!is_document(format)) {
             for (const patroni::Problem& problem : fleet.problems) {
-                terminal.err("patctl: " + render::safe(problem.where) + ": " +
-                             render::safe(problem.message) + "\n");
+                print_problem(terminal, problem.where, problem.message);
             }
         }
         if (fleet.clusters.empty()) {

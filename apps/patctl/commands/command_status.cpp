@@ -9,6 +9,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/reporter.hpp"
 #include "patctl/source/partner_source.hpp"
 #include "patctl/source/source.hpp"
 #include "topology/container_problems.hpp"
@@ -123,19 +124,16 @@ private:
 
 /// Prints what the table has no column for.
 void print_problems(const StatusReport& report, Terminal& terminal) {
-    const auto print = [&](const std::string& where, const std::string& message) {
-        terminal.err("patctl: " + render::safe(where) + ": " + render::safe(message) + "\n");
-    };
     for (const auto& problem : report.problems) {
-        print(problem.where, problem.message);
+        print_problem(terminal, problem.where, problem.message);
     }
     for (const auto& cluster : report.clusters) {
         for (const auto& problem : cluster.problems) {
             const patroni::MemberHealth* member = cluster.find(problem.member);
             if (member == nullptr) {
-                print(cluster.scope, problem.message);
+                print_problem(terminal, cluster.scope, problem.message);
             } else if (!member->has_reason(problem.kind)) {
-                print(cluster.scope, member->name + " " + problem.message);
+                print_problem(terminal, cluster.scope, member->name + " " + problem.message);
             }
         }
     }
