@@ -76,8 +76,9 @@ int main(int argc, char** argv) {
     if (commands.empty()) {
         commands = {"discover", "status"};
     }
-    options.insert(options.begin(),
-                   {"-f", "pretty"});  // Also for a file; a later -f takes precedence.
+    if (!patctl::Terminal::of_process().out_is_terminal) {
+        options.insert(options.begin(), {"-f", "pretty"});  // A later -f takes precedence.
+    }
 
     patroni::Simulator sim;
     const std::string url = demo::start_directory(sim);
