@@ -42,9 +42,8 @@ constexpr patctl::CommandRow k_serve{
     "console, /metrics for Prometheus, and /api/v1/ for programs. It changes clusters only with\n"
     "the commands in --allow. Other hosts need --tokens or --trust-proxy to connect.",
     "patctl serve -c /etc/patroni.yml\n"
-    "patctl serve --store eu1=etcd3://10.0.0.1 --store us1=consul://10.1.0.1",
-    run_serve,
-    /*needs_store=*/true};
+    "patctl serve --store eu1=etcd3://10.0.0.1 --store us1=etcd3://10.1.0.1",
+    run_serve};
 
 /// Messages can contain text from servers, so control characters are escaped.
 void write_log(const std::string& line) {

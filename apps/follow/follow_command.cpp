@@ -47,8 +47,9 @@ constexpr patctl::CommandRow k_follow{
     "print cluster events and answer queries, as JSON",
     "Prints one line of JSON for each event that matters to clients of a cluster: a new\n"
     "primary, stale connections, members, planned changes. Reads questions from standard\n"
-    "input, one JSON object per line. Exits when its output is closed, or when standard\n"
-    "input has ended and all questions are answered. The Go and Python packages use it.",
+    "input, one JSON object per line. Exits when its output is closed. If it was asked a\n"
+    "question, it also exits when standard input has ended and all questions are answered.\n"
+    "The Go and Python packages use it.",
     "patctl follow --etcd3 10.0.0.1:2379 batman\n"
     "echo '{\"id\": 1, \"ask\": \"select\"}' | patctl follow -c /etc/patroni.yml",
     run_follow};

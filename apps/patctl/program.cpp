@@ -144,7 +144,7 @@ int run_command(const CommandRow& command, const std::vector<std::string>& argum
         return command.name == "check fleet" ? int{check_unknown} : usage_exit(arguments);
     }
     if (options->help) {
-        terminal.out(command_help(command));
+        terminal.out(command_help(command, *options->help));
         return exit_done;
     }
     return command.run(*options, terminal);

@@ -31,8 +31,7 @@ constexpr patctl::CommandRow k_check_fleet{
     "check all clusters of patctl serve, for Nagios and Icinga",
     "Queries a running patctl serve, which knows how long each problem has lasted. The result is\n"
     "CRITICAL if a cluster needs attention now, and WARNING if a cluster has another problem.\n"
-    "SEARCH is the whole name of a cluster, or a search with a colon, such as store:eu1.\n"
-    "Exit codes: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.",
+    "SEARCH is the whole name of a cluster, or a search with a colon, such as store:eu1.",
     "patctl check fleet --server http://127.0.0.1:8010\n"
     "patctl check fleet batman --problem no_leader",
     run_check};

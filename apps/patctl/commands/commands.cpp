@@ -10,7 +10,8 @@ constexpr std::array k_commands = {
                "Sends one request to one member and prints the response; with -f json also the\n"
                "status, headers and result. A request that any member can answer goes to the\n"
                "first one that responds. For others, choose the member with --member. A write is\n"
-               "sent once, with the credentials of the configuration or --api-user.",
+               "sent once and without a confirmation, with the credentials of the configuration\n"
+               "or --api-user. Its result is printed on stderr, even if you press Ctrl-C.",
                "patctl api GET /cluster --api 10.0.0.1:8008\n"
                "patctl api PATCH /config --data loop_wait.json -c /etc/patroni.yml",
                run_api},
@@ -23,8 +24,12 @@ constexpr std::array k_commands = {
     CommandRow{"health", "MEMBER PATH [SOURCE] [SCOPE]", "explain the result of a health check",
                "Sends a health check to a member, as a load balancer does (/replica?lag=1MB,\n"
                "/sync, /read-only, ...), and explains the response: each condition in the\n"
-               "member's version of Patroni, whether it is met, and the evidence.",
-               "patctl health pg2 /replica?lag=1MB --api 10.0.0.1:8008\n"
+               "member's version of Patroni, whether it is met, and the evidence. The marks are:\n"
+               "  yes, NO  the condition is met, or is not met\n"
+               "  ?        patctl cannot tell whether it is met\n"
+               "  !        the response differs from the expected one, even when repeated\n"
+               "  -        a remark, such as a parameter that this version ignores",
+               "patctl health pg2 '/replica?lag=1MB' --api 10.0.0.1:8008\n"
                "patctl health pg1 /primary -c /etc/patroni.yml",
                run_health},
     CommandRow{"status", "[SOURCE] [SCOPE]", "show the primary, replica health and problems",
@@ -42,25 +47,30 @@ constexpr std::array k_commands = {
                "patctl explain batman\n"
                "patctl explain http://10.0.0.1:8008",
                run_explain},
-    CommandRow{"wait", "[SOURCE] [SCOPE] [--for WHAT]",
-               "block until a cluster or member reaches a given state",
-               "Checks the cluster once a second. Exits with 0 when the state is reached, and\n"
-               "with 1 after 5 minutes, or --timeout. STATE is that of PostgreSQL or its\n"
-               "replication, such as running or streaming.",
-               "patctl wait batman --for primary\n"
-               "patctl wait batman --for member=pg3:streaming --timeout 10min",
-               run_wait},
+    CommandRow{
+        "wait", "[SOURCE] [SCOPE] [--for WHAT]",
+        "block until a cluster or member reaches a given state",
+        "Checks the cluster once a second, until it is in the state WHAT:\n"
+        "  primary            a primary is running, and nothing is known to make writes fail\n"
+        "  ok                 status reports OK, and the list of members is complete\n"
+        "  config-applied     all members have applied the configuration; none needs a restart\n"
+        "  member=NAME:STATE  the member's PostgreSQL or its replication is in this state,\n"
+        "                     such as running or streaming\n"
+        "The cluster need not exist yet, if you name it.",
+        "patctl wait batman --for primary\n"
+        "patctl wait batman --for member=pg3:streaming --timeout 10min",
+        run_wait},
     CommandRow{"dsn", "[SOURCE] [SCOPE] [MEMBER...]", "print a libpq connection string",
                "Prints host and port of the primary, or with --role replica of a nearby replica.\n"
-               "With --uri, prints a URI that stays correct after a failover.",
+               "Replicas that are at most 16 MB behind are preferred. --role any also accepts the\n"
+               "leader. With --uri, prints a URI that stays correct after a failover.",
                "patctl dsn batman --uri\n"
                "patctl dsn batman --role replica --wait 30",
                run_dsn},
     CommandRow{"psql", "[SOURCE] [SCOPE] [MEMBER] [-- ARGUMENT...]",
                "open psql in a pod (Kubernetes)",
                "Runs psql as user postgres in the pod of the primary, or of the named member. It\n"
-               "needs kubectl and the permission to create pods/exec. The exit code is that of\n"
-               "psql.",
+               "needs kubectl and the permission to create pods/exec.",
                "patctl psql batman -- -d shop -c 'select 1'\n"
                "patctl psql batman --role replica",
                run_psql},
@@ -74,9 +84,8 @@ constexpr std::array k_commands = {
     CommandRow{"doctor", "[SOURCE] [SCOPE]", "find configuration, DCS and member problems",
                "Checks the DCS, the REST API and PostgreSQL of each member, and the files of this\n"
                "host, or of all hosts with --ssh. The first line has the cause, and each failure\n"
-               "has a next step. Risks show what the next failure would break. -v also shows each\n"
-               "value of the configuration, and where it comes from. For a single cluster, PGUSER\n"
-               "or PGSERVICE implies --sql.",
+               "has a next step. Risks show what the next failure would break. For a single\n"
+               "cluster, PGUSER or PGSERVICE implies --sql.",
                "patctl doctor --etcd3 10.0.0.1:2379 batman --ssh --sudo\n"
                "patctl doctor -c /etc/patroni.yml -f json",
                run_doctor},
@@ -88,19 +97,21 @@ constexpr std::array k_commands = {
                "patctl postmortem -c /etc/patroni.yml --ssh --since 2030-01-31\n"
                "patctl postmortem --logs db1 --logs db2 --logs db3 --markdown",
                run_postmortem},
-    CommandRow{"watch", "[SOURCE] SCOPE|--all", "print cluster changes as they happen",
-               "Prints one line for each change of the leader lock, the members or the\n"
-               "configuration in the DCS, until it is interrupted. If the DCS could not report\n"
-               "all changes, a line shows that.",
-               "patctl watch --etcd3 10.0.0.1:2379 batman\n"
-               "patctl watch -c /etc/patroni.yml --all -f json",
-               run_watch, /*needs_store=*/true},
+    CommandRow{
+        "watch", "[SOURCE] SCOPE|--all", "print cluster changes as they happen",
+        "Prints the present state in the DCS, which ends with the line \"current\". Then it\n"
+        "prints one line for each change of the leader lock, the members or the\n"
+        "configuration, until it is interrupted. If the DCS could not report all changes,\n"
+        "it prints \"gap\", and then what differs from the last state that it saw.",
+        "patctl watch --etcd3 10.0.0.1:2379 batman\n"
+        "patctl watch -c /etc/patroni.yml --all -f json",
+        run_watch},
     CommandRow{"dcs dump", "[SOURCE] SCOPE", "print all DCS keys of a cluster",
                "Prints every key below the cluster's path with its revision and value, all read\n"
                "in one consistent state.",
                "patctl dcs dump --etcd3 10.0.0.1:2379 batman\n"
                "patctl dcs dump -c /etc/patroni.yml batman -f json",
-               run_dcs_dump, /*needs_store=*/true},
+               run_dcs_dump},
     CommandRow{"switchover", "[SOURCE] [SCOPE]", "switch the leader role to another member",
                "Promotes another member while the old leader is running. It is refused unless\n"
                "the candidate receives the leader's WAL within a few seconds. Without\n"
@@ -158,7 +169,7 @@ constexpr std::array k_commands = {
                "Changes the given settings, or opens an editor. Values that Patroni or\n"
                "PostgreSQL would ignore are refused. null removes a setting. Also: config edit,\n"
                "config set, config show.",
-               "patctl edit-config batman ttl=20 -p max_connections=200 --dry-run\n"
+               "patctl edit-config batman ttl=60 -p max_connections=200 --dry-run\n"
                "patctl edit-config batman --explain work_mem",
                run_edit_config},
     CommandRow{"flush", "[SOURCE] [SCOPE] [MEMBER...] restart|switchover",
@@ -185,12 +196,12 @@ constexpr std::array k_commands = {
                "patctl remove etcd3://10.0.0.1 batman\n"
                "patctl remove -c /etc/patroni.yml batman --dry-run",
                run_remove},
-    CommandRow{"demote-cluster", "--host HOST [SOURCE] [SCOPE]",
-               "turn the cluster into a standby cluster",
-               "The cluster replicates from the given server, and no longer accepts writes.",
-               "patctl demote-cluster batman --host 10.1.0.1 --port 5432\n"
-               "patctl demote-cluster batman --host 10.1.0.1 --primary-slot-name batman",
-               run_demote_cluster},
+    CommandRow{
+        "demote-cluster", "--host HOST [SOURCE] [SCOPE]", "turn the cluster into a standby cluster",
+        "The cluster replicates from the given server, and no longer accepts writes.",
+        "patctl demote-cluster batman --host 10.1.0.1 --port 5432\n"
+        "patctl demote-cluster batman --host 10.1.0.1 --port 5432 --primary-slot-name batman",
+        run_demote_cluster},
     CommandRow{"promote-cluster", "[SOURCE] [SCOPE]",
                "turn a standby cluster into a regular cluster",
                "The cluster stops replicating from another server, and accepts writes.",

@@ -8,21 +8,19 @@
 
 namespace patctl {
 
-/// To add a command, write command_NAME.cpp and a row in commands.cpp.
+/// To add a command, write command_NAME.cpp and a row in commands.cpp. Its group and its exit codes
+/// are in options/help_texts.cpp.
 struct CommandRow {
     std::string_view name;
     std::string_view arguments;
     std::string_view summary;
     std::string_view description;
-    /// One command line per line.
+    /// One command line per line. tests/help_examples.cpp runs them.
     std::string_view examples;
     /// Returns the exit code.
     int (*run)(const Options& options, Terminal& terminal);
-    /// It refuses every source but a DCS, so its help lists no other.
-    bool needs_store = false;
 };
 
-/// Returns the rows in the order of the help.
 std::span<const CommandRow> command_rows();
 
 int run_api(const Options& options, Terminal& terminal);

@@ -54,7 +54,7 @@ Words command_names(const FurtherCommands& further) {
 Words option_names(std::string_view command) {
     Words names;
     for (const auto& option : option_rows()) {
-        if (has_option(command, option)) {
+        if (uses_option(command, option)) {
             names.emplace_back(parts_of(option.names).front());
         }
     }

@@ -10,11 +10,6 @@
 namespace patctl {
 namespace {
 
-bool is_in(std::string_view list, std::string_view word) {
-    const auto parts = parts_of(list);
-    return std::find(parts.begin(), parts.end(), word) != parts.end();
-}
-
 /// Reads one command line. An option takes its value from the front of the queue of words. A value
 /// within the same word (`--opt=VALUE`, `-fVALUE`) is put there first.
 class LineReader {
@@ -30,7 +25,7 @@ public:
     std::variant<Parsed, HelpWanted, Mistake> read(std::vector<std::string>* rest) && {
         parse_words();
         if (!mistake_ && help_wanted_) {
-            return HelpWanted();
+            return *std::move(help_wanted_);
         }
         rest_.insert(rest_.end(), words_.begin(), words_.end());
         assign_arguments();
@@ -79,7 +74,7 @@ private:
     }
 
     const OptionSpec* find(std::string_view name) const {
-        return is_in(help_.names, name) ? &help_ : find_option(options_, name);
+        return list_has(help_.names, name) ? &help_ : find_option(options_, name);
     }
 
     void parse_option(const std::string& word) {
@@ -127,7 +122,7 @@ private:
     /// Adds an option. Its value is the next word, which can begin with a dash.
     void add_option(const OptionSpec& option, const std::string& name, bool is_joined = false) {
         if (&option == &help_) {
-            help_wanted_ = true;
+            help_wanted_ = HelpWanted{name};
             return;
         }
         std::string value(option.usual);
@@ -172,7 +167,7 @@ private:
         if (!option.takes_value()) {
             return;
         }
-        if (!option.choices.empty() && !is_in(option.choices, value)) {
+        if (!option.choices.empty() && !list_has(option.choices, value)) {
             return set_mistake(
                 {.kind = Mistake::Kind::no_choice, .option = &option, .value = value});
         }
@@ -190,7 +185,7 @@ private:
             set_mistake({.kind = Mistake::Kind::missing, .argument = &argument});
         }
         for (const auto& value : values) {
-            if (!argument.choices.empty() && !is_in(argument.choices, value)) {
+            if (!argument.choices.empty() && !list_has(argument.choices, value)) {
                 set_mistake(
                     {.kind = Mistake::Kind::no_choice, .argument = &argument, .value = value});
             }
@@ -206,7 +201,7 @@ private:
     std::vector<std::string> rest_;
     std::vector<const OptionSpec*> options_given_;  ///< In the order of the command line.
     std::vector<std::pair<const ArgumentSpec*, std::vector<std::string>>> assigned_;
-    bool help_wanted_ = false;
+    std::optional<HelpWanted> help_wanted_;
     std::optional<Mistake> mistake_;
     Parsed parsed_;
 };
@@ -215,6 +210,11 @@ private:
 
 std::vector<std::string_view> parts_of(std::string_view list) {
     return list.empty() ? std::vector<std::string_view>() : patroni::split(list, ',');
+}
+
+bool list_has(std::string_view list, std::string_view word) {
+    const auto parts = parts_of(list);
+    return std::find(parts.begin(), parts.end(), word) != parts.end();
 }
 
 std::string value_word(const OptionSpec& option) {
@@ -229,7 +229,7 @@ std::string value_word(const OptionSpec& option) {
 
 const OptionSpec* find_option(std::span<const OptionSpec> options, std::string_view name) {
     const auto found = std::find_if(options.begin(), options.end(), [&](const OptionSpec& option) {
-        return is_in(option.names, name);
+        return list_has(option.names, name);
     });
     return found == options.end() ? nullptr : &*found;
 }

@@ -86,7 +86,9 @@ struct Mistake {
 };
 
 /// The values were not checked.
-struct HelpWanted {};
+struct HelpWanted {
+    std::string name;  ///< As typed: "-h".
+};
 
 /// `end_options`: the first argument ends the options, as before the command of a program.
 enum class Arguments { mixed, end_options };
@@ -101,6 +103,8 @@ std::variant<Parsed, HelpWanted, Mistake> read_command_line(
 
 /// Splits a comma-separated list of a table.
 std::vector<std::string_view> parts_of(std::string_view list);
+/// True if such a list contains the word.
+bool list_has(std::string_view list, std::string_view word);
 
 /// Returns "FILE" or "[pretty|tsv]"; empty for a switch.
 std::string value_word(const OptionSpec& option);

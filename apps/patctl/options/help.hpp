@@ -9,8 +9,8 @@ namespace patctl {
 
 /// `patctl -h`.
 std::string overview(const FurtherCommands& further);
-/// `patctl COMMAND -h`.
-std::string command_help(const CommandRow& command);
+/// `patctl COMMAND -h`, or `--help`.
+std::string command_help(const CommandRow& command, Help length);
 
 /// The man page in troff, for the packages.
 std::string manual(const FurtherCommands& further);

@@ -2,47 +2,74 @@
 
 #include "patctl/options/options.hpp"
 
-#include <algorithm>
-
 namespace patctl {
 namespace {
 
+constexpr CommandGroup k_groups[] = {
+    {"See the state of clusters", "status,watch,discover"},
+    {"Find the cause of a problem", "doctor,explain,postmortem,health,logs,dcs dump"},
+    {"Connect to a cluster", "dsn,wait,psql,follow,api"},
+    {"Monitor clusters", "serve,check fleet,check,silence"},
+    {"Change the leader", "switchover,failover,drain"},
+    {"Maintain a cluster", "edit-config,restart,reload,reinit,pause,resume,flush,remove"},
+    {"Switch between two sites", "demote-cluster,promote-cluster"},
+};
+
 struct OptionText {
-    std::string_view command;
+    std::string_view commands;  ///< Comma-separated.
     std::string_view key;
     std::string_view help;
 };
 constexpr OptionText k_option_texts[] = {
-    {"api", "member", "name of the member, or HOST:PORT"},
-    {"api", "timeout", "limit for the request (default: 2.5; longer for writes)"},
+    {"api", "member", "member that gets the request: its name, or HOST:PORT"},
+    {"api", "timeout", "limit for the request (default: 2.5 s; longer for writes)"},
+    {"api", "verbose", "also print the HTTP status and the headers; -vv traces requests"},
+    {"check fleet", "verbose", "add a line for each number that is not OK"},
+    {"check fleet,silence", "cacert", "CA file for a console that uses HTTPS"},
+    {"check fleet,silence", "token-file", "file with the console's token; - for standard input"},
     {"demote-cluster", "anyway",
      "demote although the other site lacks WAL, has diverged, or is\n"
      "another database. Commits can be lost"},
-    {"doctor", "timeout", "limit for each step (default: 2.5; Kubernetes: 10)"},
+    {"doctor", "timeout", "limit for each step (default: 2.5 s; Kubernetes: 10 s)"},
+    {"doctor", "verbose",
+     "also show each value of the configuration, and where it comes\n"
+     "from; -vv traces requests"},
     {"drain", "anyway",
      "continue although etcd would lose its quorum, a server would not\n"
      "start again, or a leader may stay on the host"},
+    {"drain", "peer-token-file", "file with the token for --server, if --token-file is Consul's"},
+    {"drain", "server",
+     "URL of a running patctl serve; it suppresses the alerts of the\n"
+     "host's members until they are back, for at most 1 h"},
     {"edit-config", "anyway", "also send values that would be ignored or do harm"},
     {"edit-config", "quiet", "do not print the plan"},
     {"failover", "anyway", "promote a candidate that has not caught up; commits can be lost"},
-    {"follow", "timeout", "has no effect; put --timeout into the command of a change"},
-    {"postmortem", "timeout", "limit for a request (default: 2.5); a host gets 24 times that"},
+    {"follow", "listen", "serve clients on the socket unix:PATH, not on standard input"},
+    {"postmortem", "timeout",
+     "limit for a request (default: 2.5 s); reading a host may take\n"
+     "24 times as long"},
     {"promote-cluster", "anyway",
      "promote although WAL is missing, or both sites would accept writes"},
     {"reinit", "anyway",
-     "first cancel what a busy member is doing. In follow, also accept\n"
-     "the loss of a former primary's writes"},
+     "first cancel what a busy member is doing. Through patctl follow,\n"
+     "also accept the loss of a former primary's writes"},
     {"remove", "anyway", "also delete the keys of a running cluster"},
-    {"restart", "announce", "announce it this long before, at least loop_wait + 1 s"},
+    {"restart", "announce",
+     "announce each restart this long before, so that routers can\n"
+     "prepare for it (at least loop_wait + 1 s)"},
     {"restart", "anyway",
      "restart although a server may not start again, a replica is\n"
      "missing, or commits would be blocked"},
     {"resume", "anyway",
-     "in follow, accept the loss of a second primary's writes. On the\n"
-     "command line, the plan only warns of it, even without this option"},
+     "through patctl follow, accept the loss of a second primary's\n"
+     "writes. On the command line, the plan only warns of that loss"},
+    {"serve", "store", "watch the DCS at URL, and call it NAME; repeatable"},
     {"status", "quiet", "with --check: print nothing if the cluster is healthy"},
-    {"switchover", "anyway", "accept invalid files, or an unreachable leader; commits can be lost"},
-    {"wait", "timeout", "limit for the whole command (default: 5min)"},
+    {"status", "verbose", "show more columns; -vv traces requests"},
+    {"switchover", "anyway",
+     "continue although configuration files are invalid, or the leader\n"
+     "is unreachable. Commits can be lost"},
+    {"wait", "timeout", "how long to wait (default: 5 min)"},
 };
 
 struct ExitCodeText {
@@ -52,7 +79,7 @@ struct ExitCodeText {
 constexpr ExitCodeText k_exit_code_texts[] = {
     {"api",
      "  0  an HTTP status below 400\n"
-     "  1  the request was refused\n"
+     "  1  an HTTP status of 400 or higher, or the write was refused\n"
      "  2  wrong options or configuration\n"
      "  4  the result of a write is unknown\n"
      "  5  no member responded\n"},
@@ -72,10 +99,11 @@ constexpr ExitCodeText k_exit_code_texts[] = {
      "  3  the source or some members did not respond\n"
      "  5  nothing could be read\n"
      "With --check:\n"
-     "  0  the cluster is healthy\n"
-     "  1  it is degraded\n"
-     "  2  writes fail, or two servers may accept them\n"
-     "  3  its state is unknown, or the options are wrong\n"},
+     "  0  the cluster is healthy, even if it is paused\n"
+     "  1  it is degraded, or a primary was found although the DCS cannot be read\n"
+     "  2  it has no leader, writes fail, or two servers may accept them\n"
+     "  3  its state is unknown, the source has no cluster, or the options are wrong\n"
+     "  Of several clusters, the worst decides: 2, then 3, then 1.\n"},
     {"explain,dcs dump",
      "  0  the cluster was read, whatever its state\n"
      "  2  wrong options or configuration\n"
@@ -104,17 +132,22 @@ constexpr ExitCodeText k_exit_code_texts[] = {
      "  2  wrong options or configuration\n"
      "  5  the source could not be read, or has no such cluster\n"
      "  Once kubectl has started, the exit code is its own.\n"},
+    {"check fleet",
+     "  0  OK\n"
+     "  1  WARNING\n"
+     "  2  CRITICAL\n"
+     "  3  UNKNOWN, or the options are wrong\n"},
     {"silence",
      "  0  the silence was set\n"
-     "  2  wrong options or configuration\n"
-     "  Any other code: the console has refused it, or could not be reached.\n"},
+     "  2  wrong options, or the console has refused it\n"
+     "  5  the console could not be reached\n"},
     {"watch,follow,serve",
      "  0  it was stopped\n"
      "  2  wrong options or configuration\n"
      "  Any other code: it could not continue.\n"},
 };
 constexpr std::string_view k_change_codes =
-    "  0  done or scheduled; with --dry-run, the change is possible\n"
+    "  0  done, scheduled or not needed; with --dry-run, the change is possible\n"
     "  1  refused, or not done as requested; with --dry-run, also a serious warning\n"
     "  2  wrong options or configuration, or no terminal for the confirmation\n"
     "  4  the result is unknown. Run patctl status before you repeat the command\n"
@@ -122,16 +155,20 @@ constexpr std::string_view k_change_codes =
 
 }  // namespace
 
-std::string_view option_help(std::string_view command, const OptionSpec& option) {
+std::span<const CommandGroup> command_groups() {
+    return k_groups;
+}
+
+std::optional<std::string_view> own_text(std::string_view command, const OptionSpec& option) {
     for (const OptionText& text : k_option_texts) {
-        if (text.command == command && text.key == option.key) {
+        if (list_has(text.commands, command) && text.key == option.key) {
             return text.help;
         }
     }
     if (option.key == "timeout" && is_change(command)) {
-        return "limit for the whole command (default: 5min for each change)";
+        return "limit for the whole command (default: 5 min for each change)";
     }
-    return option.help;
+    return std::nullopt;
 }
 
 std::string_view exit_code_lines(std::string_view command) {
@@ -139,7 +176,7 @@ std::string_view exit_code_lines(std::string_view command) {
         return k_change_codes;
     }
     for (const ExitCodeText& text : k_exit_code_texts) {
-        if (std::ranges::count(parts_of(text.commands), command) > 0) {
+        if (list_has(text.commands, command)) {
             return text.lines;
         }
     }

@@ -32,6 +32,29 @@ constexpr std::array k_flush_arguments{k_places, ArgumentSpec{.key = "word",
                                                               .required = true,
                                                               .choices = "restart,switchover"}};
 
+/// Shared options that the parser accepts, but that a command ignores or refuses when it runs.
+struct UnusedOptions {
+    std::string_view commands;  ///< Comma-separated.
+    std::string_view keys;      ///< Comma-separated.
+};
+constexpr UnusedOptions k_unused_options[] = {
+    // They need the DCS as their source.
+    {"watch,dcs dump,serve,remove,psql,logs", "registrator,api,members"},
+    // They need Kubernetes.
+    {"psql,logs", "etcd3,etcd,consul,zookeeper,user,password-file,token-file"},
+    // They query no member.
+    {"watch,dcs dump,psql,logs", "address,through-api-server"},
+    // They have one format.
+    {"dsn,wait,psql,logs,serve,follow", "format"},
+    // They run until they are stopped.
+    {"watch,serve,follow", "timeout"},
+    // It would leave other leaders on the host.
+    {"drain", "selector"},
+};
+
+/// The shared options of a command that queries `patctl serve`, and no cluster.
+constexpr std::string_view k_console_options = "cacert,insecure,token-file,timeout,help";
+
 std::span<const ArgumentSpec> arguments_of(std::string_view command) {
     return command == "api"      ? std::span<const ArgumentSpec>(k_api_arguments)
            : command == "health" ? std::span<const ArgumentSpec>(k_health_arguments)
@@ -58,12 +81,14 @@ std::string required_arguments(std::string_view command) {
     return joined(words, " and ");
 }
 
-std::string unknown_option(const std::string& name) {
+std::string unknown_option(const std::string& name, std::string_view command) {
     std::string message = "no such option: " + name;
     if (name.starts_with("--")) {
         std::vector<std::string_view> keys;
         for (const auto& option : option_rows()) {
-            keys.push_back(option.key);
+            if (uses_option(command, option)) {
+                keys.push_back(option.key);
+            }
         }
         const auto close = patroni::closest(std::string_view(name).substr(2), keys);
         message += close.empty() ? "" : "; did you mean --" + std::string(close) + "?";
@@ -76,7 +101,7 @@ std::string message_for(const Mistake& mistake, std::string_view command) {
         mistake.option != nullptr ? "--" + std::string(mistake.option->key) : std::string();
     switch (mistake.kind) {
         case Mistake::Kind::no_such_option:
-            return unknown_option(mistake.name);
+            return unknown_option(mistake.name, command);
         case Mistake::Kind::takes_no_value:
             return option + " takes no value";
         case Mistake::Kind::needs_value:
@@ -210,11 +235,20 @@ std::chrono::seconds usual_notice() {
 
 bool has_option(std::string_view command, const OptionSpec& option) {
     const auto owners = parts_of(option.commands);
-    if (command == "check fleet" && owners.empty()) {  // It queries `patctl serve`, not a cluster.
-        constexpr std::string_view k_useful = "cacert,insecure,token-file,timeout,verbose,help";
-        return std::ranges::count(parts_of(k_useful), option.key) > 0;
+    if (command == "check fleet" && owners.empty()) {
+        return list_has(k_console_options, option.key) || option.key == "verbose";
     }
     return owners.empty() || std::ranges::find(owners, command) != owners.end();
+}
+
+bool uses_option(std::string_view command, const OptionSpec& option) {
+    if (command == "silence" && option.commands.empty()) {
+        return list_has(k_console_options, option.key);
+    }
+    return has_option(command, option) &&
+           std::ranges::none_of(k_unused_options, [&](const UnusedOptions& unused) {
+               return list_has(unused.commands, command) && list_has(unused.keys, option.key);
+           });
 }
 
 bool is_about_source(const OptionSpec& option) {
@@ -283,9 +317,9 @@ Result<Options> parse_options(std::string_view command, std::span<const std::str
     if (const auto* mistake = std::get_if<Mistake>(&read)) {
         return misuse(message_for(*mistake, command));
     }
-    if (std::holds_alternative<HelpWanted>(read)) {
+    if (const auto* wanted = std::get_if<HelpWanted>(&read)) {
         Options options;
-        options.help = true;
+        options.help = wanted->name == "-h" ? Help::brief : Help::full;
         return options;
     }
     auto& parsed = std::get<Parsed>(read);

@@ -24,6 +24,9 @@ constexpr bool is_document(Format format) {
     return format == Format::json || format == Format::yaml;
 }
 
+/// `-h` prints the brief help of a command. `--help` adds the options that commands share.
+enum class Help { brief, full };
+
 /// The source: at most one of these is given, or `config_file` with `dcs_url`.
 struct SourceOptions {
     std::optional<std::string> url;
@@ -165,7 +168,7 @@ struct OutputOptions {
     bool all_changes = false;
     bool repeat = false;
     int verbosity = 0;
-    bool help = false;
+    std::optional<Help> help;
 };
 
 /// The command line of one of patctl's own commands. `parse_options` refuses options that the
@@ -182,6 +185,8 @@ constexpr std::string_view k_own = "Options";
 /// The headings of the options for the source and the connection.
 constexpr std::string_view k_source = "Source (choose one)";
 constexpr std::string_view k_access = "Connection";
+/// The heading of the rarely needed options that all changes have.
+constexpr std::string_view k_change = "Changes";
 
 /// Returns every option of patctl's own commands, grouped by the headings of the help.
 std::span<const OptionSpec> option_rows();
@@ -190,8 +195,11 @@ std::span<const OptionSpec> option_rows();
 Options options_of(const Parsed& parsed, Options options);
 /// The time of --announce without a value.
 std::chrono::seconds usual_notice();
-/// True if the command has this option.
+/// True if the parser accepts this option for the command.
 bool has_option(std::string_view command, const OptionSpec& option);
+/// True if the option also has an effect on the command. Only these options are in the help, in
+/// completions and in suggestions.
+bool uses_option(std::string_view command, const OptionSpec& option);
 /// True for "switchover" and the other commands that have --dry-run.
 bool is_change(std::string_view command);
 /// Returns the index of the command word: the first argument that is neither an option nor the

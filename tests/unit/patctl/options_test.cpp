@@ -53,7 +53,7 @@ TEST(Options, AreAcceptedInEveryForm) {
         {{"-"}, [](const Options& o) { return o.scope == "-"; }},
         {{"--check"}, [](const Options& o) { return o.check; }},
         {{"--insecure"}, [](const Options& o) { return o.insecure; }},
-        {{"-h"}, [](const Options& o) { return o.help; }},
+        {{"-h"}, [](const Options& o) { return o.help == ::patctl::Help::brief; }},
         {{"--timeout", "1"}, [](const Options& o) { return o.timeout == milliseconds(1000); }},
         {{"--timeout", "0.5s"}, [](const Options& o) { return o.timeout == milliseconds(500); }},
         {{"--timeout", "800ms"}, [](const Options& o) { return o.timeout == milliseconds(800); }},

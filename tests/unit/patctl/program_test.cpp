@@ -1,6 +1,8 @@
 // Help, version and wrong usage.
+#include "base/text.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/terminal.hpp"
+#include "support/scripted_server.hpp"
 #include "unit/patctl/command_line.hpp"
 
 #include <gmock/gmock.h>
@@ -8,7 +10,6 @@
 
 #include <algorithm>
 #include <fcntl.h>
-#include <set>
 #include <unistd.h>
 
 namespace patroni::testing {
@@ -41,49 +42,93 @@ TEST(ProgramDeathTest, OutputThatCannotBeWrittenIsAnError) {
                 "the output could not be written: No space left on device");
 }
 
-bool refuses_source(std::string_view command, std::string_view option) {
-    return std::set<std::string_view>{"serve", "watch", "dcs dump"}.contains(command) &&
-           std::set<std::string_view>{"registrator", "api", "members"}.contains(option);
+bool lists(const std::string& help, std::string_view key) {
+    const std::string name = "--" + std::string(key);
+    return ::testing::Value(help, ::testing::ContainsRegex("\n  (    |-[a-zA-Z], )" + name + " "));
 }
 
-TEST(Program, EveryCommandHasHelpWithTwoExamplesAndEveryOption) {
+void expect_in_order(const std::string& text, const Words& parts) {
+    std::size_t at = 0;
+    for (const std::string& part : parts) {
+        at = text.find(part, at);
+        ASSERT_NE(at, std::string::npos) << part;
+    }
+}
+
+TEST(Program, TheOverviewHasExamplesAndThenEachCommandInOneGroup) {
+    const std::string help = patctl({"--help"}).out;
+    expect_in_order(help, {"Examples:", "  patctl status ", "  patctl doctor ",
+                           "  patctl switchover ", ":\n  status  ", "leader:\n  switchover  "});
+    for (const auto& command : ::patctl::command_rows()) {
+        const std::string line = "\n  " + std::string(command.name) + "  ";
+        EXPECT_NE(help.find(line), std::string::npos) << command.name;
+        EXPECT_EQ(help.find(line), help.rfind(line)) << command.name;
+    }
+}
+
+TEST(Program, EveryCommandHasHelpWithExamplesAndExitCodes) {
     for (const auto& command : ::patctl::command_rows()) {
         const std::string name(command.name);
         for (const auto& words :
              {Words{name, "-h"}, Words{"-h", name}, Words{name, "x", "--help"}}) {
             const auto printed = patctl(words);
             EXPECT_EQ(printed.code, 0) << name;
-            EXPECT_THAT(printed.out, StartsWith("usage: patctl " + name));
-            auto examples = printed.out.substr(printed.out.find("Examples:"));
-            examples.resize(examples.find("\nExit codes:\n"));
-            EXPECT_EQ(std::count(examples.begin(), examples.end(), '\n'), 3) << examples;
-            for (const auto& row : ::patctl::option_rows()) {
-                EXPECT_EQ(
-                    printed.out.find("\n      --" + std::string(row.key) + " ") !=
-                            std::string::npos ||
-                        printed.out.find(", --" + std::string(row.key) + " ") != std::string::npos,
-                    ::patctl::has_option(name, row) && !refuses_source(name, row.key))
-                    << name << " --" << row.key;
-            }
-            std::size_t start = 0;
-            for (auto end = printed.out.find('\n'); end != std::string::npos;
-                 start = end + 1, end = printed.out.find('\n', start)) {
-                EXPECT_LE(end - start, 100U) << printed.out.substr(start, end - start);
+            EXPECT_THAT(printed.out, AllOf(StartsWith("usage: patctl " + name),
+                                           HasSubstr("\nExamples:\n  patctl " + name),
+                                           HasSubstr("\nExit codes:\n  ")));
+            for (const auto line : split(printed.out, '\n')) {
+                EXPECT_LE(line.size(), 100U) << line;
             }
         }
     }
 }
 
-TEST(Program, HelpBeginsWithWhatIsSpecialToTheCommand) {
-    const std::string help = patctl({"failover", "-h"}).out;
-    std::size_t at = 0;
-    for (const char* part : {"Options:", "--candidate", "--anyway", "commits can be lost",
-                             "Examples:", "Exit codes:", "--etcd3", "--api-user"}) {
-        at = help.find(part, at);
-        ASSERT_NE(at, std::string::npos) << part;
+TEST(Program, TheFullHelpHasEveryOptionThatTheCommandUses) {
+    for (const auto& command : ::patctl::command_rows()) {
+        const std::string help = patctl({std::string(command.name), "--help"}).out;
+        for (const auto& row : ::patctl::option_rows()) {
+            EXPECT_EQ(lists(help, row.key), ::patctl::uses_option(command.name, row))
+                << command.name << " --" << row.key;
+        }
+    }
+}
+
+TEST(Program, OnlyTheFullHelpHasTheSharedOptions) {
+    const std::string brief = patctl({"failover", "-h"}).out;
+    expect_in_order(brief, {"Examples:", "Exit codes:", "Options:", "--candidate", "--anyway",
+                            "commits can be lost", "--dry-run", "patctl failover --help"});
+    const std::string full = patctl({"failover", "--help"}).out;
+    EXPECT_THAT(full, StartsWith(brief.substr(0, brief.find("\npatctl failover --help"))));
+    for (const char* key : {"etcd3", "api-user", "if-plan", "format"}) {
+        EXPECT_FALSE(lists(brief, key)) << key;
+        EXPECT_TRUE(lists(full, key)) << key;
     }
     EXPECT_THAT(patctl({"doctor", "-h"}).out, HasSubstr("3  a problem was found"));
     EXPECT_THAT(patctl({"postmortem", "-h"}).out, HasSubstr("3  some logs could not be read"));
+}
+
+TEST(Program, AnUnusedOptionIsNotListedButStillAccepted) {
+    const struct {
+        const char* command;
+        Words words;
+    } table[] = {
+        {"silence", {"--etcd3", "h", "demo", "1h"}},
+        {"psql", {"--consul", "h"}},
+        {"dsn", {"--format", "tsv"}},
+        {"watch", {"--timeout", "5"}},
+        {"remove", {"--members", "h"}},
+        {"drain", {"--selector", "a=b", "pg1"}},
+    };
+    for (const auto& [command, words] : table) {
+        EXPECT_FALSE(lists(patctl({command, "--help"}).out, words[0].substr(2))) << command;
+        EXPECT_EQ(patctl({"complete", "--", command, words[0]}).out, "") << command;
+        EXPECT_TRUE(::patctl::parse_options(command, words)) << command;
+    }
+}
+
+TEST(Program, SuggestsOnlyOptionsOfTheCommand) {
+    EXPECT_THAT(patctl({"postmortem", "--bogus"}).err, HasSubstr("did you mean --logs?"));
+    EXPECT_THAT(patctl({"status", "--bogus"}).err, HasSubstr("no such option: --bogus\n"));
 }
 
 TEST(Program, EachCommandSaysWhatAnywayOverrides) {
@@ -94,28 +139,9 @@ TEST(Program, EachCommandSaysWhatAnywayOverrides) {
     }
 }
 
-TEST(Program, TheExamplesAreValid) {
-    for (const auto& command : ::patctl::command_rows()) {
-        std::string line;
-        for (const char c : std::string(command.examples) + "\n") {
-            if (c != '\n') {
-                line += c;
-                continue;
-            }
-            Words words;
-            for (std::size_t start = 0; start < line.size();) {
-                const auto end = std::min(line.find(' ', start), line.size());
-                words.push_back(line.substr(start, end - start));
-                start = end + 1;
-            }
-            EXPECT_TRUE(line.starts_with("patctl " + std::string(command.name) + " ")) << line;
-            const auto of_name = 2 + std::ranges::count(command.name, ' ');
-            ASSERT_GE(words.size(), static_cast<std::size_t>(of_name));
-            words.erase(words.begin(), words.begin() + of_name);
-            EXPECT_TRUE(::patctl::parse_options(command.name, words)) << line;
-            line.clear();
-        }
-    }
+TEST(Program, AProblemOfANamelessClusterHasNoEmptyPlace) {
+    EXPECT_THAT(patctl({"status", "--members", closed_port().text()}).err,
+                HasSubstr("patctl: no member responded"));
 }
 
 TEST(Program, PrintsItsVersion) {
