@@ -171,6 +171,17 @@ foreach(part IN ITEMS diagnostics maintenance)
     target_link_libraries(links_${part} PRIVATE -Wl,--whole-archive patroni::${part} -Wl,--no-whole-archive patroni_compiler)
 endforeach()
 
+# Runs each example of the help in a shell.
+add_executable(help_examples help_examples.cpp)
+target_include_directories(help_examples PRIVATE ${patroni_private_headers} "${CMAKE_CURRENT_SOURCE_DIR}")
+target_compile_definitions(help_examples PRIVATE
+    PATRONI_PROGRAMS="$<TARGET_FILE_DIR:patctl>" PATRONI_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
+target_link_libraries(help_examples PRIVATE patroni::simulator patroni_test_support patroni_compiler GTest::gmock GTest::gtest_main)
+add_dependencies(help_examples patctl)
+add_test(NAME help_examples COMMAND help_examples)
+set_tests_properties(help_examples PROPERTIES LABELS unit)
+add_dependencies(test_unit help_examples)
+
 # The demo ends at once when it cannot start.
 add_test(NAME console_demo_refuses_options COMMAND patctl-console-demo --nonsense)
 set_tests_properties(console_demo_refuses_options PROPERTIES LABELS unit TIMEOUT 10
