@@ -20,7 +20,7 @@ struct FleetCluster {
     /// would reveal it.
     Verdict verdict = Verdict::unknown;
     /// Why the verdict is not ok: no_leader, leader_unseen, gone, not_running, not_streaming,
-    /// lagging, other_timeline (see docs/reference/status.md), or a kind of Cluster::problems.
+    /// lagging, other_timeline (see docs/reference/problems.md), or a kind of Cluster::problems.
     /// Sorted and unique.
     std::vector<std::string> reasons;
     std::optional<std::string> leader;  ///< The holder of the leader lock.

@@ -55,12 +55,15 @@ struct MonitorOptions {
 ///
 /// It watches the DCS and detects a change within milliseconds. It queries members only if needed:
 /// after a leader change, or while the DCS does not respond. It also works if only the DCS or only
-/// members (`Seeds::api`) are reachable. docs/library/topology.md describes how it handles each
-/// event, and docs/operations/load.md how many requests it sends.
+/// members (`Seeds::api`) are reachable. docs/library/topology.md describes how it handles a
+/// failover, and docs/operations/load.md how many requests it sends.
 ///
 /// A monitor runs on its own thread or on the caller's Runtime. All functions are thread-safe.
 /// Callbacks are called on the monitor's thread, one at a time, and never from within the function
 /// that registers them.
+///
+/// A monitor can be a global variable. Its thread then runs during `exit`, so the library
+/// initializes OpenSSL with `OPENSSL_INIT_NO_ATEXIT` when it is loaded.
 ///
 /// An exception from a callback or from the log does not disturb the monitor. All callbacks get
 /// the current event and later ones, including the callback that has thrown. On a Runtime, `run()`
@@ -88,6 +91,9 @@ public:
     /// The latest view of a cluster. An empty `scope` means the only cluster, or the one that
     /// `select` has used without a scope. Without a `group`, a Citus cluster returns its
     /// coordinator. nullptr if nothing is known about the cluster yet, and in a child process.
+    ///
+    /// Without a DCS, the replicas are queried only once the program has called this, selected a
+    /// replica or started events. So the first result can have an old state of a replica.
     std::shared_ptr<const Topology> topology(std::string_view scope = {},
                                              std::optional<int> group = std::nullopt) const;
 

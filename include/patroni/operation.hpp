@@ -7,7 +7,8 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 /// A handle to cancel an operation, returned by every `start_` function. Destroying the handle does
-/// not cancel the operation. Not thread-safe: use it on the Runtime's thread.
+/// not cancel the operation. Use it on the Runtime's thread. Only the operations of a Monitor can
+/// be cancelled from any thread.
 class Operation {
 public:
     Operation() = default;

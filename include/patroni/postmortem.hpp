@@ -24,7 +24,7 @@ struct Incident {
     };
 
     WallTime began = {};  ///< When writes stopped, or else when the leader changed.
-    /// The most likely cause, or "unknown". docs/operations/postmortem.md has the identifiers.
+    /// The most likely cause, or "unknown". docs/reference/causes.md has the identifiers.
     std::string cause = "unknown";
     std::vector<std::string> other_causes = {};  ///< The logs fit these too.
     std::optional<std::string> old_leader = {};  ///< nullopt if it is unknown.

@@ -3,7 +3,7 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 /// The values of `ClusterProblem::kind` and `MemberHealth::reasons`, so that a typing error does
-/// not compile. docs/reference/status.md describes each of them. Later releases can add more.
+/// not compile. docs/reference/problems.md describes each of them. Later releases can add more.
 ///
 ///     if (member.has_reason(patroni::problem_kind::lagging)) { ... }
 namespace problem_kind {

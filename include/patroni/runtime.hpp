@@ -12,7 +12,9 @@ namespace [[gnu::visibility("default")]] patroni {
 /// Blocking functions do not need it.
 ///
 /// Only one thread at a time may run it. All callbacks are called on that thread, so they need no
-/// locks among themselves. Only `post()` and `stop()` are thread-safe.
+/// locks among themselves. Only `post()` and `stop()` are thread-safe. No `start` function waits
+/// for the network or for another program, but local files such as certificates are read on the
+/// loop.
 ///
 /// Exceptions. A callback may throw anything, and so may a function in options, such as a trace.
 /// The library completes its current step as if the callback had returned. Then `run()` throws the

@@ -36,6 +36,8 @@ class CredentialFile;
 ///
 /// Create them with a function at the end, such as `Seeds::etcd3("10.0.0.1,10.0.0.2", "batman")`,
 /// and set more fields if needed. Comments name the kinds that use a field; other kinds ignore it.
+///
+/// A proxy that is set in the environment is used only for Kubernetes.
 struct Seeds {
     enum class Kind {
         registrator,  ///< registrator's `host:port` entries; see `Registry`.
@@ -67,7 +69,8 @@ struct Seeds {
         /// The file with the token, for example of a service account. Read again when it changes.
         std::string token_file = {};
         /// A program with its arguments that prints an `ExecCredential` with the token or a
-        /// certificate (`exec` in a kubeconfig).
+        /// certificate (`exec` in a kubeconfig). On a Runtime, its time counts towards the timeout
+        /// of each waiting request. Otherwise it runs first, for at most five minutes.
         std::vector<std::string> token_command = {};
         /// "NAME=value", only for `token_command`.
         std::vector<std::string> token_environment = {};

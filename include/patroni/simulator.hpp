@@ -192,7 +192,11 @@ enum class SimulatedTls {
 ///     sim.kill("pg1");       // failover after two seconds
 ///
 /// Writes such as a switchover or a restart are carried out, and get their response when they are
-/// complete. With manual time, this needs enough `advance`.
+/// complete. With manual time, this needs enough `advance`. A request that waits for a worker
+/// starts only after `advance` has returned, so advance in small steps.
+///
+/// With `postgresql.recovery_conf.restore_command` in the dynamic configuration, a replica without
+/// a stream reports `in archive recovery`, and gets WAL in whole segments.
 ///
 /// All functions are thread-safe, and their effect is complete when they return. If two clusters
 /// have a member with the same name, use "scope/name". A scope is optional if there is only one

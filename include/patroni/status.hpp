@@ -41,7 +41,7 @@ struct MemberHealth {
     std::optional<bool> holds_lock;             ///< nullopt if the leader lock is unknown.
     std::string state;                          ///< Empty if unknown.
     bool healthy = false;                       ///< True if `reasons` is empty.
-    /// Why it is unhealthy: constants of `problem_kind`, see docs/reference/status.md.
+    /// Why it is unhealthy: constants of `problem_kind`, see docs/reference/problems.md.
     std::vector<std::string> reasons;
     /// True if it is an eligible failover candidate now. nullopt for the leader itself.
     std::optional<bool> can_take_over = {};
@@ -144,7 +144,7 @@ enum class Severity {
 /// "warning", "critical".
 std::string_view to_string(Severity severity) noexcept;
 
-/// A problem of a cluster. Its kind is a constant of `problem_kind`; docs/reference/status.md has
+/// A problem of a cluster. Its kind is a constant of `problem_kind`; docs/reference/problems.md has
 /// the conditions.
 struct ClusterProblem {
     std::string kind;

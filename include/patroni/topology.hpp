@@ -16,7 +16,9 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
-/// How a replica keeps up with its leader.
+/// How a replica keeps up with its leader. A Monitor counts a replica as standing still if it does
+/// not stream, or has not received or replayed the missing WAL for two `loop_wait`. A cascading
+/// replica stands still or has diverged if its upstream replica does.
 enum class ReplicaProgress {
     unknown,       ///< There is no evidence, or the member is no standby.
     follows,       ///< It soon reaches the position that the leader had.
@@ -106,7 +108,9 @@ struct Topology {
 /// "unknown", "no_leader", "with_leader", "with_standby_leader".
 std::string_view to_string(Topology::Kind kind) noexcept;
 
-/// A change reported by a Monitor.
+/// A change reported by a Monitor. The events of one change arrive together. A change of the leader
+/// lock comes first, then `cut`, and `writable` last. So you can close the old connections before
+/// you open new ones.
 struct TopologyEvent {
     enum class Kind {
         current,       ///< The first event of each cluster. `now` is its state.
@@ -149,7 +153,7 @@ struct Selector {
     enum class Target {
         primary,         ///< The member that accepts writes.
         replica,         ///< Any running replica, synchronous or not.
-        sync,            ///< A synchronous standby.
+        sync,            ///< A synchronous standby. In quorum mode, it can still lack a commit.
         async,           ///< A replica that is not synchronous.
         standby_leader,  ///< The leader of a standby cluster.
         any,             ///< Any running member.

@@ -21,7 +21,9 @@ namespace [[gnu::visibility("default")]] patroni {
 ///         transaction.execute("insert into orders values ($1, $2)", {7, "figs"});
 ///     });
 ///
-/// Its exception is LibpqError.
+/// Its exception is LibpqError. It refuses to commit after an ignored SQL error, or during an
+/// unfinished COPY. PostgreSQL logs a rejected login twice, because libpq shows the SQLSTATE only
+/// for a second attempt.
 struct Libpq {
     using Connection = libpq_detail::Connection;  ///< A `std::unique_ptr` to a `PGconn`.
     using Rows = libpq_detail::Rows;              ///< A `std::unique_ptr` to a `PGresult`.
