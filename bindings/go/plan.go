@@ -65,7 +65,7 @@ func (w *Watcher) Plan(ctx context.Context, change Change, options ...ChangeOpti
 //
 //	plan, err := watcher.Prepare(ctx, "switchover", "--candidate=pg2")
 //
-// docs/operations/cli.md has the commands that change a cluster. Omit the cluster name.
+// docs/reference/commands.md has the commands that change a cluster. Omit the cluster name.
 func (w *Watcher) Prepare(ctx context.Context, command ...string) (*Plan, error) {
 	return w.PrepareFor(ctx, "", command...)
 }
