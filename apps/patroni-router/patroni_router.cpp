@@ -46,7 +46,7 @@ constexpr const char* k_usage =
     "  --primary ADDRESS   port for the primary (default: 127.0.0.1:5000)\n"
     "  --replica ADDRESS   port for the nearest replica, or the primary if there is no replica\n"
     "                      (default: 127.0.0.1:5001)\n"
-    "  --wait SECONDS      refuse a client after it has waited this long (default: 30)\n"
+    "  --wait SECONDS      refuse a client after it has waited this long (default: 30 s)\n"
     "\n"
     "Example:\n"
     "  patroni-router etcd3://10.0.0.1 batman --primary 127.0.0.1:5000\n"
