@@ -10,7 +10,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
-/// The cause of an error. docs/reference/errors.md lists each kind with its cause and next step.
+/// The cause of an error. docs/reference/error-kinds.md has the next step for each kind.
 enum class ErrorKind {
     resolve,          ///< The host name does not resolve, or the name server did not respond.
     connect_refused,  ///< Nothing listens on the port.

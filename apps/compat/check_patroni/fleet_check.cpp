@@ -76,7 +76,7 @@ Report judge(const Value& fleet, const patctl::Options& options) {
     Metric clusters{"clusters"};
     if (wanted && std::ranges::count(list_in(fleet, "problem_words"), Value(*wanted)) == 0) {
         throw Unknown("there is no kind of problem " + patroni::in_quotes(*wanted) +
-                      ": see docs/reference/status.md");
+                      ": see docs/reference/problems.md");
     }
     std::vector<std::string> urgent;
     std::vector<std::string> warned;

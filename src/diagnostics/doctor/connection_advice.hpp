@@ -30,7 +30,7 @@ std::string member_advice(const MemberHealth& member, const Seeds& seeds);
 /// For a source that cannot be read. Empty for a DCS, whose endpoints have their own advice.
 std::string source_advice(const Error& error, const Seeds& seeds);
 
-/// For a member that responds but is unhealthy. `reason` is one of docs/reference/status.md.
+/// For a member that responds but is unhealthy. `reason` is one of docs/reference/problems.md.
 std::string reason_advice(std::string_view reason, const ClusterStatus& cluster,
                           const MemberHealth& member);
 

@@ -27,7 +27,7 @@ enum class Cause : std::uint8_t {
     lag,
 };
 
-/// Returns its identifier in docs/operations/postmortem.md. Some causes share one.
+/// Returns its identifier in docs/reference/causes.md. Some causes share one.
 std::string_view name_of(Cause cause);
 
 /// Returns a sentence, in which {} is the old leader.

@@ -8,7 +8,7 @@
 
 namespace patroni::topology {
 
-// Problems of a cluster whose members may all be healthy. docs/reference/status.md has the
+// Problems of a cluster whose members may all be healthy. docs/reference/problems.md has the
 // conditions.
 
 using Problems = std::vector<ClusterProblem>;

@@ -7,7 +7,7 @@
 namespace patroni::topology {
 
 /// Sets `healthy` and `reasons` of a member, whose lags must be known (`fill_lag`), and adds a
-/// problem for each reason. docs/reference/status.md lists the reasons.
+/// problem for each reason. docs/reference/problems.md lists the reasons.
 ///
 /// `leader` is the live primary or standby leader; nullptr: there is none, so standbys are not
 /// compared with it. `config` is the dynamic configuration, or null.
