@@ -82,6 +82,12 @@ Operation read_dcs(transport::HttpClient& http, const Request& request,
 
 }  // namespace
 
+bool is_temporary(ErrorKind kind) {
+    return kind == ErrorKind::resolve || kind == ErrorKind::connect_refused ||
+           kind == ErrorKind::unreachable || kind == ErrorKind::timeout ||
+           kind == ErrorKind::reset || kind == ErrorKind::http_status;
+}
+
 void sort_members(Discovery& discovery) {
     sort_by(discovery.members, [](const DiscoveredMember& member) {
         return std::make_tuple(member.scope.value_or(""), member.display_name(), member.api);

@@ -45,6 +45,9 @@ struct Request {
 Operation discover(transport::HttpClient& http, const Request& request,
                    Callback<void(Result<Discovery>)> done);
 
+/// True if the source may respond later. A rejected password or a missing cluster is final.
+bool is_temporary(ErrorKind kind);
+
 /// Sorts by scope and name. The order of most sources is random.
 void sort_members(Discovery& discovery);
 

@@ -51,7 +51,7 @@ Operation PartnerCheck::start(discovery::Request request, StatusReport report,
         if (!found) {
             return done(std::move(found).error());
         }
-        if (searches && !(found->error && is_temporary(found->error->kind))) {
+        if (searches && !(found->error && discovery::is_temporary(found->error->kind))) {
             has_searched_ = true;
         }
         has_partner_without_dcs_ = found->has_primary_without_dcs;

@@ -5,10 +5,10 @@
 #include "base/wall_now.hpp"
 #include "codec/member_decoder.hpp"
 #include "codec/public_members.hpp"
+#include "discovery/discover.hpp"
 #include "discovery/registrator.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
-#include "status/member_poll.hpp"
 #include "status/other_members.hpp"
 #include "topology/dcs_contact.hpp"
 
@@ -192,7 +192,7 @@ Result<Census> MemberList::list_addresses() const {
         if (seeds_->kind == Seeds::Kind::registrator && kind == ErrorKind::not_found) {
             // In Consul, a directory ends with its last key.
             listed = discovery::members_of_registrator(seeds_->directory, {}, {});
-        } else if (is_temporary(kind) || has_reported_) {
+        } else if (discovery::is_temporary(kind) || has_reported_) {
             return roster::recall(std::move(known));
         }
     }

@@ -12,9 +12,6 @@
 
 namespace patroni::monitoring {
 
-/// REST APIs, each with the address of its PostgreSQL if that is known.
-using Addresses = std::map<Origin, std::optional<HostPort>>;
-
 /// States what a Monitor must know from the members of one cluster:
 ///
 /// - It *probes* the leader when RouteRules ask for that, and regularly if no watch covers it.

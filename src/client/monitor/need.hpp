@@ -7,6 +7,7 @@
 #include <patroni/url.hpp>
 
 #include <chrono>
+#include <map>
 #include <memory>
 #include <optional>
 
@@ -26,6 +27,9 @@ inline constexpr Duration k_hang_check_timeout{1000};
 inline constexpr Duration k_search_interval{1000};
 /// A selection waits this long for the first responses of all members. A dead host takes longer.
 inline constexpr Duration k_time_for_all_members{300};
+
+/// REST APIs, each with the address of its PostgreSQL if that is known.
+using Addresses = std::map<Origin, std::optional<HostPort>>;
 
 enum class Query {
     status,     ///< `GET /patroni`

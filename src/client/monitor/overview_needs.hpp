@@ -1,9 +1,8 @@
 #pragma once
 
-#include "monitor/member_needs.hpp"
 #include "monitor/need.hpp"
 #include "topology/contacts.hpp"
-#include "topology/reported_lock.hpp"
+#include "topology/overview_facts.hpp"
 
 #include <patroni/cluster.hpp>
 #include <patroni/result.hpp>

@@ -2,7 +2,7 @@
 
 #include "base/clock.hpp"
 #include "base/logging.hpp"
-#include "status/member_poll.hpp"
+#include "discovery/discover.hpp"
 
 #include <utility>
 
@@ -86,7 +86,8 @@ void SourceCheck::on_diagnosis(discovery::Diagnosis diagnosis) {
         return;
     }
     // After such an error the known members are queried, and they may only be slow.
-    if (has_known_members_ && is_store(request_.seeds.kind) && is_temporary(diagnosis.error.kind)) {
+    if (has_known_members_ && is_store(request_.seeds.kind) &&
+        discovery::is_temporary(diagnosis.error.kind)) {
         diagnosis.advice.cure = Cure::time;
     }
     diagnosis_ = std::move(diagnosis);

@@ -1,7 +1,7 @@
 #include "status/key_search.hpp"
 
 #include "base/cluster_name.hpp"
-#include "status/member_poll.hpp"
+#include "discovery/discover.hpp"
 #include "topology/dcs_contact.hpp"
 
 #include <algorithm>
@@ -46,7 +46,7 @@ std::vector<Seeds> KeySearch::sources(const Seeds& registrator, const Census& po
 
 void KeySearch::on_read(const Result<Discovery>& stored) {
     if (!stored) {
-        if (is_temporary(stored.error().kind) && stored.error().http_status != 404) {
+        if (discovery::is_temporary(stored.error().kind) && stored.error().http_status != 404) {
             sought_.clear();  // The keys may be there.
         }
         return;

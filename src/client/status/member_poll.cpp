@@ -71,12 +71,6 @@ std::vector<GoneMember*> awaited_gone_members(
 
 }  // namespace
 
-bool is_temporary(ErrorKind kind) {
-    return kind == ErrorKind::resolve || kind == ErrorKind::connect_refused ||
-           kind == ErrorKind::unreachable || kind == ErrorKind::timeout ||
-           kind == ErrorKind::reset || kind == ErrorKind::http_status;
-}
-
 transport::SteadyTime part_of(transport::SteadyTime deadline, int percent) {
     const auto now = steady_now();
     return now + (deadline - now) * percent / 100;
@@ -209,7 +203,8 @@ Result<Census> MemberPoll::fall_back_to(const RosterState& known, Error error) {
         empty.source = to_string(request_.seeds.kind);
         return roster::make_census(std::move(empty), known, request_.seeds.kind, wall_now());
     }
-    if (!is_temporary(error.kind) || (!is_known && !may_report_itself(request_.seeds, error))) {
+    if (!discovery::is_temporary(error.kind) ||
+        (!is_known && !may_report_itself(request_.seeds, error))) {
         return error;
     }
     Census discovery = roster::recall(is_known ? known : RosterState());

@@ -21,9 +21,6 @@
 
 namespace patroni {
 
-/// True if the source may respond later. A rejected password or a missing cluster is final.
-bool is_temporary(ErrorKind kind);
-
 /// Returns the time at `percent` of the time that is left. Successive steps get parts, so that a
 /// dead server does not use up the time of the next step.
 transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "rest/member_access.hpp"
+#include "status/overview_schedule.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
@@ -16,14 +17,6 @@
 #include <vector>
 
 namespace patroni {
-
-/// What one member has reported about its whole cluster.
-struct OverviewRead {
-    Origin member;
-    ClusterOverview overview;  ///< Includes the dynamic configuration.
-    std::optional<Error> config_error = {};
-    std::vector<HistoryEntry> history = {};
-};
 
 /// Sends `GET /cluster` to one member, and then `GET /config` and `GET /history`, which Patroni
 /// answers from its cache after that. The object keeps itself alive until `done` was called.

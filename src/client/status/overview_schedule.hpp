@@ -1,8 +1,9 @@
 #pragma once
 
-#include "status/overview_query.hpp"
 #include "topology/cluster_request.hpp"
 
+#include <patroni/cluster.hpp>
+#include <patroni/history.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/timestamp.hpp>
 
@@ -13,6 +14,14 @@
 #include <vector>
 
 namespace patroni {
+
+/// What one member has reported about its whole cluster.
+struct OverviewRead {
+    Origin member;
+    ClusterOverview overview;  ///< Includes the dynamic configuration.
+    std::optional<Error> config_error = {};
+    std::vector<HistoryEntry> history = {};
+};
 
 /// Decides when a status without a DCS sends `GET /cluster` for one cluster, and keeps the last
 /// result. topology/dcs_contact.hpp says why that request is dangerous.

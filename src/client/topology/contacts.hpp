@@ -18,6 +18,8 @@ namespace patroni::topology {
 
 /// A response is late after this time. One Patroni waits as long for another.
 inline constexpr std::chrono::seconds k_late_response{2};
+/// A leader is in doubt after this time without a response. Its probe begins after at most 6 s.
+inline constexpr std::chrono::seconds k_leader_silence{8};
 
 /// What a failed request shows about Patroni.
 enum class StopSign {

@@ -1,7 +1,6 @@
 #include "topology/leader_history.hpp"
 
 #include "codec/dcs_values.hpp"
-#include "topology/lock_expiry.hpp"
 
 #include <algorithm>
 #include <utility>

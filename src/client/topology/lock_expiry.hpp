@@ -11,9 +11,6 @@
 
 namespace patroni::topology {
 
-/// A leader is in doubt after this time without a response. Its probe begins after at most 6 s.
-inline constexpr std::chrono::seconds k_leader_silence{8};
-
 /// The settings of Patroni that decide when its leader lock expires. These are their defaults.
 struct LockTiming {
     std::chrono::seconds ttl{30};

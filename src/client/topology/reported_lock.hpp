@@ -1,6 +1,7 @@
 #pragma once
 
 #include "topology/contacts.hpp"
+#include "topology/overview_facts.hpp"
 #include "topology/route_rules.hpp"
 
 #include <patroni/status.hpp>
@@ -10,14 +11,6 @@
 #include <string>
 
 namespace patroni::topology {
-
-/// What a ClusterStatus does not show of the last `GET /cluster` and `GET /config`.
-struct OverviewFacts {
-    Value config;                          ///< The dynamic configuration; null: unknown.
-    std::optional<Contact::Time> read_at;  ///< nullopt: the status has no overview.
-    const PublishedMember* leader = nullptr;
-    bool lacks_standby = false;  ///< A standby has connected since then, and may be a new member.
-};
 
 struct LockReport {
     enum class State { held, free, unknown };
