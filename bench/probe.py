@@ -21,7 +21,7 @@ from lab import cluster, processes  # type: ignore[import-not-found]
 from lab.etcd import Etcd  # type: ignore[import-not-found]
 from lab.workspace import Workspace  # type: ignore[import-not-found]
 
-GSS_REQUEST = b"\0\0\0\x08\x04\xd2\x16\x30"  # as in src/client/status/port_probe.cpp
+GSS_REQUEST = b"\0\0\0\x08\x04\xd2\x16\x30"  # as in src/client/requests/port_probe.cpp
 
 
 def check(port: int) -> None:

@@ -1,7 +1,7 @@
 #include "patroni-router/port_state.hpp"
 
 #include "base/text.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <cmath>
 

@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "codec/json.hpp"
 #include "daemon_support/embedded_http_server.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <chrono>

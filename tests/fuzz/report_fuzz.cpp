@@ -10,7 +10,7 @@
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/status_output.hpp"
 #include "printable.hpp"
-#include "topology/status_report.hpp"
+#include "report/status_report.hpp"
 
 #include <algorithm>
 #include <cctype>

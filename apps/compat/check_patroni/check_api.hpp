@@ -1,6 +1,6 @@
 #pragma once
 
-#include "topology/cluster_request.hpp"
+#include "observe/cluster_request.hpp"
 
 #include <patroni/member.hpp>
 #include <patroni/value.hpp>
@@ -37,7 +37,7 @@ public:
     /// BadStatus and NoAnswer.
     patroni::Value get(const std::string& path);
     /// Like `get`, for a path that blocks a thread of Patroni while its DCS is down. The endpoints
-    /// get `GET /patroni` first, and topology/cluster_request chooses among them.
+    /// get `GET /patroni` first, and observe/cluster_request chooses among them.
     patroni::Value get_from_dcs(const std::string& path);
     /// True if Patroni reports a replica as `streaming` instead of `running` (since 3.0.4).
     bool has_detailed_states();

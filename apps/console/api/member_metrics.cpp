@@ -1,7 +1,7 @@
 #include "base/wall_now.hpp"
 #include "console/api/api_documents.hpp"
 #include "daemon_support/metrics_page.hpp"
-#include "topology/member_kind.hpp"
+#include "observe/member_kind.hpp"
 
 #include <patroni/metrics.hpp>
 #include <patroni/version.hpp>

@@ -6,13 +6,13 @@
 #include "base/text.hpp"
 #include "console/text/words.hpp"
 #include "console/watch/write_outage.hpp"
+#include "observe/member_health.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/next_steps.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
-#include "topology/analysis/partner_problems.hpp"
-#include "topology/commit_path.hpp"
-#include "topology/member_health.hpp"
+#include "report/analysis/partner_problems.hpp"
+#include "report/commit_path.hpp"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 #include "cluster_settings/member_tags.hpp"
 #include "console/history/events.hpp"
 #include "console/watch/write_outage.hpp"
-#include "topology/analysis/partner_problems.hpp"
-#include "topology/member_health.hpp"
-#include "topology/published_addresses.hpp"
+#include "observe/member_health.hpp"
+#include "observe/published_addresses.hpp"
+#include "report/analysis/partner_problems.hpp"
 
 #include <algorithm>
 #include <utility>

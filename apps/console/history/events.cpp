@@ -6,8 +6,8 @@
 #include "codec/known_document.hpp"
 #include "console/history/cause_words.hpp"
 #include "console/text/words.hpp"
-#include "topology/member_health.hpp"
-#include "topology/problem_kinds.hpp"
+#include "observe/member_health.hpp"
+#include "report/problem_kinds.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -6,9 +6,9 @@
 #include "console/fleet/advice.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
+#include "observe/member_health.hpp"
 #include "patctl/render/words.hpp"
-#include "topology/analysis/partner_problems.hpp"
-#include "topology/member_health.hpp"
+#include "report/analysis/partner_problems.hpp"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 #include "cluster_settings/setting_value.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
+#include "observe/member_health.hpp"
+#include "observe/member_kind.hpp"
 #include "patctl/render/words.hpp"
-#include "topology/member_health.hpp"
-#include "topology/member_kind.hpp"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 #include "base/utf8.hpp"
 #include "base/wall_now.hpp"
 #include "console/text/kinds.hpp"
-#include "topology/problem_kinds.hpp"
+#include "report/problem_kinds.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "console/watch/lost_hosts.hpp"
 
-#include "topology/published_addresses.hpp"
+#include "observe/published_addresses.hpp"
 
 #include <boost/asio/ip/address.hpp>
 

@@ -1,7 +1,7 @@
 #include "console/watch/partner_watch.hpp"
 
 #include "codec/partnerships.hpp"
-#include "topology/analysis/partner_problems.hpp"
+#include "report/analysis/partner_problems.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "console/watch/watched_store.hpp"
-#include "topology/partners.hpp"
+#include "report/partners.hpp"
 
 #include <patroni/status.hpp>
 

@@ -3,7 +3,7 @@
 #include "advice/reported_cluster.hpp"
 #include "base/redirect.hpp"
 #include "entry_points/runtime_impl.hpp"
-#include "topology/cluster_choice.hpp"
+#include "observe/cluster_choice.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "console/watch/role_history.hpp"
 
-#include "topology/member_health.hpp"
+#include "observe/member_health.hpp"
 
 #include <algorithm>
 

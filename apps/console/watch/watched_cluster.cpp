@@ -4,9 +4,9 @@
 #include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
-#include "topology/assign_responses.hpp"
-#include "topology/member_health.hpp"
-#include "topology/status_report.hpp"
+#include "observe/assign_responses.hpp"
+#include "observe/member_health.hpp"
+#include "report/status_report.hpp"
 
 #include <algorithm>
 #include <functional>

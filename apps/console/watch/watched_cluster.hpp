@@ -6,10 +6,10 @@
 #include "console/watch/leadership.hpp"
 #include "console/watch/role_history.hpp"
 #include "console/watch/without_keys.hpp"
+#include "observe/grouping.hpp"
+#include "report/problem_ages.hpp"
 #include "roster/roster.hpp"
 #include "sql_check/evidence.hpp"
-#include "topology/grouping.hpp"
-#include "topology/problem_ages.hpp"
 
 #include <patroni/cluster.hpp>
 #include <patroni/status.hpp>

@@ -8,7 +8,7 @@
 #include "dcs/backend.hpp"
 #include "entry_points/call_loop.hpp"
 #include "entry_points/store_watcher.hpp"
-#include "status/observe_member.hpp"
+#include "requests/observe_member.hpp"
 #include "status/replica_samples.hpp"
 #include "transport/loop_timer.hpp"
 

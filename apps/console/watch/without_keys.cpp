@@ -1,7 +1,7 @@
 #include "console/watch/without_keys.hpp"
 
 #include "base/text.hpp"
-#include "topology/commit_path.hpp"
+#include "report/commit_path.hpp"
 
 #include <algorithm>
 #include <chrono>

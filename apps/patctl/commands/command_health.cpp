@@ -1,6 +1,7 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/member_decoder.hpp"
+#include "observe/dcs_contact.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -9,7 +10,6 @@
 #include "patctl/source/member_choice.hpp"
 #include "patctl/source/source.hpp"
 #include "rest/failure_page.hpp"
-#include "topology/dcs_contact.hpp"
 
 #include <patroni/health_explanation.hpp>
 #include <patroni/member.hpp>

@@ -12,7 +12,7 @@
 #include "patctl/reporter.hpp"
 #include "patctl/source/partner_source.hpp"
 #include "patctl/source/source.hpp"
-#include "topology/container_problems.hpp"
+#include "report/container_problems.hpp"
 
 #include <patroni/client.hpp>
 

@@ -6,10 +6,10 @@
 #include "client_config/known_members.hpp"
 #include "client_config/known_partners.hpp"
 #include "entry_points/cluster_reader.hpp"
+#include "observe/cluster_choice.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/member_choice.hpp"
-#include "topology/cluster_choice.hpp"
 
 #include <algorithm>
 #include <utility>

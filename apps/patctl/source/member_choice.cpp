@@ -2,10 +2,10 @@
 
 #include "base/text.hpp"
 #include "codec/member_names.hpp"
+#include "observe/cluster_choice.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/passwords.hpp"
-#include "topology/cluster_choice.hpp"
 
 #include <patroni/client.hpp>
 

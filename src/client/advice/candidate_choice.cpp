@@ -7,8 +7,8 @@
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
-#include "topology/member_notes.hpp"
-#include "topology/standby_progress.hpp"
+#include "observe/member_notes.hpp"
+#include "report/standby_progress.hpp"
 
 #include <algorithm>
 #include <tuple>

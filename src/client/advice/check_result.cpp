@@ -1,8 +1,8 @@
 #include "advice/check_result.hpp"
 
 #include "advice/cluster_state.hpp"
-#include "topology/analysis/partner_problems.hpp"
-#include "topology/container_problems.hpp"
+#include "report/analysis/partner_problems.hpp"
+#include "report/container_problems.hpp"
 
 #include <patroni/problem_kind.hpp>
 

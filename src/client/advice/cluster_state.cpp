@@ -2,9 +2,9 @@
 
 #include "base/text.hpp"
 #include "cluster_settings/member_tags.hpp"
-#include "topology/analysis/severity.hpp"
-#include "topology/commit_path.hpp"
-#include "topology/problem_ages.hpp"
+#include "report/analysis/severity.hpp"
+#include "report/commit_path.hpp"
+#include "report/problem_ages.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
-#include "topology/commit_path.hpp"
+#include "report/commit_path.hpp"
 
 #include <algorithm>
 

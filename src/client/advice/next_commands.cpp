@@ -4,8 +4,8 @@
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
-#include "topology/commit_path.hpp"
-#include "topology/problem_kinds.hpp"
+#include "report/commit_path.hpp"
+#include "report/problem_kinds.hpp"
 
 #include <algorithm>
 #include <utility>

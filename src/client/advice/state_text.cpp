@@ -3,7 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "topology/member_notes.hpp"
+#include "observe/member_notes.hpp"
 
 #include <algorithm>
 #include <utility>

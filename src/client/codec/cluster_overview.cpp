@@ -29,7 +29,7 @@ PublishedMember decode_row(const Value& row) {
     member.position = lsn_text_field(row, "lsn");
     member.receive_lsn = lsn_text_field(row, "receive_lsn");
     member.replay_lsn = lsn_text_field(row, "replay_lsn");
-    // A lag of 0 can also mean that the leader's position is unknown; src/client/topology decides
+    // A lag of 0 can also mean that the leader's position is unknown; src/client/observe decides
     // that.
     member.lag = natural_field(row, "lag");
     member.receive_lag = natural_field(row, "receive_lag");

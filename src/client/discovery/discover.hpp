@@ -57,7 +57,7 @@ Error no_member_listed(const Origin& seed);
 /// The result of `discover` for a seed that has responded with this overview.
 Discovery members_of_overview(const Origin& seed, ClusterOverview overview);
 
-/// Reads the members of a cluster from `GET /cluster` of one seed, which topology/cluster_request
+/// Reads the members of a cluster from `GET /cluster` of one seed, which observe/cluster_request
 /// chooses. Before that, the seeds get `GET /patroni` in order, each with an equal share of the
 /// time. With Patroni before 1.6.1 only the seed is known, and a problem says so.
 Operation read_seed_members(transport::HttpClient& http, const Request& request,

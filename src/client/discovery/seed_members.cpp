@@ -4,9 +4,9 @@
 #include "base/wall_now.hpp"
 #include "codec/member_decoder.hpp"
 #include "discovery/discover.hpp"
+#include "observe/cluster_request.hpp"
+#include "observe/dcs_contact.hpp"
 #include "rest/member_api.hpp"
-#include "topology/cluster_request.hpp"
-#include "topology/dcs_contact.hpp"
 
 #include <algorithm>
 #include <map>

@@ -13,11 +13,11 @@
 #include "entry_points/shared_store.hpp"
 #include "entry_points/source_adviser.hpp"
 #include "entry_points/sql_check.hpp"
+#include "report/problem_ages.hpp"
+#include "requests/request_budget.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
-#include "status/request_budget.hpp"
 #include "status/status_round.hpp"
-#include "topology/problem_ages.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/client.hpp>

@@ -1,7 +1,7 @@
 #include "entry_points/cluster_reader.hpp"
 
 #include "base/cluster_name.hpp"
-#include "topology/cluster_choice.hpp"
+#include "observe/cluster_choice.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -4,7 +4,7 @@
 #include "base/operation_of.hpp"
 #include "codec/partnerships.hpp"
 #include "codec/source_name.hpp"
-#include "topology/analysis/partner_problems.hpp"
+#include "report/analysis/partner_problems.hpp"
 
 #include <algorithm>
 #include <map>

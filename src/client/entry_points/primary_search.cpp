@@ -5,7 +5,7 @@
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "entry_points/cluster_reader.hpp"
-#include "topology/cluster_choice.hpp"
+#include "observe/cluster_choice.hpp"
 
 #include <algorithm>
 #include <set>

@@ -3,8 +3,8 @@
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
-#include "topology/cluster_choice.hpp"
-#include "topology/dcs_contact.hpp"
+#include "observe/cluster_choice.hpp"
+#include "observe/dcs_contact.hpp"
 
 #include <patroni/member_queries.hpp>
 

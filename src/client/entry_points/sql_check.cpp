@@ -4,7 +4,7 @@
 #include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "base/start_thread.hpp"
-#include "topology/member_notes.hpp"
+#include "observe/member_notes.hpp"
 
 #include <exception>
 #include <optional>

@@ -7,7 +7,7 @@
 #include "entry_points/runtime_impl.hpp"
 #include "entry_points/shared_store.hpp"
 #include "entry_points/store_watcher.hpp"
-#include "topology/fleet_summary.hpp"
+#include "report/fleet_summary.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/store.hpp>

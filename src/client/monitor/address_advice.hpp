@@ -1,7 +1,7 @@
 #pragma once
 
+#include "observe/contacts.hpp"
 #include "roster/merge.hpp"
-#include "topology/contacts.hpp"
 
 #include <patroni/topology.hpp>
 

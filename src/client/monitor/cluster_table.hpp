@@ -1,7 +1,7 @@
 #pragma once
 
 #include "monitor/watched_cluster.hpp"
-#include "topology/cluster_choice.hpp"
+#include "observe/cluster_choice.hpp"
 
 #include <functional>
 #include <map>

@@ -4,7 +4,7 @@
 #include "base/wall_now.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <utility>

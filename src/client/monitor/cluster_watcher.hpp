@@ -3,12 +3,12 @@
 #include "dcs/backend.hpp"
 #include "entry_points/store_watcher.hpp"
 #include "monitor/cluster_table.hpp"
-#include "monitor/dispatcher.hpp"
 #include "monitor/member_watcher.hpp"
 #include "monitor/member_witness.hpp"
 #include "monitor/read_choice.hpp"
 #include "monitor/source_check.hpp"
 #include "monitor/store_warning.hpp"
+#include "requests/dispatcher.hpp"
 
 #include <patroni/seeds.hpp>
 #include <patroni/topology.hpp>

@@ -6,8 +6,8 @@
 #include "dcs/find_endpoints.hpp"
 #include "monitor/address_advice.hpp"
 #include "monitor/cluster_watcher.hpp"
-#include "topology/published_addresses.hpp"
-#include "topology/selection.hpp"
+#include "observe/published_addresses.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "topology/contacts.hpp"
+#include "observe/contacts.hpp"
 
 #include <patroni/topology.hpp>
 

@@ -1,8 +1,8 @@
 #include "monitor/hang_rules.hpp"
 
 #include "monitor/read_servers.hpp"
-#include "topology/member_kind.hpp"
-#include "topology/selection.hpp"
+#include "observe/member_kind.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 

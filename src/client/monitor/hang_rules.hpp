@@ -1,6 +1,6 @@
 #pragma once
 
-#include "status/port_response.hpp"
+#include "requests/port_response.hpp"
 
 #include <patroni/topology.hpp>
 

@@ -2,7 +2,7 @@
 
 #include "base/clock.hpp"
 #include "base/random_engine.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -3,7 +3,7 @@
 #include "base/clock.hpp"
 #include "base/logging.hpp"
 #include "base/text.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <cstdint>
 #include <utility>

@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 #include "codec/member_decoder.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 namespace patroni::monitoring {
 namespace {

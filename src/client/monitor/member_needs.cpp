@@ -4,7 +4,7 @@
 #include "base/own_name.hpp"
 #include "base/proxy.hpp"
 #include "base/random_engine.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 

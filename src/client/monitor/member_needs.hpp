@@ -1,8 +1,8 @@
 #pragma once
 
-#include "monitor/need.hpp"
-#include "topology/contacts.hpp"
-#include "topology/live_cluster.hpp"
+#include "observe/contacts.hpp"
+#include "requests/need.hpp"
+#include "routing/live_cluster.hpp"
 
 #include <map>
 #include <optional>

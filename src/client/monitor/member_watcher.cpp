@@ -4,8 +4,8 @@
 #include "base/earlier.hpp"
 #include "base/text.hpp"
 #include "discovery/discover.hpp"
-#include "topology/container_problems.hpp"
-#include "topology/member_identity.hpp"
+#include "observe/member_identity.hpp"
+#include "report/container_problems.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "listing/member_list.hpp"
 #include "monitor/cluster_table.hpp"
-#include "monitor/dispatcher.hpp"
-#include "monitor/member_list.hpp"
+#include "requests/dispatcher.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <functional>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "monitor/need.hpp"
-#include "topology/contacts.hpp"
+#include "observe/contacts.hpp"
+#include "requests/need.hpp"
 #include "transport/host_witness.hpp"
 #include "transport/http_client.hpp"
 

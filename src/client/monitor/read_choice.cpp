@@ -1,8 +1,8 @@
 #include "monitor/read_choice.hpp"
 
 #include "base/random_engine.hpp"
-#include "topology/member_kind.hpp"
-#include "topology/selection.hpp"
+#include "observe/member_kind.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <tuple>

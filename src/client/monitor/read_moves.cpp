@@ -3,8 +3,8 @@
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
 #include "monitor/read_servers.hpp"
-#include "topology/member_kind.hpp"
-#include "topology/selection.hpp"
+#include "observe/member_kind.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 

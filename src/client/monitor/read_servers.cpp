@@ -1,6 +1,6 @@
 #include "monitor/read_servers.hpp"
 
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "discovery/source_diagnosis.hpp"
-#include "monitor/need.hpp"
+#include "requests/need.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/log.hpp>

@@ -2,7 +2,7 @@
 
 #include "base/clock.hpp"
 #include "base/earlier.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <utility>

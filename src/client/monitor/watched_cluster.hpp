@@ -1,10 +1,10 @@
 #pragma once
 
-#include "monitor/dispatcher.hpp"
+#include "listing/overview_needs.hpp"
 #include "monitor/identity_rules.hpp"
 #include "monitor/member_needs.hpp"
-#include "monitor/overview_needs.hpp"
-#include "topology/live_cluster.hpp"
+#include "requests/dispatcher.hpp"
+#include "routing/live_cluster.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <functional>

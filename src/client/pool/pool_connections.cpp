@@ -4,7 +4,7 @@
 #include "base/deadline_after.hpp"
 #include "base/earlier.hpp"
 #include "monitor/monitor_impl.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,11 +1,11 @@
 #include "base/deadline_after.hpp"
 #include "entry_points/inherited.hpp"
 #include "monitor/monitor_impl.hpp"
+#include "observe/published_addresses.hpp"
 #include "pool/pool_history.hpp"
 #include "pool/pool_reads.hpp"
 #include "pool/pool_supply.hpp"
 #include "pool/pool_transaction.hpp"
-#include "topology/published_addresses.hpp"
 
 #include <patroni/pool_core.hpp>
 

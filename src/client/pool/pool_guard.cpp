@@ -4,7 +4,7 @@
 #include "monitor/read_servers.hpp"
 #include "pool/pool_guard_access.hpp"
 #include "pool/pool_sqlstate.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <patroni/pool_guard.hpp>
 

@@ -5,7 +5,7 @@
 #include "entry_points/call_loop.hpp"
 #include "pool/pool_guard_access.hpp"
 #include "pool/pool_sqlstate.hpp"
-#include "status/port_probe.hpp"
+#include "requests/port_probe.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,10 +2,10 @@
 
 #include "codec/member_names.hpp"
 #include "monitor/monitor_impl.hpp"
+#include "observe/member_kind.hpp"
 #include "pool/pool_position.hpp"
 #include "pool/pool_use.hpp"
-#include "topology/member_kind.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <vector>

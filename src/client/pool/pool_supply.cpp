@@ -4,7 +4,7 @@
 #include "monitor/address_advice.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "pool/pool_guard_access.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,8 +1,8 @@
 // The names that are shown for containers. Within a cluster, each is unique.
 #pragma once
 
+#include "observe/grouping.hpp"
 #include "roster/merge.hpp"
-#include "topology/grouping.hpp"
 
 #include <map>
 #include <optional>

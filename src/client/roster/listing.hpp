@@ -3,8 +3,8 @@
 #pragma once
 
 #include "codec/roster_types.hpp"
+#include "observe/grouping.hpp"
 #include "roster/merge.hpp"
-#include "topology/grouping.hpp"
 
 #include <patroni/seeds.hpp>
 

@@ -3,8 +3,8 @@
 // member.
 #pragma once
 
+#include "observe/grouping.hpp"
 #include "roster/merge.hpp"
-#include "topology/grouping.hpp"
 
 #include <patroni/cluster.hpp>
 

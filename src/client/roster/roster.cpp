@@ -4,7 +4,7 @@
 #include "codec/member_decoder.hpp"
 #include "codec/member_names.hpp"
 #include "codec/public_members.hpp"
-#include "topology/member_identity.hpp"
+#include "observe/member_identity.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -4,10 +4,10 @@
 #include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "cluster_settings/member_tags.hpp"
-#include "topology/analysis/severity.hpp"
-#include "topology/commit_path.hpp"
-#include "topology/member_identity.hpp"
-#include "topology/standby_progress.hpp"
+#include "observe/member_identity.hpp"
+#include "report/analysis/severity.hpp"
+#include "report/commit_path.hpp"
+#include "report/standby_progress.hpp"
 
 #include <algorithm>
 #include <utility>

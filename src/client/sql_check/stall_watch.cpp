@@ -1,7 +1,7 @@
 #include "sql_check/stall_watch.hpp"
 
 #include "base/clock.hpp"
-#include "topology/standby_progress.hpp"
+#include "report/standby_progress.hpp"
 
 #include <algorithm>
 #include <thread>

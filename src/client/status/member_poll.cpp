@@ -7,12 +7,12 @@
 #include "codec/member_decoder.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/registrator.hpp"
+#include "listing/findings.hpp"
+#include "listing/seed_responses.hpp"
+#include "requests/port_probe.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
-#include "status/findings.hpp"
-#include "status/port_probe.hpp"
 #include "status/progress_check.hpp"
-#include "status/seed_responses.hpp"
 #include "transport/connect_limit.hpp"
 
 #include <algorithm>

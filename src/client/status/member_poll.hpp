@@ -2,11 +2,11 @@
 
 #include "codec/roster_types.hpp"
 #include "discovery/discover.hpp"
+#include "listing/unlisted_seeds.hpp"
+#include "observe/grouping.hpp"
+#include "requests/observe_member.hpp"
 #include "rest/member_access.hpp"
-#include "status/observe_member.hpp"
 #include "status/replica_samples.hpp"
-#include "status/unlisted_seeds.hpp"
-#include "topology/grouping.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>

@@ -1,10 +1,10 @@
 #include "status/overview_query.hpp"
 
 #include "base/clock.hpp"
+#include "observe/cluster_request.hpp"
 #include "rest/member_api.hpp"
 #include "rest/member_caller.hpp"
 #include "status/member_poll.hpp"
-#include "topology/cluster_request.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "listing/overview_schedule.hpp"
 #include "rest/member_access.hpp"
-#include "status/overview_schedule.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "dcs/backend.hpp"
+#include "report/partners.hpp"
 #include "status/status_round.hpp"
-#include "topology/partners.hpp"
 
 #include <map>
 #include <memory>

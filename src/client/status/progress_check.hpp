@@ -1,9 +1,9 @@
 #pragma once
 
 #include "codec/roster_types.hpp"
+#include "observe/grouping.hpp"
 #include "rest/member_access.hpp"
 #include "status/replica_samples.hpp"
-#include "topology/grouping.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>

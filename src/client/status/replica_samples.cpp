@@ -2,11 +2,11 @@
 
 #include "base/text.hpp"
 #include "cluster_settings/member_tags.hpp"
+#include "observe/lag.hpp"
+#include "observe/member_identity.hpp"
+#include "observe/member_kind.hpp"
+#include "observe/replica_judgement.hpp"
 #include "rest/member_api.hpp"
-#include "topology/lag.hpp"
-#include "topology/member_identity.hpp"
-#include "topology/member_kind.hpp"
-#include "topology/replica_judgement.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "codec/roster_types.hpp"
-#include "topology/grouping.hpp"
-#include "topology/wal_movement.hpp"
+#include "observe/grouping.hpp"
+#include "observe/wal_movement.hpp"
 
 #include <cstddef>
 #include <map>

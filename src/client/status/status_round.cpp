@@ -4,13 +4,13 @@
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
+#include "listing/other_members.hpp"
+#include "observe/cluster_request.hpp"
+#include "observe/dcs_contact.hpp"
+#include "report/published_status.hpp"
+#include "requests/port_probe.hpp"
 #include "rest/address_map.hpp"
 #include "rest/member_api.hpp"
-#include "status/other_members.hpp"
-#include "status/port_probe.hpp"
-#include "topology/cluster_request.hpp"
-#include "topology/dcs_contact.hpp"
-#include "topology/published_status.hpp"
 
 #include <algorithm>
 #include <numeric>

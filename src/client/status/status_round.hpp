@@ -1,12 +1,12 @@
 #pragma once
 
 #include "codec/roster_types.hpp"
-#include "status/findings.hpp"
-#include "status/key_search.hpp"
+#include "listing/findings.hpp"
+#include "listing/key_search.hpp"
+#include "listing/overview_schedule.hpp"
+#include "report/status_report.hpp"
 #include "status/member_poll.hpp"
 #include "status/overview_query.hpp"
-#include "status/overview_schedule.hpp"
-#include "topology/status_report.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
@@ -55,7 +55,7 @@ bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster)
 /// 2. Without a DCS, one member of each cluster gets `GET /cluster` if its OverviewSchedule says
 /// so.
 /// 3. src/client/roster places the members in their clusters, and remembers them.
-/// 4. src/client/topology makes the report.
+/// 4. src/client/report makes the report.
 ///
 /// The object keeps itself alive until `done` was called.
 class StatusRound : public std::enable_shared_from_this<StatusRound> {

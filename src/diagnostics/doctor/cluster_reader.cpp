@@ -10,7 +10,7 @@
 #include "doctor/host_route.hpp"
 #include "doctor/member_reader.hpp"
 #include "doctor/server_reader.hpp"
-#include "topology/published_addresses.hpp"
+#include "observe/published_addresses.hpp"
 
 #include <algorithm>
 #include <future>

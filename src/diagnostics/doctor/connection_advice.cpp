@@ -4,8 +4,8 @@
 #include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "discovery/cluster_keys.hpp"
-#include "topology/member_notes.hpp"
-#include "topology/problem_kinds.hpp"
+#include "observe/member_notes.hpp"
+#include "report/problem_kinds.hpp"
 
 namespace patroni::doctor {
 

@@ -14,9 +14,9 @@
 #include "doctor/findings.hpp"
 #include "doctor/status_reader.hpp"
 #include "doctor/store_check.hpp"
-#include "topology/cluster_choice.hpp"
-#include "topology/container_problems.hpp"
-#include "topology/member_health.hpp"
+#include "observe/cluster_choice.hpp"
+#include "observe/member_health.hpp"
+#include "report/container_problems.hpp"
 
 #include <patroni/client.hpp>
 

@@ -11,7 +11,7 @@
 #include "doctor/log_errors.hpp"
 #include "doctor/log_evidence.hpp"
 #include "doctor/log_records.hpp"
-#include "topology/commit_path.hpp"
+#include "report/commit_path.hpp"
 
 #include <algorithm>
 #include <array>

@@ -4,8 +4,8 @@
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "doctor/server_reader.hpp"
+#include "observe/published_addresses.hpp"
 #include "server_files/server_settings.hpp"
-#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <array>

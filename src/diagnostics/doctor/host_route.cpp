@@ -6,7 +6,7 @@
 #include "codec/kubectl.hpp"
 #include "codec/pod_text.hpp"
 #include "doctor/log_errors.hpp"
-#include "topology/published_addresses.hpp"
+#include "observe/published_addresses.hpp"
 
 #include <set>
 #include <utility>

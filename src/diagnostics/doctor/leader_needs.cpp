@@ -5,7 +5,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
 #include "doctor/host_reader.hpp"
-#include "topology/published_addresses.hpp"
+#include "observe/published_addresses.hpp"
 
 #include <algorithm>
 #include <array>

@@ -3,8 +3,8 @@
 #include "base/text.hpp"
 #include "client_config/load.hpp"
 #include "cluster_settings/setting_value.hpp"
-#include "topology/member_identity.hpp"
-#include "topology/published_addresses.hpp"
+#include "observe/member_identity.hpp"
+#include "observe/published_addresses.hpp"
 
 #include <algorithm>
 #include <filesystem>

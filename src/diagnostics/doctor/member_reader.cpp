@@ -6,7 +6,7 @@
 #include "doctor/host_reader.hpp"
 #include "doctor/leader_needs.hpp"
 #include "doctor/server_reader.hpp"
-#include "topology/member_notes.hpp"
+#include "observe/member_notes.hpp"
 
 #include <algorithm>
 

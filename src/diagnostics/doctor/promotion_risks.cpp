@@ -5,7 +5,7 @@
 #include "doctor/findings.hpp"
 #include "doctor/hba_rules.hpp"
 #include "doctor/slot_owner.hpp"
-#include "topology/published_addresses.hpp"
+#include "observe/published_addresses.hpp"
 
 #include <algorithm>
 #include <set>

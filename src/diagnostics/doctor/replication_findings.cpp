@@ -3,7 +3,7 @@
 #include "codec/dcs_values.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
-#include "topology/member_identity.hpp"
+#include "observe/member_identity.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 
 #include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
-#include "topology/member_identity.hpp"
+#include "observe/member_identity.hpp"
 
 #include <patroni/version.hpp>
 

@@ -4,8 +4,8 @@
 #include "doctor/findings.hpp"
 #include "doctor/host_commands.hpp"
 #include "doctor/log_errors.hpp"
-#include "topology/member_identity.hpp"
-#include "topology/published_addresses.hpp"
+#include "observe/member_identity.hpp"
+#include "observe/published_addresses.hpp"
 
 #include <algorithm>
 #include <optional>

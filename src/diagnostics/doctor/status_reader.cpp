@@ -5,7 +5,7 @@
 #include "base/start_thread.hpp"
 #include "doctor/server_reader.hpp"
 #include "entry_points/sql_check.hpp"
-#include "topology/member_notes.hpp"
+#include "observe/member_notes.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -6,9 +6,9 @@
 #include "codec/dcs_values.hpp"
 #include "doctor/cluster_reader.hpp"
 #include "entry_points/record_reader.hpp"
+#include "observe/cluster_choice.hpp"
 #include "postmortem/incidents.hpp"
 #include "postmortem/log_sources.hpp"
-#include "topology/cluster_choice.hpp"
 
 #include <patroni/client.hpp>
 #include <patroni/member.hpp>

@@ -2,9 +2,9 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
-#include "topology/cluster_choice.hpp"
-#include "topology/container_problems.hpp"
-#include "topology/member_identity.hpp"
+#include "observe/cluster_choice.hpp"
+#include "observe/member_identity.hpp"
+#include "report/container_problems.hpp"
 
 #include <patroni/seeds.hpp>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "topology/wal_position.hpp"
+#include "observe/wal_position.hpp"
 
 #include <patroni/operation_plan.hpp>
 

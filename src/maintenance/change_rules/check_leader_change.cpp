@@ -7,9 +7,9 @@
 #include "change_rules/catch_up.hpp"
 #include "change_rules/check_parts.hpp"
 #include "codec/pod_text.hpp"
-#include "topology/member_kind.hpp"
-#include "topology/member_notes.hpp"
-#include "topology/standby_progress.hpp"
+#include "observe/member_kind.hpp"
+#include "observe/member_notes.hpp"
+#include "report/standby_progress.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
-#include "topology/member_kind.hpp"
+#include "observe/member_kind.hpp"
 
 #include <algorithm>
 

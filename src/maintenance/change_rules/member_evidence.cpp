@@ -2,7 +2,7 @@
 
 #include "change_rules/plan_parts.hpp"
 #include "cluster_settings/member_tags.hpp"
-#include "topology/member_kind.hpp"
+#include "observe/member_kind.hpp"
 
 #include <algorithm>
 

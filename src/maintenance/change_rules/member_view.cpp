@@ -4,7 +4,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
-#include "topology/cluster_choice.hpp"
+#include "observe/cluster_choice.hpp"
 
 namespace patroni::change {
 Result<std::vector<Cluster>> clusters_of_members(const StatusReport& report,

@@ -2,8 +2,8 @@
 #include "change_rules/plan_parts.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "observe/published_addresses.hpp"
 #include "rest/encode.hpp"
-#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "change_rules/read_schedule.hpp"
 
-#include "topology/dcs_contact.hpp"
+#include "observe/dcs_contact.hpp"
 
 #include <tuple>
 

@@ -5,7 +5,7 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/standby_names.hpp"
-#include "topology/commit_path.hpp"
+#include "report/commit_path.hpp"
 
 #include <string>
 #include <utility>

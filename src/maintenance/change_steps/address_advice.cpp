@@ -1,7 +1,7 @@
 #include "change_steps/address_advice.hpp"
 
 #include "base/text.hpp"
-#include "topology/published_addresses.hpp"
+#include "observe/published_addresses.hpp"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 #include "base/text.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/member_tags.hpp"
+#include "requests/request_budget.hpp"
 #include "rest/command_outcome.hpp"
-#include "status/request_budget.hpp"
 
 #include <algorithm>
 #include <map>

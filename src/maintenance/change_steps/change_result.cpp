@@ -5,7 +5,7 @@
 #include "change_rules/fingerprint.hpp"
 #include "change_steps/changer.hpp"
 #include "change_steps/server_files.hpp"
-#include "topology/commit_path.hpp"
+#include "report/commit_path.hpp"
 
 #include <algorithm>
 #include <utility>

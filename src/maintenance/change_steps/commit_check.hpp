@@ -2,7 +2,7 @@
 #pragma once
 
 #include "change_steps/requests.hpp"
-#include "topology/commit_path.hpp"
+#include "report/commit_path.hpp"
 
 #include <patroni/finding.hpp>
 #include <patroni/operation_plan.hpp>

@@ -9,9 +9,9 @@
 #include "change_steps/findings.hpp"
 #include "change_steps/server_files.hpp"
 #include "change_steps/stalled_replicas.hpp"
-#include "topology/cluster_choice.hpp"
-#include "topology/lag.hpp"
-#include "topology/standby_progress.hpp"
+#include "observe/cluster_choice.hpp"
+#include "observe/lag.hpp"
+#include "report/standby_progress.hpp"
 
 #include <patroni/diagnosis.hpp>
 

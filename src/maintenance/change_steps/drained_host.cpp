@@ -5,8 +5,8 @@
 #include "base/refused.hpp"
 #include "base/text.hpp"
 #include "codec/member_names.hpp"
-#include "topology/container_problems.hpp"
-#include "topology/member_identity.hpp"
+#include "observe/member_identity.hpp"
+#include "report/container_problems.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,8 +3,8 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "codec/member_decoder.hpp"
 #include "entry_points/runtime_impl.hpp"
-#include "status/request_budget.hpp"
-#include "topology/dcs_contact.hpp"
+#include "observe/dcs_contact.hpp"
+#include "requests/request_budget.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -8,12 +8,12 @@
 #include "codec/json.hpp"
 #include "entry_points/call_loop.hpp"
 #include "entry_points/make_member_access.hpp"
+#include "observe/cluster_choice.hpp"
+#include "observe/dcs_contact.hpp"
 #include "rest/member_api.hpp"
 #include "rest/send.hpp"
 #include "roster/listing.hpp"
 #include "status/status_round.hpp"
-#include "topology/cluster_choice.hpp"
-#include "topology/dcs_contact.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "change_steps/session.hpp"
-#include "topology/partners.hpp"
+#include "report/partners.hpp"
 
 #include <optional>
 #include <string>

@@ -2,8 +2,8 @@
 
 #include "base/text.hpp"
 #include "change_rules/plan.hpp"
+#include "observe/cluster_choice.hpp"
 #include "rest/command_outcome.hpp"
-#include "topology/cluster_choice.hpp"
 
 #include <utility>
 #include <vector>

@@ -7,10 +7,10 @@
 #include "change_steps/member_reader.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/member_decoder.hpp"
+#include "observe/cluster_choice.hpp"
 #include "rest/address_map.hpp"
 #include "rest/member_api.hpp"
 #include "rest/send.hpp"
-#include "topology/cluster_choice.hpp"
 
 #include <algorithm>
 #include <utility>

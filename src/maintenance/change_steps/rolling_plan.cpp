@@ -13,8 +13,8 @@
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/document_values.hpp"
-#include "topology/member_kind.hpp"
-#include "topology/standby_progress.hpp"
+#include "observe/member_kind.hpp"
+#include "report/standby_progress.hpp"
 
 #include <algorithm>
 #include <chrono>

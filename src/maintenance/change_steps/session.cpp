@@ -4,9 +4,9 @@
 #include "base/refused.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "discovery/missing_cluster.hpp"
+#include "observe/published_addresses.hpp"
+#include "report/commit_path.hpp"
 #include "rest/member_trust.hpp"
-#include "topology/commit_path.hpp"
-#include "topology/published_addresses.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -11,10 +11,10 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/upstream.hpp"
-#include "status/request_budget.hpp"
-#include "topology/member_kind.hpp"
-#include "topology/member_notes.hpp"
-#include "topology/wal_position.hpp"
+#include "observe/member_kind.hpp"
+#include "observe/member_notes.hpp"
+#include "observe/wal_position.hpp"
+#include "requests/request_budget.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,9 +2,9 @@
 
 #include "base/text.hpp"
 #include "change_steps/catch_up_wait.hpp"
-#include "status/request_budget.hpp"
-#include "topology/standby_progress.hpp"
-#include "topology/wal_position.hpp"
+#include "observe/wal_position.hpp"
+#include "report/standby_progress.hpp"
+#include "requests/request_budget.hpp"
 
 #include <algorithm>
 #include <set>

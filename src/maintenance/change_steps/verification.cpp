@@ -8,7 +8,7 @@
 #include "change_rules/plan_parts.hpp"
 #include "change_rules/read_schedule.hpp"
 #include "cluster_settings/dynamic_config.hpp"
-#include "status/request_budget.hpp"
+#include "requests/request_budget.hpp"
 
 #include <algorithm>
 #include <set>

@@ -4,8 +4,8 @@
 #include "base/text.hpp"
 #include "change_rules/awaited_health.hpp"
 #include "codec/member_names.hpp"
-#include "topology/member_kind.hpp"
-#include "topology/member_notes.hpp"
+#include "observe/member_kind.hpp"
+#include "observe/member_notes.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // A Monitor without a DCS, when only Patroni fails on the primary. conformance/lock_expiry has the
 // times; these tests cover the way from each source to that rule.
+#include "routing/live_cluster.hpp"
 #include "support/idle_clock.hpp"
-#include "topology/live_cluster.hpp"
 #include "unit/entry_points/listed.hpp"
 
 #include <patroni/client.hpp>

@@ -7,7 +7,7 @@
 #include "codec/cluster_decoder.hpp"
 #include "codec/member_decoder.hpp"
 #include "entry_points/runtime_impl.hpp"
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <set>

@@ -5,7 +5,7 @@
 #include "codec/yaml.hpp"
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/status_output.hpp"
-#include "topology/commit_path.hpp"
+#include "report/commit_path.hpp"
 #include "unit/patctl/reports.hpp"
 
 #include <gmock/gmock.h>

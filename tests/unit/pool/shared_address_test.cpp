@@ -1,5 +1,5 @@
 // Two members publish one PostgreSQL address. The other one's name sorts before the primary's.
-#include "topology/selection.hpp"
+#include "routing/selection.hpp"
 #include "unit/pool/pool_fixture.hpp"
 
 #include <patroni/pool_guard.hpp>

@@ -1,4 +1,4 @@
-#include "topology/cluster_choice.hpp"
+#include "observe/cluster_choice.hpp"
 #include "unit/roster/directory_fixture.hpp"
 
 namespace patroni::testing {

@@ -1,7 +1,7 @@
 #include "base/wall_now.hpp"
 #include "discovery/registrator.hpp"
+#include "observe/cluster_choice.hpp"
 #include "roster/placement.hpp"
-#include "topology/cluster_choice.hpp"
 #include "unit/roster/directory_fixture.hpp"
 
 namespace patroni::testing {

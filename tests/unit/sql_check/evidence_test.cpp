@@ -1,7 +1,7 @@
 #include "sql_check/evidence.hpp"
 
 #include "advice/cluster_state.hpp"
-#include "unit/topology/analysis/two_members.hpp"
+#include "unit/report/analysis/two_members.hpp"
 
 #include <gmock/gmock.h>
 

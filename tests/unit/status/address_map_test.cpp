@@ -1,5 +1,5 @@
 #include "published_ports.hpp"
-#include "topology/partners.hpp"
+#include "report/partners.hpp"
 
 #include <patroni/client.hpp>
 #include <patroni/maintenance.hpp>

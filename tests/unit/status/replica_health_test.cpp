@@ -1,6 +1,6 @@
 // The health of a replica whose positions change over time.
 #include "status/replica_samples.hpp"
-#include "unit/topology/picture.hpp"
+#include "unit/report/picture.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

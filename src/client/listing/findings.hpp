@@ -1,0 +1,37 @@
+#pragma once
+
+#include "codec/roster_types.hpp"
+#include "listing/key_search.hpp"
+#include "report/status_report.hpp"
+#include "roster/container_names.hpp"
+#include "roster/placement.hpp"
+#include "roster/roster.hpp"
+
+#include <patroni/seeds.hpp>
+
+#include <vector>
+
+namespace patroni {
+
+/// What the source and the members have returned to a status or a Monitor.
+struct Findings {
+    const Seeds& source;
+    Census& discovery;
+    roster::Observations& observations;  ///< One for each member.
+    std::vector<topology::OverviewAnswer>& overviews;
+    const std::vector<Discovery>& stored;  ///< Patroni's keys beside those of registrator.
+    const KeySearch& keys;
+    roster::Members skipped = {};  ///< Containers of other clusters, which were not queried.
+
+    bool has_other_clusters() const;
+    std::vector<topology::Group> clusters() const;
+};
+
+/// `roster::place_by_responses` for members that can have mapped addresses.
+void place_listed_addresses(const Seeds& source, roster::Members& members,
+                            roster::Observations& observations);
+
+/// Finds the cluster and the names of each member, and remembers them. No I/O.
+void update_roster(const Findings& found, roster::ContainerNames& names, roster::Roster& roster);
+
+}  // namespace patroni

@@ -1,0 +1,85 @@
+#include "listing/key_search.hpp"
+
+#include "base/cluster_name.hpp"
+#include "discovery/discover.hpp"
+#include "observe/dcs_contact.hpp"
+
+#include <algorithm>
+
+namespace patroni {
+
+std::vector<Seeds> KeySearch::sources(const Seeds& registrator, const Census& polled,
+                                      const roster::Observations& observations,
+                                      const std::vector<std::size_t>& members, bool needs_names) {
+    const auto earlier = std::exchange(sought_, {});
+    std::set<std::string> scopes;  // An empty one: any.
+    for (const std::size_t index : members) {
+        const RosterEntry& member = polled.members[index];
+        const auto& response = observations[index].answer;
+        const bool lacks_name = response && !topology::has_cluster_route(*response) &&
+                                member.memory.patroni_name.empty();
+        if (!lacks_name && member.scope) {
+            continue;
+        }
+        const std::pair question(member.memory.key, response.has_value());
+        sought_.insert(question);
+        if (!earlier.contains(question) || (lacks_name && needs_names)) {
+            scopes.insert(member.scope.value_or(""));
+        }
+    }
+    if (scopes.empty()) {
+        return {};
+    }
+    Seeds source = registrator;
+    source.kind =
+        source.registry == Seeds::Registry::etcd2 ? Seeds::Kind::etcd2 : Seeds::Kind::consul;
+    source.scope = scopes.size() == 1 ? *scopes.begin() : "";
+    std::vector<Seeds> all{source};
+    if (scopes.contains("")) {
+        stopped_.clear();
+        if (source.kind == Seeds::Kind::etcd2) {  // Its two APIs have separate keys.
+            all.emplace_back(source).kind = Seeds::Kind::etcd3;
+        }
+    }
+    return all;
+}
+
+void KeySearch::on_read(const Result<Discovery>& stored) {
+    if (!stored) {
+        if (discovery::is_temporary(stored.error().kind) && stored.error().http_status != 404) {
+            sought_.clear();  // The keys may be there.
+        }
+        return;
+    }
+    for (const auto& [name, cluster] : stored->clusters) {
+        if (cluster.members.empty()) {
+            stopped_.insert(ClusterName::parse(name).scope);
+        }
+    }
+}
+
+bool KeySearch::has_stopped_cluster_beside(const std::vector<RosterEntry>& members) const {
+    std::set<std::string> others = stopped_;
+    bool has_placed_member = false;
+    for (const RosterEntry& member : members) {
+        if (member.scope) {
+            has_placed_member = true;
+            others.erase(*member.scope);
+        }
+    }
+    return has_placed_member && !others.empty();
+}
+
+std::vector<roster::ClusterRecords> records_of(const Discovery& stored) {
+    std::vector<roster::ClusterRecords> records;
+    records.reserve(stored.clusters.size());
+    for (const auto& [name, cluster] : stored.clusters) {
+        records.push_back({.scope = ClusterName::parse(name).scope,
+                           .system_identifier = cluster.initialize.value_or(""),
+                           .leader = cluster.leader.value_or(""),
+                           .members = &cluster.members});
+    }
+    return records;
+}
+
+}  // namespace patroni

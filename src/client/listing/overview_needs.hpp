@@ -1,0 +1,111 @@
+#pragma once
+
+#include "observe/contacts.hpp"
+#include "observe/overview_facts.hpp"
+#include "requests/need.hpp"
+
+#include <patroni/cluster.hpp>
+#include <patroni/result.hpp>
+
+#include <cstdint>
+#include <optional>
+#include <set>
+
+namespace patroni::monitoring {
+
+/// States when a Monitor without a DCS needs `GET /cluster` and `GET /config` for one cluster, and
+/// keeps their results. observe/dcs_contact.hpp says why `GET /cluster` is dangerous.
+///
+/// Both follow directly on a `GET /patroni` in which a member has shown that it reaches the DCS.
+/// That member is the leader, unless no leader can be reached. No I/O and no clock.
+class OverviewNeeds {
+public:
+    struct Facts {
+        bool is_observed = false;
+        bool lacks_leader = true;  ///< No member is writable, or its PostgreSQL cannot be reached.
+        bool is_split = false;     ///< Writes wait until the lock holder is known.
+        std::optional<Time> lock_read_due = std::nullopt;  ///< See LockExpiry.
+    };
+
+    /// `config` is that of an earlier run, or null.
+    explicit OverviewNeeds(Value config = {}) : config_(std::move(config)) {}
+
+    /// The addresses at which members of this cluster may respond.
+    void set_members(Addresses members) { members_ = std::move(members); }
+    /// While it is suspended, it needs nothing.
+    void set_suspended(bool is_suspended) { is_suspended_ = is_suspended; }
+    /// Notes what has changed since the last read. Call it before `is_current` or `facts`.
+    void on_contacts(const topology::Contacts& contacts, Time now);
+    /// The cluster has a new container, which may have other addresses than the overview has.
+    void on_new_container(Time now);
+
+    std::optional<Need> update(const topology::Contacts& contacts, const Facts& facts, Time now);
+    bool has_member(const Origin& api) const { return members_.contains(api); }
+    /// No other member gets a request until this one has ended.
+    void on_sent(Time deadline) { open_until_ = deadline; }
+    void on_overview(const Origin& member, Result<ClusterOverview> overview,
+                     const topology::Contacts& contacts, Time now);
+    void on_config(const Result<Value>& config, Time now);
+
+    /// The first read is in progress, and a selection should wait for it until then.
+    std::optional<Time> awaited_until(Time now) const;
+
+    struct Read {
+        Origin member;
+        ClusterOverview overview;
+        Time at{};
+    };
+    /// Its addresses stay useful when it is no longer current.
+    const std::optional<Read>& last() const noexcept { return last_; }
+    /// True if no member has reported another leadership since the last read.
+    bool is_current() const noexcept { return last_ && !outdated_at_; }
+    const std::optional<Error>& error() const noexcept { return error_; }
+    topology::OverviewFacts facts() const;
+
+private:
+    /// How recent the member's contact with the DCS must be.
+    enum class Caution {
+        reaches_dcs,   ///< It has missed no HA loop.
+        has_advanced,  ///< It has reached the DCS since its response before.
+        just_now,      ///< That, and within the last two seconds.
+    };
+
+    void on_contact(const topology::Contact& contact, Time now);
+    bool contradicts_overview(const topology::Contact& contact) const;
+    void note_standbys(const MemberStatus& leader, Time now);
+    std::optional<Need> choose(const topology::Contacts& contacts, const Facts& facts,
+                               Time now) const;
+    std::optional<Caution> wanted(const topology::Contact& member, const Facts& facts,
+                                  Time now) const;
+    bool has_dcs(const topology::Contact& member, Caution caution) const;
+    bool needs_config(const Facts& facts, Time now) const;
+    std::optional<Origin> responding_leader(const topology::Contacts& contacts) const;
+    std::optional<Origin> replica_instead(const topology::Contacts& contacts) const;
+    std::optional<Origin> member_without_status(const topology::Contacts& contacts) const;
+
+    Addresses members_;
+    bool is_suspended_ = false;
+    std::uint64_t last_contact_ = 0;  ///< `Contact::number`.
+    Time open_until_{};
+    std::optional<Time> first_update_at_;
+    bool is_starting_ = true;  ///< The first reads are in progress, or may begin in a moment.
+
+    std::optional<Read> last_;
+    std::optional<std::set<topology::Standby>> standbys_;  ///< That the last read covers.
+    bool lacks_standby_ = false;                           ///< See OverviewFacts.
+    std::optional<Time> outdated_at_;                      ///< The last change of the leadership.
+    std::optional<Time> leaderless_since_;
+    std::optional<Time> standby_due_;  ///< To list a new standby.
+    std::optional<Time> change_due_;   ///< To show a change to an observer.
+    Time refresh_due_{};               ///< For an observer.
+
+    std::optional<Error> error_;  ///< Of the last read.
+    Duration retry_delay_{0};
+    Time retry_at_{};
+
+    Value config_;
+    std::optional<Time> config_asked_at_;
+    Time config_due_{};
+};
+
+}  // namespace patroni::monitoring

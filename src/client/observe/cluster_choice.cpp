@@ -1,0 +1,256 @@
+#include "observe/cluster_choice.hpp"
+
+#include "base/cluster_name.hpp"
+#include "base/text.hpp"
+#include "observe/member_health.hpp"
+#include "observe/member_identity.hpp"
+
+#include <patroni/problem_kind.hpp>
+
+#include <algorithm>
+
+namespace patroni::topology {
+namespace {
+
+/// Two clusters of one scope usually have the same names for their members, too.
+std::string member_key(const MemberHealth& member) {
+    if (is_found_by_address(member.discovered)) {
+        return key_of(member.discovered);
+    }
+    return member.name + " " + member.discovered.api.value_or(Origin()).text();
+}
+
+bool has_running_member(const ClusterStatus& cluster) {
+    return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
+        return member.observed_at && member.state == "running";
+    });
+}
+
+bool has_no_data(const ClusterStatus& cluster) {
+    return !cluster.system_identifier;
+}
+
+/// A listed container that is only slow or unreachable may be running.
+bool has_stopped(const ClusterStatus& cluster) {
+    return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
+        const bool is_refused = member.error && member.error->kind == ErrorKind::connect_refused;
+        return is_container(member.discovered) && member.postgres_listens != true &&
+               (is_missing_container(member) || is_refused);
+    });
+}
+
+/// A DCS or a member URL lists one cluster of a scope. Another one is a member with the wrong data.
+bool is_stray(const ClusterStatus& cluster) {
+    return !cluster.lock_holder &&
+           std::ranges::none_of(cluster.members, is_found_by_address, &MemberHealth::discovered);
+}
+
+std::string removal_advice(const ClusterStatus& cluster) {
+    return "If " + shown_word(cluster.system_identifier.value_or("it")) +
+           " was removed, run patctl status with --forget " +
+           escape_untrusted(shell_word(cluster.scope));
+}
+
+std::string namesake_text(const ClusterStatus* cluster) {
+    const std::string identifier = shown_word(cluster->system_identifier.value_or("unknown"));
+    const MemberHealth* leader = cluster->leader();
+    if (leader == nullptr || !leader->discovered.api) {
+        return identifier + " (no leader)";
+    }
+    return identifier + " (leader " + shown_word(leader->name) + " at " +
+           leader->discovered.api->address.text() + ")";
+}
+
+Error several_of_one_scope(const Namesakes& clusters) {
+    std::string message = "several clusters are named " + in_quotes(clusters.front()->scope) +
+                          ", with the system identifiers " +
+                          joined(clusters, " and ", namesake_text) + ". ";
+    const auto& members = clusters.front()->members;
+    const bool has_containers =
+        std::ranges::any_of(members, is_container, &MemberHealth::discovered);
+    message += has_containers
+                   ? "To choose one, append ?system_identifier=NUMBER to registrator's URL"
+                   : "Use a source that has the members of only one";
+    for (const ClusterStatus* cluster : clusters) {
+        if (has_containers && has_no_response(*cluster)) {
+            message += ". " + removal_advice(*cluster);
+        }
+    }
+    return Error{.kind = ErrorKind::config, .message = std::move(message)};
+}
+
+/// Erases the clusters with this property, unless all have it.
+void prefer_others(Namesakes& clusters, bool (*has_property)(const ClusterStatus&)) {
+    const auto has_it = [&](const ClusterStatus* cluster) { return has_property(*cluster); };
+    if (!std::ranges::all_of(clusters, has_it)) {
+        std::erase_if(clusters, has_it);
+    }
+}
+
+}  // namespace
+
+bool has_no_response(const ClusterStatus& cluster) {
+    return std::ranges::none_of(
+        cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
+}
+
+Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
+                                     const std::string& name) {
+    Namesakes selected;
+    for (const ClusterStatus& cluster : clusters) {
+        if (selects_cluster(name, cluster.scope)) {
+            selected.push_back(&cluster);
+        }
+    }
+    if (selected.empty()) {
+        return Error{.kind = ErrorKind::not_found,
+                     .message = "there is no cluster " + escape_untrusted(name)};
+    }
+    prefer_others(selected, has_only_missing_containers);
+    std::set<std::string> scopes;
+    for (const ClusterStatus* cluster : selected) {
+        scopes.insert(cluster->scope);
+    }
+    if (scopes.size() > 1) {
+        return Error{.kind = ErrorKind::config,
+                     .message = "the source has several clusters; name one: " +
+                                some_scopes({scopes.begin(), scopes.end()})};
+    }
+    prefer_others(selected, is_stray);
+    prefer_others(selected, has_no_response);
+    prefer_others(selected, has_no_data);
+    if (selected.size() > 1) {
+        return several_of_one_scope(selected);
+    }
+    return *selected.front();
+}
+
+Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
+                     std::optional<int> group) {
+    const auto found = std::ranges::find(clusters, group, &Cluster::group);
+    if (found != clusters.end()) {
+        return std::move(*found);
+    }
+    Cluster none;
+    none.scope = scope;
+    none.group = group;
+    return none;
+}
+
+std::string namesake_warning(const ClusterStatus& chosen, const ClusterStatus& other) {
+    if (other.scope != chosen.scope || other.system_identifier == chosen.system_identifier ||
+        !has_no_response(other) || is_stray(other)) {
+        return {};
+    }
+    return in_quotes(chosen.scope) + " now means the cluster " + namesake_text(&chosen) +
+           ", because another one of that name does not respond. " + removal_advice(other);
+}
+
+std::string some_scopes(std::vector<std::string> scopes) {
+    constexpr std::size_t k_max_scopes = 10;
+    if (scopes.size() <= k_max_scopes) {
+        return joined(scopes, ", ", in_quotes);
+    }
+    const std::size_t more = scopes.size() - k_max_scopes;
+    scopes.resize(k_max_scopes);
+    return joined(scopes, ", ", in_quotes) + " and " + std::to_string(more) + " more";
+}
+
+const ClusterStatus* ClusterChoice::choose(const Namesakes& clusters) {
+    is_outlived_ = false;
+    const ClusterStatus* chosen =
+        identifier_.empty() ? choose_first(clusters) : choose_again(clusters);
+    may_be_upgraded_ =
+        chosen == nullptr &&
+        std::ranges::any_of(clusters, [this](const auto* other) { return may_be_own(*other); });
+    if (chosen == nullptr) {
+        return nullptr;
+    }
+    refusal_.reset();
+    if (chosen->system_identifier && !has_stopped(*chosen)) {
+        identifier_ = *chosen->system_identifier;
+    }
+    note_members(*chosen, clusters);
+    return chosen;
+}
+
+/// After a refusal, the failure of one cluster must not decide for the other one.
+const ClusterStatus* ClusterChoice::choose_first(const Namesakes& clusters) {
+    Namesakes candidates = clusters;
+    prefer_others(candidates, has_no_data);
+    prefer_others(candidates, is_stray);
+    if (!refusal_) {
+        prefer_others(candidates, has_stopped);
+    }
+    if (candidates.size() > 1) {
+        refusal_ = several_of_one_scope(candidates);
+        return nullptr;
+    }
+    warning_.clear();
+    for (const ClusterStatus* other : clusters) {
+        if (warning_.empty()) {
+            warning_ = namesake_warning(*candidates.front(), *other);
+        }
+    }
+    return candidates.front();
+}
+
+const ClusterStatus* ClusterChoice::choose_again(const Namesakes& clusters) {
+    if (clusters.size() == 1 && !clusters.front()->system_identifier) {
+        return clusters.front();  // No member with data responds.
+    }
+    const auto found = std::ranges::find(clusters, identifier_, &ClusterStatus::system_identifier);
+    const ClusterStatus* own = found != clusters.end() ? *found : nullptr;
+    for (const ClusterStatus* other : clusters) {
+        if (other == own || !other->system_identifier || other->leader() == nullptr) {
+            continue;
+        }
+        if (!is_own(*other->leader()) || (own != nullptr && own->leader() != nullptr)) {
+            excluded_.insert(*other->system_identifier);
+        }
+        const bool is_own_down = own == nullptr || !has_running_member(*own);
+        if (is_own_down && !is_excluded(*other->system_identifier) &&
+            has_only_own_members(*other)) {
+            return other;
+        }
+    }
+    is_outlived_ = !excluded_.empty() && (own == nullptr || has_no_response(*own));
+    return own;
+}
+
+bool ClusterChoice::is_own(const MemberHealth& member) const {
+    return members_.contains(member_key(member));
+}
+
+bool ClusterChoice::may_be_own(const ClusterStatus& cluster) const {
+    return !is_excluded(cluster.system_identifier.value_or("")) &&
+           std::ranges::any_of(cluster.members,
+                               [this](const MemberHealth& member) { return is_own(member); });
+}
+
+/// A stale key can lead to one member of another cluster, which then names its siblings.
+bool ClusterChoice::has_only_own_members(const ClusterStatus& cluster) const {
+    return !cluster.has_problem(problem_kind::unlisted_member) &&
+           !cluster.has_problem(problem_kind::cluster_unread) &&
+           std::ranges::all_of(cluster.members, [this](const MemberHealth& member) {
+               return !member.observed_at || is_own(member);
+           });
+}
+
+/// During an upgrade, some of its members already report the new identifier.
+void ClusterChoice::note_members(const ClusterStatus& chosen, const Namesakes& clusters) {
+    std::set<std::string> members;
+    for (const ClusterStatus* cluster : clusters) {
+        for (const MemberHealth& member : cluster->members) {
+            // An address without an identifier is in the cluster only by a guess.
+            const bool is_placed = !is_found_by_address(member.discovered) ||
+                                   !memory_of(member.discovered).system_identifier.empty();
+            if (is_own(member) || (cluster == &chosen && chosen.system_identifier && is_placed)) {
+                members.insert(member_key(member));
+            }
+        }
+    }
+    members_ = std::move(members);
+}
+
+}  // namespace patroni::topology

@@ -1,0 +1,64 @@
+#pragma once
+
+#include <patroni/error.hpp>
+#include <patroni/member_status.hpp>
+#include <patroni/result.hpp>
+#include <patroni/timestamp.hpp>
+#include <patroni/value.hpp>
+
+#include <chrono>
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <vector>
+
+namespace patroni::topology {
+
+// Chooses the members that may get a request that needs the DCS, such as `GET /cluster`, after they
+// have been sent `GET /patroni`. dcs_contact.hpp says why such a request is dangerous. A Monitor
+// queries its members at different times, so listing/overview_needs applies this rule there.
+
+/// A member accepts requests, but does not respond.
+struct Slowness {
+    WallTime since{};    ///< The start of the first run without its response.
+    bool is_new = true;  ///< That is the current run.
+};
+
+/// What `GET /patroni` has shown at one address. Without any field, the member is unreachable.
+struct StatusResult {
+    /// Its `dcs_last_seen` is by the local clock.
+    std::optional<MemberStatus> status = {};
+    /// A server has responded, but without a status. A proxy may forward only other paths.
+    bool has_other_response = false;
+    std::optional<Slowness> slowness = {};
+};
+
+/// `started_at` is the start of this run. `silent_since` is from the roster.
+StatusResult status_result(const Result<MemberStatus>& result, WallTime started_at,
+                           std::optional<WallTime> silent_since = std::nullopt);
+
+/// Indices of results.
+struct Recipients {
+    /// In the order in which they are tried, as far as `may_try_next_member` allows.
+    std::vector<std::size_t> members = {};
+    /// The first member that has lost its DCS.
+    std::optional<std::size_t> without_dcs = {};
+    /// A slow member as the last resort, because `GET /patroni` waits for a hung PostgreSQL, but
+    /// `GET /cluster` does not. If it waits for the DCS instead, each such request prolongs that.
+    std::optional<std::size_t> slow = {};
+};
+
+/// True if this member would be the first recipient, so that the others need no `GET /patroni`.
+bool is_leader_with_dcs(const MemberStatus& status, const Value& config, WallTime now,
+                        bool can_retry);
+
+/// The leader comes first: in failsafe mode it needs the threads of the replicas, but not its own.
+/// A member that has lost its DCS is no recipient. After that, or beside a slow member, another one
+/// must have reached the DCS since. See `has_lost_dcs` for `config` and `can_retry`.
+Recipients choose_recipients(std::span<const StatusResult> results, const Value& config,
+                             WallTime now, bool can_retry);
+
+/// False if the request may have waited for the DCS. It would block the next member too.
+bool may_try_next_member(const Error& error, std::chrono::steady_clock::duration elapsed);
+
+}  // namespace patroni::topology

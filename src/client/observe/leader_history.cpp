@@ -1,0 +1,107 @@
+#include "observe/leader_history.hpp"
+
+#include "codec/dcs_values.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::topology {
+
+void LeaderHistory::on_keys(const Cluster& cluster, Time now) {
+    if (cluster.leader_lsn > Lsn() && cluster.leader_lsn != published_) {
+        published_ = cluster.leader_lsn;
+        trail_.add(*published_, now);
+    }
+    if (const auto key = cluster.keys.find("history");
+        key != cluster.keys.end() && key->second != history_key_) {
+        history_key_ = key->second;
+        history_ = codec::read_history(history_key_.value).value.entries;
+    }
+    const PublishedMember* leader = cluster.leader ? cluster.find(*cluster.leader) : nullptr;
+    if (leader == nullptr) {
+        return;
+    }
+    if (cluster.standby_cluster) {
+        set_leader(leader->name, std::nullopt, std::nullopt, now);
+    } else if (leader->name != name_ || leader->timeline > timeline_) {
+        set_leader(leader->name, leader->timeline, leader->position, now);
+    }
+}
+
+void LeaderHistory::on_listed(const std::string& name, std::optional<std::int64_t> timeline) {
+    if (name_.empty()) {
+        name_ = name;
+        timeline_ = timeline;
+    }
+}
+
+void LeaderHistory::on_response(const std::string& name, const Contact& contact) {
+    const MemberStatus& status = *contact.response();
+    set_leader(name, status.role == Role::primary ? status.timeline : std::nullopt, status.location,
+               contact.ended_at);
+    end_of_wal_ = status.location;
+    asked_at_ = contact.sent_at;
+    if (const auto position = std::max(status.location, status.standby_position())) {
+        trail_.add(*position, contact.ended_at);
+    }
+    const auto before = std::exchange(standbys_, standbys_of(status));
+    if (before && before != standbys_) {
+        standbys_changed_at_ = contact.ended_at;
+    }
+}
+
+void LeaderHistory::on_replica_advanced(Lsn position, Time now) {
+    if (now - asked_at_ > k_leader_silence && position > trail_.at(now)) {
+        trail_.add(position, now);
+    }
+}
+
+void LeaderHistory::set_leader(const std::string& name, std::optional<std::int64_t> timeline,
+                               std::optional<Lsn> position, Time now) {
+    if (name == name_ && timeline == timeline_) {
+        first_on_timeline_ = first_on_timeline_ ? first_on_timeline_ : position;
+        return;
+    }
+    if (!name_.empty()) {
+        changed_at_ = now;
+    }
+    name_ = name;
+    timeline_ = timeline;
+    first_on_timeline_ = position;
+    end_of_wal_.reset();
+}
+
+/// Patroni writes the history a moment after the promotion.
+std::optional<Lsn> LeaderHistory::end_of(std::int64_t timeline) const {
+    const auto entry = std::ranges::find(history_, timeline, &HistoryEntry::timeline);
+    if (entry == history_.end()) {
+        return std::nullopt;
+    }
+    return entry->lsn;
+}
+
+std::optional<bool> LeaderHistory::is_foreign(std::optional<std::int64_t> timeline, Lsn position,
+                                              Time seen_at) const {
+    // A replica can have received the start of a record that the new primary has dropped.
+    const auto is_beyond = [position](std::optional<Lsn> end) {
+        return end && position > *end && !may_lack_end_of_record(position, *end);
+    };
+    // A published position is no limit, because the primary has written more since then.
+    const bool has_later_timeline = timeline_ && timeline > timeline_;
+    if (asked_at_ > seen_at && (is_beyond(end_of_wal_) || has_later_timeline)) {
+        return true;
+    }
+    if (!timeline || timeline >= timeline_) {
+        return std::nullopt;
+    }
+    const auto end = end_of(*timeline);
+    if (is_beyond(end) || is_beyond(first_on_timeline_)) {
+        return true;
+    }
+    if (end && position <= *end) {
+        return false;
+    }
+    return std::nullopt;
+}
+
+}  // namespace patroni::topology

@@ -1,0 +1,79 @@
+#include "observe/member_identity.hpp"
+
+#include "base/text.hpp"
+#include "codec/dcs_values.hpp"
+#include "codec/member_names.hpp"
+#include "observe/member_health.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::topology {
+namespace {
+
+bool has_only_container_name(const MemberHealth& member) {
+    return member.patroni_name.empty() && is_container(member.discovered);
+}
+
+}  // namespace
+
+std::optional<std::string> patroni_name(const RosterEntry& member) {
+    const bool is_from_registrator = member.registrator || !member.registrator_id.empty();
+    if (member.name && !is_from_registrator) {
+        return member.name;
+    }
+    if (member.memory.patroni_name.empty()) {
+        return std::nullopt;
+    }
+    return member.memory.patroni_name;
+}
+
+bool has_only_missing_containers(const ClusterStatus& cluster) {
+    return !cluster.members.empty() && std::ranges::all_of(cluster.members, is_missing_container);
+}
+
+std::string name_beside_containers(const ClusterStatus& cluster, const std::string& name) {
+    const bool is_taken = std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        return member.name == name && is_container(member.discovered);
+    });
+    return is_taken ? name + codec::k_host_mark + '?' : name;
+}
+
+std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& status) {
+    const auto rank = [](const MemberHealth& row) {
+        return std::pair(row.observed_at.has_value(), row.discovered.name.has_value());
+    };
+    std::vector<const MemberHealth*> rows;
+    for (const MemberHealth& row : status.members) {
+        if (rows.empty() || rows.back()->name != row.name) {
+            rows.push_back(&row);
+        } else if (rank(row) > rank(*rows.back())) {
+            rows.back() = &row;
+        }
+    }
+    return rows;
+}
+
+const std::string& name_in_patroni(const MemberHealth& member) {
+    return member.patroni_name.empty() ? member.name : member.patroni_name;
+}
+
+const MemberHealth* find_by_name_in_patroni(const ClusterStatus& cluster, std::string_view name) {
+    const auto found = std::ranges::find_if(cluster.members, [&](const MemberHealth& member) {
+        return !has_only_container_name(member) && name_in_patroni(member) == name;
+    });
+    return found != cluster.members.end() ? &*found : nullptr;
+}
+
+bool has_name_of(const ReplicationConnection& standby, const MemberHealth& member) {
+    return !has_only_container_name(member) &&
+           equals_ignoring_case(standby.application_name, name_in_patroni(member));
+}
+
+bool is_slot_of_member(const ClusterStatus& cluster, std::string_view slot) {
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        return codec::slot_name_from_member_name(name_in_patroni(member)) == slot;
+    });
+}
+
+}  // namespace patroni::topology

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "observe/contacts.hpp"
+
+#include <patroni/cluster.hpp>
+#include <patroni/value.hpp>
+
+#include <optional>
+
+namespace patroni::topology {
+
+/// What a ClusterStatus does not show of the last `GET /cluster` and `GET /config`.
+struct OverviewFacts {
+    Value config;                          ///< The dynamic configuration; null: unknown.
+    std::optional<Contact::Time> read_at;  ///< nullopt: the status has no overview.
+    const PublishedMember* leader = nullptr;
+    bool lacks_standby = false;  ///< A standby has connected since then, and may be a new member.
+};
+
+}  // namespace patroni::topology

@@ -1,0 +1,62 @@
+// The one judgement of a replica. A status and a Monitor only collect its evidence in different
+// ways: status/progress_check and observe/replica_watch.
+#pragma once
+
+#include "observe/member_kind.hpp"
+#include "observe/wal_movement.hpp"
+
+#include <patroni/topology.hpp>
+#include <patroni/value.hpp>
+
+#include <cstdint>
+#include <optional>
+
+namespace patroni::topology {
+
+/// One WAL segment of the default size.
+inline constexpr std::uint64_t k_tolerated_replay_bytes = 16'777'216;
+
+struct ReplicaEvidence {
+    /// The receipt or the replay of WAL.
+    struct Step {
+        std::optional<std::uint64_t> pending_bytes = std::nullopt;
+        Movement movement = Movement::unknown;
+    };
+
+    MemberKind kind = {};
+    std::optional<std::int64_t> timeline = std::nullopt;
+    std::optional<std::int64_t> leader_timeline = std::nullopt;
+    /// Whether it has WAL that is not in the history of the leader.
+    std::optional<bool> has_foreign_wal = std::nullopt;
+    /// The replicas may not have had the time to follow a new leader.
+    bool is_leader_new = false;
+    Step receipt = {};
+    Step replay = {};
+};
+
+struct ReplicaJudgement {
+    ReplicaProgress progress = ReplicaProgress::unknown;
+
+    // The findings behind it, for messages.
+    bool is_on_other_timeline = false;
+    bool lacks_stream = false;
+    ReplicaProgress receipt = ReplicaProgress::unknown;
+    ReplicaProgress replay = ReplicaProgress::unknown;
+};
+
+/// `tags` exempt delayed and archive replicas. `max_lag` is `maximum_lag_on_failover`: a replica
+/// that lacks more must prove that it keeps pace.
+ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tags,
+                               std::uint64_t max_lag);
+
+/// Streaming from another replica is only as good as that replica. Call it for each replica between
+/// a member and the leader.
+ReplicaProgress limited_by_upstream(ReplicaProgress progress, const ReplicaJudgement& upstream);
+
+/// Limits the walk along a cascade, because `replicatefrom` tags can form a cycle.
+inline constexpr int k_max_cascade_depth = 8;
+
+/// True for `behind`, `stands_still` and `diverged`.
+bool is_faulty(ReplicaProgress progress);
+
+}  // namespace patroni::topology

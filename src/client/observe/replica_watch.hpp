@@ -1,0 +1,110 @@
+#pragma once
+
+#include "observe/confirmed_lag.hpp"
+#include "observe/contacts.hpp"
+#include "observe/leader_history.hpp"
+#include "observe/replica_judgement.hpp"
+
+#include <patroni/cluster.hpp>
+#include <patroni/status.hpp>
+#include <patroni/topology.hpp>
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::topology {
+
+/// The budget of a client allows about one request in this time beside the probes of the leader.
+inline constexpr std::chrono::milliseconds k_sample_interval{5000};
+
+/// Collects a Monitor's evidence about the replicas of one cluster, for `judge_replica`.
+///
+/// Member keys and responses arrive at different times. So each position of a replica is compared
+/// with the position that its leader was known to have at that time. A standby leader counts as its
+/// own replica: it must replay the WAL that it has received. No I/O and no clock.
+class ReplicaWatch {
+public:
+    using Time = SampleTime;
+
+    /// The lowest `Selector::max_lag_bytes` of the program.
+    void set_lag_limit(std::optional<std::uint64_t> bytes) { lag_limit_ = bytes; }
+    void set_config(const Value& config);
+    /// While the DCS is watched, a key that does not change shows a position that does not.
+    void set_watched(bool is_watched, Time now);
+
+    void on_cluster_replaced();
+    void on_keys(const Cluster& cluster, Time now);
+    void on_status(const ClusterStatus& status, const Contacts& contacts);
+    /// The contacts must have a response.
+    void on_leader_response(const std::string& name, const Contact& contact);
+    void on_replica_response(const std::string& name, const Contact& contact);
+
+    /// Sets `progress` and `lag` of the replicas, and forgets those that are not among `members`.
+    void judge(std::vector<TopologyMember>& members, bool has_leader, Time now);
+    /// When `judge` can have another result without any event.
+    std::optional<Time> due() const noexcept { return due_; }
+
+    /// True if only the first response of this replica can show that it is within the lag limit.
+    bool lacks_first_sample(const TopologyMember& member) const;
+    /// See ConfirmedLag.
+    std::optional<Time> second_sample_due(const TopologyMember& member) const;
+    /// From when on a reader needs a new response of this replica. nullopt: it needs none.
+    std::optional<Time> sample_due(const TopologyMember& member) const;
+    /// A sample that is due waits for the budget at most this long after the last one.
+    std::chrono::milliseconds max_sample_interval() const;
+
+private:
+    /// One member key or response. Only within it do a timeline and a position belong together.
+    struct Report {
+        std::optional<std::int64_t> timeline;
+        std::optional<Lsn> received;
+        std::optional<Lsn> replayed;
+        MemberKind kind;
+
+        std::optional<Lsn> position() const { return replayed ? replayed : received; }
+        friend bool operator==(const Report&, const Report&) = default;
+    };
+    struct Replica {
+        Report report;
+        Time reported_at{};
+        SampledPosition received;
+        SampledPosition replayed;
+        std::optional<Lsn> received_beside_replayed;  ///< In the last sample of `replayed`.
+        bool has_responded = false;
+        ConfirmedLag lag;            ///< Used only with a lag limit.
+        ReplicaJudgement judgement;  ///< Without regard to the replica that it streams from.
+        /// A diverged replica reports `streaming` at each attempt to connect, and its leader passes
+        /// it. So the judgement stays until it has another position or timeline.
+        std::optional<Report> diverged;
+
+        void add_sample(std::optional<Lsn> received_lsn, std::optional<Lsn> replayed_lsn,
+                        Time time);
+        bool stays_diverged() const;
+    };
+
+    void on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now);
+    bool publishes_replay(const Replica& replica) const;
+    std::chrono::milliseconds max_key_age() const;
+    void confirm_unchanged_key(Replica& replica, Time now) const;
+    ReplicaEvidence evidence_of(const Replica& replica) const;
+    void update_own_judgement(Replica& replica, const Value& tags, bool has_leader) const;
+    ReplicaProgress progress_in_cascade(const Replica& replica) const;
+    std::optional<ConfirmedLag::Sample> sample_of(std::optional<Lsn> position,
+                                                  std::optional<Lsn> end, Time time) const;
+    std::optional<Time> limit_exceeded_at(Lsn position) const;
+    std::optional<ConfirmedLag::Sample> lag_of(const Replica& replica, Time now) const;
+
+    std::optional<std::uint64_t> lag_limit_;
+    std::chrono::milliseconds loop_wait_{10'000};
+    std::uint64_t failover_lag_ = 0;
+    std::optional<Time> watched_since_ = Time();
+    LeaderHistory leader_;
+    std::map<std::string, Replica> replicas_;
+    std::optional<Time> due_;
+};
+
+}  // namespace patroni::topology

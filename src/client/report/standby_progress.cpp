@@ -1,0 +1,37 @@
+#include "report/standby_progress.hpp"
+
+#include "cluster_settings/member_tags.hpp"
+#include "observe/member_kind.hpp"
+#include "observe/member_notes.hpp"
+#include "observe/wal_position.hpp"
+#include "report/analysis/severity.hpp"
+
+namespace patroni::topology {
+
+bool is_only_stalled(const MemberHealth& member) {
+    return notes_of(member).receipt == Movement::stands_still && !is_sync(member.role) &&
+           member.reasons.size() == 1 && member.has_reason(problem_kind::not_streaming);
+}
+
+bool has_lost_stream(const MemberHealth& member) {
+    return member.has_reason(problem_kind::not_streaming) && !is_only_stalled(member);
+}
+
+bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster) {
+    const MemberHealth* leader = cluster.leader();
+    const auto target = leader != nullptr ? position_of(last_position(*leader)) : std::nullopt;
+    const bool should_stream =
+        (member.healthy || is_only_stalled(member)) && !settings::is_archive_replica(member.tags);
+    return target && should_stream && !has_caught_up(position_of(last_position(member)), *target);
+}
+
+void mark_stalled(MemberHealth& member, ClusterStatus& cluster) {
+    MemberNotes notes = notes_of(member);
+    notes.is_stalled = true;
+    set_notes(member, std::move(notes));
+    member.takes_over_without_loss = false;
+    add_late_reason(member, cluster, problem_kind::not_streaming,
+                    "seems to be streaming, but receives no WAL although the leader has more");
+}
+
+}  // namespace patroni::topology

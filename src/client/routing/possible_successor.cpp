@@ -1,0 +1,95 @@
+#include "routing/possible_successor.hpp"
+
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
+#include "observe/dcs_contact.hpp"
+#include "routing/lock_expiry.hpp"
+
+#include <algorithm>
+
+namespace patroni::topology {
+namespace {
+
+/// Longer than the test of `has_lost_dcs`: a replica with a slow HA loop can be promoted.
+bool has_missed_dcs_for_ttl(const Observation& seen, const Value& config) {
+    return seen.answer->dcs_last_seen > 0 &&
+           dcs_silence(*seen.answer, seen.at) > lock_timing(config).longest_ttl();
+}
+
+/// Only the leader's Patroni can make a replica synchronous. A member reports that role since
+/// Patroni 3.0.2, and only while it reaches the DCS.
+bool stays_asynchronous(const Observation& seen, const Value& config) {
+    const MemberStatus& status = *seen.answer;
+    const bool reports_role = status.version >= Version{3, 0, 2} && status.state == "running" &&
+                              !has_lost_dcs(status, config, seen.at, true);
+    return settings::is_synchronous(config) && !settings::is_quorum_mode(config) && reports_role &&
+           status.role == Role::replica && !status.sync_standby && !status.quorum_standby;
+}
+
+bool stays_ineligible(const Observation& seen, const Value& config) {
+    return !settings::allows_promotion(seen.answer->tags) || seen.answer->watchdog_failed ||
+           has_missed_dcs_for_ttl(seen, config) || stays_asynchronous(seen, config);
+}
+
+/// `contact` is nullptr without a recent result.
+Successor as_successor(const TopologyMember& member, const Contact* contact, const Value& config) {
+    if (contact != nullptr && contact->response() != nullptr) {
+        return stays_ineligible(contact->seen, config) ? Successor::none : Successor::possible;
+    }
+    if (!settings::allows_promotion(member.tags)) {
+        return Successor::none;
+    }
+    if (contact == nullptr) {
+        return Successor::presumed;
+    }
+    if (contact->sign == StopSign::no_response) {
+        return Successor::possible;
+    }
+    const bool is_stopped = contact->seen.answer.error().kind == ErrorKind::connect_refused;
+    return is_stopped ? Successor::none : Successor::unknown;
+}
+
+Contact::Time find_missed_dcs(const std::vector<const TopologyMember*>& others,
+                              const Contacts& contacts, const Contact& leader,
+                              const Value& config) {
+    Contact::Time missed_at{};
+    for (const TopologyMember* member : others) {
+        const Contact& contact = contacts.at(member->api);
+        if (contact.response() == nullptr || contact.ended_at < leader.responded_at) {
+            continue;
+        }
+        if (!has_lost_dcs(*contact.response(), config, contact.seen.at, true)) {
+            return {};
+        }
+        missed_at = std::max(missed_at, contact.ended_at);
+    }
+    return missed_at;
+}
+
+}  // namespace
+
+Succession find_succession(const std::vector<const TopologyMember*>& others,
+                           const Contacts& contacts, const Contact& leader, const Value& config) {
+    Succession found{Successor::none, std::nullopt,
+                     find_missed_dcs(others, contacts, leader, config)};
+    bool is_complete = true;
+    for (const TopologyMember* member : others) {
+        if (!member->api) {
+            found.successor = std::max(found.successor, Successor::unknown);
+            continue;
+        }
+        const Contact& contact = contacts.at(member->api);
+        const bool is_recent = contact.has_result() && contact.ended_at >= leader.responded_at;
+        found.successor = std::max(found.successor,
+                                   as_successor(*member, is_recent ? &contact : nullptr, config));
+        found.searched_at = std::min(found.searched_at.value_or(contact.sent_at), contact.sent_at);
+        is_complete = is_complete && is_recent && contact.sign != StopSign::no_response;
+    }
+    if (!is_complete) {
+        found.searched_at.reset();
+    }
+    return found;
+}
+
+}  // namespace patroni::topology

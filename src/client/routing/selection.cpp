@@ -1,0 +1,214 @@
+#include "routing/selection.hpp"
+
+#include "base/byte_size.hpp"
+#include "base/text.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
+#include "observe/member_kind.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace patroni::topology {
+namespace {
+
+using Target = Selector::Target;
+
+/// Patroni compares tags as text, ignoring case.
+bool has_tag(const Value& tags, std::string_view name, std::string_view wanted) {
+    const Value* tag = tags.find(name);
+    return tag != nullptr && equals_ignoring_case(settings::scalar_text(*tag), wanted);
+}
+
+std::string role_mismatch(const TopologyMember& member, Target target) {
+    if (target != Target::primary && member.role == Role::primary && !member.holds_lock &&
+        !member.writable) {
+        return "is running as primary without the leader lock";
+    }
+    switch (target) {
+        case Target::primary:
+            return member.writable ? ""
+                   : member.role == Role::primary
+                       ? "is running as primary, but another member is the one to write to"
+                       : "does not accept writes";
+        case Target::standby_leader:
+            return member.role == Role::standby_leader ? "" : "is not a standby leader";
+        case Target::replica:
+            return is_replica(member.role) ? "" : "is not a replica";
+        case Target::sync:
+            return is_sync(member.role) ? "" : "is not synchronous";
+        case Target::async:
+            return member.role == Role::replica ? "" : "is not an asynchronous replica";
+        case Target::any:
+            break;
+    }
+    return "";
+}
+
+/// Of any member but the primary, whose evidence is newer than its published state.
+std::string state_mismatch(const TopologyMember& member,
+                           const std::optional<std::uint64_t>& max_lag_bytes) {
+    if (!serves_queries(member.state)) {
+        return member.state.empty() ? "is not running" : "is " + shown_word(member.state);
+    }
+    if (member.unreachable) {
+        return "accepts no connections";
+    }
+    if (!is_standby(member.role)) {
+        return "";
+    }
+    // As in Patroni's `GET /read-only`, the tag does not apply to a leader.
+    if (is_replica(member.role) && settings::is_truthy(member.tags.find("noloadbalance"))) {
+        return "has the noloadbalance tag";
+    }
+    if (member.progress == ReplicaProgress::diverged) {
+        return "has diverged from the leader";
+    }
+    if (max_lag_bytes && !member.lag) {
+        return "has an unknown lag";
+    }
+    if (max_lag_bytes && *member.lag > *max_lag_bytes) {
+        return "is " + byte_size_text(*member.lag) + " behind";
+    }
+    return "";
+}
+
+std::string own_mismatch(const Topology& topology, const TopologyMember& member,
+                         const Selector& selector) {
+    if (!is_requested(topology, member.name, selector.names)) {
+        return "is not one of the requested members";
+    }
+    if (auto reason = role_mismatch(member, selector.target); !reason.empty()) {
+        return reason;
+    }
+    if (!member.draining.empty()) {
+        return "is about to stop: " + member.draining;
+    }
+    if (!member.postgres) {
+        return "has no known PostgreSQL address";
+    }
+    for (const auto& [name, wanted] : selector.tags) {
+        if (!has_tag(member.tags, name, wanted)) {
+            return "does not have the tag " + name + "=" + wanted;
+        }
+    }
+    return selector.target == Target::primary ? "" : state_mismatch(member, selector.max_lag_bytes);
+}
+
+/// A replica that has fallen back to its archive stands still too. An archive is late by a segment.
+bool is_second_choice(const TopologyMember& member) {
+    return is_replica(member.role) && (member.progress == ReplicaProgress::stands_still ||
+                                       settings::is_archive_replica(member.tags));
+}
+
+}  // namespace
+
+bool is_requested(const Topology& topology, const std::string& name,
+                  const std::vector<std::string>& names) {
+    return names.empty() || std::ranges::any_of(names, [&](const std::string& requested) {
+               const TopologyMember* found = topology.find(requested);
+               return (found != nullptr ? found->name : requested) == name;
+           });
+}
+
+std::string mismatch_reason(const Topology& topology, const TopologyMember& member,
+                            const Selector& selector) {
+    if (auto reason = own_mismatch(topology, member, selector); !reason.empty()) {
+        return reason;
+    }
+    const auto is_better = [&](const TopologyMember& other) {
+        return is_replica(other.role) && !is_second_choice(other) &&
+               own_mismatch(topology, other, selector).empty();
+    };
+    if (is_second_choice(member) && std::ranges::any_of(topology.members, is_better)) {
+        return "does not follow the leader closely, unlike another replica";
+    }
+    return "";
+}
+
+bool serves_reads(const TopologyMember& member) {
+    return is_standby(member.role) && state_mismatch(member, std::nullopt).empty();
+}
+
+const TopologyMember* member_at(const Topology& topology, const HostPort& postgres) {
+    const auto rank = [](const TopologyMember& member) {
+        return std::tuple(member.writable, member.holds_lock, member.role != Role::gone);
+    };
+    const TopologyMember* found = nullptr;
+    for (const TopologyMember& member : topology.members) {
+        if (member.postgres == postgres && (found == nullptr || rank(member) > rank(*found))) {
+            found = &member;
+        }
+    }
+    return found;
+}
+
+bool has_fallback(const Selector& selector) {
+    return selector.target == Target::replica && selector.or_primary;
+}
+
+Selector fallback_of(const Selector& selector, const Topology& topology) {
+    return {.target = topology.standby_cluster ? Target::standby_leader : Target::primary,
+            .max_lag_bytes = selector.max_lag_bytes,
+            .names = selector.names,
+            .scope = selector.scope,
+            .group = selector.group};
+}
+
+std::vector<const TopologyMember*> matching_members(const Topology& topology,
+                                                    const Selector& selector) {
+    std::vector<const TopologyMember*> matching;
+    for (const TopologyMember& member : topology.members) {
+        if (mismatch_reason(topology, member, selector).empty()) {
+            matching.push_back(&member);
+        }
+    }
+    if (matching.empty() && has_fallback(selector)) {
+        return matching_members(topology, fallback_of(selector, topology));
+    }
+    return matching;
+}
+
+bool may_match_later(const Topology& topology, const Selector& selector) {
+    return selector.target != Target::primary || !topology.standby_cluster;
+}
+
+std::string no_match_reason(const Topology& topology, const Selector& selector) {
+    const std::string scope = topology.scope.empty() ? "the cluster" : shown_word(topology.scope);
+    if (topology.members.empty()) {
+        return "no member of " + scope + " is known, but one may still be running";
+    }
+    const bool lacks_primary = selector.target == Target::primary && !topology.writable;
+    const TopologyMember* writable = topology.find(topology.writable.value_or(""));
+    if (selector.target == Target::primary && writable != nullptr && !writable->draining.empty()) {
+        return shown_word(writable->name) + " " + mismatch_reason(topology, *writable, selector);
+    }
+    if (selector.target == Target::primary && writable != nullptr && !writable->postgres) {
+        return "the primary " + shown_word(writable->name) +
+               " has no known PostgreSQL address. The DCS may be down, or its member key may have "
+               "expired: run patctl "
+               "status. With Patroni before 1.6.1, use the DCS as the source, or registrator with "
+               "an entry for port 5432";
+    }
+    std::string text =
+        lacks_primary
+            ? "no writable primary in " + scope + ": " + topology.why_not_writable
+            : "no member of " + scope + " matches " + in_quotes(to_string(selector.target));
+    for (const TopologyMember& member : topology.members) {
+        if (lacks_primary && member.holds_lock) {
+            continue;  // `why_not_writable` is about it, and newer than its published state.
+        }
+        const bool is_fallback = has_fallback(selector) && member.role == Role::standby_leader;
+        const std::string reason = mismatch_reason(
+            topology, member, is_fallback ? fallback_of(selector, topology) : selector);
+        text += "\n  " + shown_word(member.name) + "  ";
+        text += lacks_primary
+                    ? std::string(to_string(member.role)) + ", " +
+                          (member.state.empty() ? "state unknown" : shown_word(member.state))
+                : reason.empty() ? "has not responded yet"
+                                 : reason;
+    }
+    return text;
+}
+
+}  // namespace patroni::topology

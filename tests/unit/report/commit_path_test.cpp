@@ -1,0 +1,79 @@
+#include "report/commit_path.hpp"
+
+#include "codec/json.hpp"
+
+#include <patroni/problem_kind.hpp>
+
+#include <gtest/gtest.h>
+
+namespace patroni::testing {
+namespace {
+
+/// pg1 is the primary, and pg2 its synchronous standby.
+ClusterStatus strict_cluster(const char* tags_of_pg3) {
+    ClusterStatus cluster;
+    cluster.primary = "pg1";
+    for (const char* name : {"pg1", "pg2", "pg3"}) {
+        MemberHealth& member = cluster.members.emplace_back();
+        member.name = name;
+        member.role_source = FactSource::live;
+        member.state = "running";
+    }
+    cluster.members[2].tags = codec::parse_json(tags_of_pg3).value();
+    return cluster;
+}
+
+topology::CommitPath strict_path(const ClusterStatus& cluster, const char* level = "on") {
+    const Value parameters = Value::object({{"synchronous_commit", level}});
+    return {cluster, Value::object({{"synchronous_mode", true},
+                                    {"synchronous_mode_strict", true},
+                                    {"postgresql", Value::object({{"parameters", parameters}})}})};
+}
+
+bool blocks_without_pg2(const ClusterStatus& cluster, const char* level = "on") {
+    const auto is_pg2 = [](const std::string& name) { return name == "pg2"; };
+    return !strict_path(cluster, level).without(is_pg2).is_open();
+}
+
+TEST(CommitsInStrictMode, DoNotCountOnANosyncReplicaWithAnUnknownPatroni) {
+    ClusterStatus cluster = strict_cluster(R"({"nosync": true})");
+    cluster.members[0].patroni_version = "4.1.6";
+    EXPECT_FALSE(blocks_without_pg2(cluster));
+    cluster.members[0].patroni_version = "4.2.0";
+    EXPECT_TRUE(blocks_without_pg2(cluster));
+}
+
+TEST(CommitsInStrictMode, NeedAReplicaThatStreamsFromThePrimary) {
+    for (const char* tags : {"{}", R"({"nosync": true})", R"({"nofailover": true})",
+                             R"({"replicatefrom": "pg1"})", R"({"replicatefrom": "removed"})"}) {
+        EXPECT_FALSE(blocks_without_pg2(strict_cluster(tags))) << tags;
+    }
+    for (const char* tags : {R"({"nostream": true})", R"({"replicatefrom": "pg2"})"}) {
+        EXPECT_TRUE(blocks_without_pg2(strict_cluster(tags))) << tags;
+    }
+}
+
+TEST(CommitsInStrictMode, DoNotRelyOnAReplicaThatIsNotKnownToStream) {
+    ClusterStatus silent = strict_cluster("{}");
+    silent.members[2].role_source = FactSource::dcs;
+    EXPECT_TRUE(blocks_without_pg2(silent));
+    for (const char* reason : {problem_kind::not_streaming, problem_kind::lagging}) {
+        ClusterStatus disconnected = strict_cluster("{}");
+        disconnected.members[2].reasons = {reason};
+        EXPECT_TRUE(blocks_without_pg2(disconnected)) << reason;
+    }
+}
+
+TEST(CommitsInStrictMode, LoseADelayedReplicaWithALeaderChange) {
+    const ClusterStatus cluster = strict_cluster(R"({"nofailover": true, "noloadbalance": true})");
+    EXPECT_FALSE(blocks_without_pg2(cluster));
+    const auto is_pg1 = [](const std::string& name) { return name == "pg1"; };
+    EXPECT_TRUE(strict_path(cluster).with_primary("pg2").without(is_pg1).is_blocked());
+}
+
+TEST(CommitsInStrictMode, DoNotWaitWithALocalSynchronousCommit) {
+    EXPECT_FALSE(blocks_without_pg2(strict_cluster(R"({"nostream": true})"), "local"));
+}
+
+}  // namespace
+}  // namespace patroni::testing
