@@ -94,6 +94,32 @@ void sort_members(Discovery& discovery) {
     });
 }
 
+Error no_member_listed(const Origin& seed) {
+    return {.kind = ErrorKind::http_status,
+            .message = "GET /cluster lists no member, not even the one that responds",
+            .endpoint = seed.text(),
+            .delivery = Delivery::answered};
+}
+
+Discovery members_of_overview(const Origin& seed, ClusterOverview overview) {
+    Discovery discovery;
+    for (const auto& published : overview.members) {
+        DiscoveredMember member;
+        if (!published.api || published.name != published.api->address.text()) {
+            member.name = published.name;
+        }
+        member.scope = overview.scope;
+        member.api = published.api;
+        member.postgres = published.postgres;
+        discovery.members.push_back(std::move(member));
+    }
+    sort_members(discovery);
+    discovery.source = to_string(Seeds::Kind::api);
+    discovery.seed = seed;
+    discovery.seed_overview = std::move(overview);
+    return discovery;
+}
+
 Operation discover(transport::HttpClient& http, const Request& request,
                    Callback<void(Result<Discovery>)> done) {
     auto finish = [source = std::string(to_string(request.seeds.kind)),

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "discovery/source_diagnosis.hpp"
+#include "status/source_diagnosis.hpp"
 
 #include <patroni/status.hpp>
 

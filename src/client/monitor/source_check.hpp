@@ -1,7 +1,7 @@
 #pragma once
 
-#include "discovery/source_diagnosis.hpp"
 #include "requests/need.hpp"
+#include "status/source_diagnosis.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/log.hpp>

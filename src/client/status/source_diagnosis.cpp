@@ -1,4 +1,4 @@
-#include "discovery/source_diagnosis.hpp"
+#include "status/source_diagnosis.hpp"
 
 #include "base/clock.hpp"
 #include "base/operation_of.hpp"
