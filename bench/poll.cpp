@@ -88,7 +88,10 @@ private:
 class ReportPoll {
 public:
     ReportPoll(boost::asio::io_context& context, transport::HttpClient& http, Plan plan)
-        : timer_(context), http_(http), plan_(std::move(plan)), begin_(Clock::now()) {}
+        : timer_(context),
+          dispatcher_(std::make_shared<monitoring::Dispatcher>(http)),
+          plan_(std::move(plan)),
+          begin_(Clock::now()) {}
 
     void next() {
         if (round_ == plan_.rounds) {
@@ -106,10 +109,12 @@ private:
         request.seeds.endpoints = plan_.members;
         request.deadline = Clock::now() + seconds(5);
         memory_ = std::make_shared<RoundMemory>();  // Each round is a first one.
-        std::make_shared<StatusRound>(http_, std::move(request), memory_, [this](auto report) {
-            count(report);
-            next();
-        })->start();
+        std::make_shared<StatusRound>(*dispatcher_, std::move(request), memory_,
+                                      [this](auto report) {
+                                          count(report);
+                                          next();
+                                      })
+            ->start();
     }
     void count(const Result<StatusReport>& report) {
         if (!report) {
@@ -125,7 +130,7 @@ private:
     }
 
     boost::asio::steady_timer timer_;
-    transport::HttpClient& http_;
+    std::shared_ptr<monitoring::Dispatcher> dispatcher_;
     Plan plan_;
     Clock::time_point begin_;
     int round_ = 0;

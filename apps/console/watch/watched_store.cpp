@@ -430,12 +430,10 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
     last_polls_[name].started = poll->began;
     for (std::size_t i = 0; i < members.size(); ++i) {
         const auto timeout = response_timeout(cluster, members[i], patroni::wall_now());
-        patroni::observe_member(
-            loop_.http(), members[i].api, members[i].postgres,
+        loop_.dispatcher().observe(
+            members[i].api, members[i].postgres,
             {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + timeout}},
-            {.for_hang = !unchecked_.contains(members[i].api),
-             .depth = patroni::port_depth_for(members[i]),
-             .of_primary = true},
+            {.for_hang = true, .depth = patroni::port_depth_for(members[i]), .of_primary = true},
             [weak = weak_from_this(), poll, i](Observation response) {
                 if (const auto self = weak.lock()) {
                     self->on_response(*poll, i, std::move(response));
@@ -455,7 +453,6 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
 }
 
 void WatchedStore::on_response(Poll& poll, std::size_t index, Observation response) {
-    unchecked_.note(poll.targets.members[index].api, response.answer);
     if (poll.targets.members[index].api) {
         counts_.response_times.add(std::chrono::duration<double>(response.round_trip).count());
         ++counts_.responses[response.answer ? "ok"
@@ -474,7 +471,7 @@ void WatchedStore::check_replicas(const std::shared_ptr<Poll>& poll) {
         return finish_poll(*poll);
     }
     patroni::check_progress(
-        loop_.http(),
+        loop_.dispatcher(),
         {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + k_response_timeout}},
         poll->targets.members, poll->responses, poll->replicas, std::move(questions),
         [weak = weak_from_this(), poll] {

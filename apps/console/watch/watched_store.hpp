@@ -8,7 +8,7 @@
 #include "dcs/backend.hpp"
 #include "entry_points/call_loop.hpp"
 #include "entry_points/store_watcher.hpp"
-#include "requests/observe_member.hpp"
+#include "requests/dispatcher.hpp"
 #include "status/replica_samples.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -157,7 +157,6 @@ private:
     /// The end of the last absence. Earlier polls are ignored: their timeouts mean nothing.
     std::chrono::steady_clock::time_point resumed_at_{};
     std::size_t active_polls_ = 0;
-    patroni::UncheckedMembers unchecked_;
     std::set<Name> listed_;
     bool is_listed_ = false;       ///< The current watch has listed all clusters.
     bool is_store_reset_ = false;  ///< The DCS is being read after it has lost its data.

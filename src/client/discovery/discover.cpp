@@ -120,18 +120,22 @@ Discovery members_of_overview(const Origin& seed, ClusterOverview overview) {
     return discovery;
 }
 
+Result<Discovery> finish_discovery(Result<Discovery> found, Seeds::Kind source) {
+    if (found && found->members.size() > codec::k_max_members) {
+        return codec::too_many_members(found->members.size());
+    }
+    if (found) {
+        found->source = to_string(source);
+        sort_members(*found);
+    }
+    return found;
+}
+
 Operation discover(transport::HttpClient& http, const Request& request,
                    Callback<void(Result<Discovery>)> done) {
-    auto finish = [source = std::string(to_string(request.seeds.kind)),
-                   done = std::move(done)](Result<Discovery> result) mutable {
-        if (result && result->members.size() > codec::k_max_members) {
-            result = codec::too_many_members(result->members.size());
-        }
-        if (result) {
-            result->source = source;
-            sort_members(*result);
-        }
-        done(std::move(result));
+    auto finish = [source = request.seeds.kind,
+                   done = std::move(done)](Result<Discovery> found) mutable {
+        done(finish_discovery(std::move(found), source));
     };
     if (request.published) {
         Discovery discovery;
@@ -147,9 +151,6 @@ Operation discover(transport::HttpClient& http, const Request& request,
     }
     if (request.seeds.kind == Seeds::Kind::registrator) {
         return read_registrator(http, request, std::move(finish));
-    }
-    if (request.seeds.kind == Seeds::Kind::api) {
-        return read_seed_members(http, request, std::move(finish));
     }
     finish(listed_members(request.seeds));
     return Operation();

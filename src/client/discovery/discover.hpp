@@ -39,14 +39,17 @@ struct Request {
     std::shared_ptr<transport::Budget> member_budget = nullptr;
 };
 
-/// Finds the members of one or more clusters in a DCS, in registrator, through a member, or in a
-/// list. Returns them sorted by scope and name, without a request to each member. Invalid entries
-/// become problems; only an unreadable or empty source is an Error.
+/// Finds the members of one or more clusters in a DCS, in registrator, or in a list. Returns them
+/// sorted by scope and name, without a request to any member. Invalid entries become problems; only
+/// an unreadable or empty source is an Error. For member URLs, see status/seed_members.hpp.
 Operation discover(transport::HttpClient& http, const Request& request,
                    Callback<void(Result<Discovery>)> done);
 
 /// True if the source may respond later. A rejected password or a missing cluster is final.
 bool is_temporary(ErrorKind kind);
+
+/// The last step for each kind of source: limits and sorts the members, and names the source.
+Result<Discovery> finish_discovery(Result<Discovery> found, Seeds::Kind source);
 
 /// Sorts by scope and name. The order of most sources is random.
 void sort_members(Discovery& discovery);
@@ -56,11 +59,5 @@ Error no_member_listed(const Origin& seed);
 
 /// The result of `discover` for a seed that has responded with this overview.
 Discovery members_of_overview(const Origin& seed, ClusterOverview overview);
-
-/// Reads the members of a cluster from `GET /cluster` of one seed, which observe/cluster_request
-/// chooses. Before that, the seeds get `GET /patroni` in order, each with an equal share of the
-/// time. With Patroni before 1.6.1 only the seed is known, and a problem says so.
-Operation read_seed_members(transport::HttpClient& http, const Request& request,
-                            Callback<void(Result<Discovery>)> done);
 
 }  // namespace patroni::discovery

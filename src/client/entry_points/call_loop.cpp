@@ -2,6 +2,7 @@
 
 #include "base/deadline_after.hpp"
 #include "entry_points/runtime_impl.hpp"
+#include "requests/dispatcher.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <boost/system/system_error.hpp>
@@ -36,6 +37,13 @@ CallLoop::CallLoop(Runtime* runtime, transport::HttpClient::Options options) try
     http_.emplace(context(), options_);
 } catch (const boost::system::system_error& reason) {
     throw Failure(no_loop(reason));
+}
+
+monitoring::Dispatcher& CallLoop::dispatcher() {
+    if (!dispatcher_) {
+        dispatcher_ = std::make_shared<monitoring::Dispatcher>(*http_);
+    }
+    return *dispatcher_;
 }
 
 /// A call keeps a part of its time. With only a few milliseconds, healthy members would look dead.

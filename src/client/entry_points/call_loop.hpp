@@ -21,6 +21,10 @@
 
 namespace patroni {
 
+namespace monitoring {
+class Dispatcher;
+}
+
 inline Error cancelled_early() {
     return Error{.kind = ErrorKind::cancelled, .message = "cancelled before anything was sent"};
 }
@@ -44,6 +48,8 @@ public:
     bool is_own() const noexcept { return own_ != nullptr; }
     const Log& log() const noexcept { return options_.log; }
     transport::HttpClient& http() noexcept { return *http_; }
+    /// Polls members with `http`, and is replaced together with it.
+    monitoring::Dispatcher& dispatcher();
 
     /// For `start_` functions. Throws Failure (config) if the callback is empty, in a child
     /// process, or without a Runtime of the user, because no thread would run the loop.
@@ -101,8 +107,9 @@ private:
     std::unique_ptr<Runtime> own_;
     Runtime& runtime_;
     transport::HttpClient::Options options_;
-    std::optional<transport::HttpClient> http_;  ///< Always set.
-    bool interrupted_ = false;                   ///< The last call ended with an exception.
+    std::optional<transport::HttpClient> http_;           ///< Always set.
+    std::shared_ptr<monitoring::Dispatcher> dispatcher_;  ///< nullptr until it is used.
+    bool interrupted_ = false;  ///< The last call ended with an exception.
     std::shared_ptr<char> alive_ = std::make_shared<char>();
     std::mutex mutex_;
     std::condition_variable turn_ended_;
@@ -116,6 +123,7 @@ T CallLoop::block(std::chrono::milliseconds timeout, Start start,
     const Turn turn(*this, timeout);
     if (interrupted_) {
         alive_ = std::make_shared<char>();
+        dispatcher_.reset();
         http_.emplace(context(), options_);
         if (reset) {
             reset();

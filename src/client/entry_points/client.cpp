@@ -17,6 +17,7 @@
 #include "requests/request_budget.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
+#include "status/seed_members.hpp"
 #include "status/status_round.hpp"
 #include "transport/http_client.hpp"
 
@@ -44,7 +45,7 @@ public:
           known_store_(options.known.store),
           roster_(std::make_shared<roster::Roster>(
               roster::adopt(std::move(options.known), seeds_.kind))),
-          partners_(loop_.http(), std::move(options.partners)),
+          partners_(std::move(options.partners)),
           sql_(loop_, std::move(options.sql), is_store(seeds_.kind) ? "" : seeds_.scope) {
         if (seeds_.endpoints.empty() && !dcs::must_find_endpoints(seeds_)) {
             throw Failure(
@@ -73,7 +74,7 @@ public:
                     }
                     next(std::move(found));
                 };
-                return discovery::discover(loop_.http(), request, std::move(on_found));
+                return discovery::find_members(loop_.dispatcher(), request, std::move(on_found));
             });
     }
 
@@ -162,13 +163,13 @@ private:
             }
             // The callback keeps `steps` alive, through which the checks are cancelled.
             steps->partners = partners_.start(
-                std::move(request), *std::move(report),
+                loop_.dispatcher(), std::move(request), *std::move(report),
                 [this, steps, finish = std::move(finish)](Result<StatusReport> compared) mutable {
                     log_in(steps, std::move(compared), std::move(finish));
                 });
         };
-        const auto round = std::make_shared<StatusRound>(loop_.http(), std::move(request), memory_,
-                                                         std::move(on_report));
+        const auto round = std::make_shared<StatusRound>(loop_.dispatcher(), std::move(request),
+                                                         memory_, std::move(on_report));
         steps->round = operation_of(round);
         start_waiting_timer(round, *timer);
         round->start();
@@ -254,7 +255,8 @@ private:
                                                  done = std::move(done)](Result<T> result) mutable {
             // NOLINTNEXTLINE(performance-unnecessary-copy-initialization)
             const auto kept = diagnosis;  // `done` may destroy the Client, and so this callback.
-            *kept = adviser_.complete(loop_.http(), request, std::move(result), std::move(done));
+            *kept =
+                adviser_.complete(loop_.dispatcher(), request, std::move(result), std::move(done));
         });
         return Operation([read, diagnosis]() mutable {
             read.cancel();

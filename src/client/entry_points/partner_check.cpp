@@ -37,8 +37,8 @@ bool has_leader_at(const Partnership::Site& site, const StatusReport& report,
 
 }  // namespace
 
-Operation PartnerCheck::start(discovery::Request request, StatusReport report,
-                              Callback<void(Result<StatusReport>)> done) {
+Operation PartnerCheck::start(monitoring::Dispatcher& dispatcher, discovery::Request request,
+                              StatusReport report, Callback<void(Result<StatusReport>)> done) {
     if (options_.known.empty() && !options_.named &&
         std::ranges::none_of(report.clusters, topology::is_standby_cluster)) {
         done(std::move(report));
@@ -61,8 +61,8 @@ Operation PartnerCheck::start(discovery::Request request, StatusReport report,
         compare(seeds, *found, report);
         done(std::move(report));
     };
-    const auto search = std::make_shared<PartnerSearch>(http_, std::move(request), std::move(query),
-                                                        connections_, std::move(on_found));
+    const auto search = std::make_shared<PartnerSearch>(
+        dispatcher, std::move(request), std::move(query), connections_, std::move(on_found));
     search->start();
     return operation_of(search);
 }

@@ -12,13 +12,12 @@ namespace patroni {
 /// cluster with its partners. A partner that cannot be read is unknown, and no error.
 class PartnerCheck {
 public:
-    PartnerCheck(transport::HttpClient& http, PartnerOptions options)
-        : http_(http), options_(std::move(options)) {}
+    explicit PartnerCheck(PartnerOptions options) : options_(std::move(options)) {}
 
     /// `request` is that of the report, and its deadline applies. `done` is called before this
     /// function returns if there is nothing to read.
-    Operation start(discovery::Request request, StatusReport report,
-                    Callback<void(Result<StatusReport>)> done);
+    Operation start(monitoring::Dispatcher& dispatcher, discovery::Request request,
+                    StatusReport report, Callback<void(Result<StatusReport>)> done);
     /// Drops the pending reads.
     void disconnect() { connections_.stores.clear(); }
     /// In the last report; see `works_without_dcs`.
@@ -29,7 +28,6 @@ private:
     void add_named_partner(const Seeds& seeds, const FoundClusters& found, StatusReport& report);
     void compare(const Seeds& seeds, const FoundClusters& found, StatusReport& report);
 
-    transport::HttpClient& http_;
     PartnerOptions options_;  ///< `known` grows, and `named` gets its scope.
     PartnerConnections connections_;
     bool has_searched_ = false;

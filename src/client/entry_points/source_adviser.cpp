@@ -38,8 +38,9 @@ std::optional<Error> error_of_all_members(const StatusReport& report) {
 }  // namespace
 
 template <class T>
-Operation SourceAdviser::complete(transport::HttpClient& http, const discovery::Request& request,
-                                  Result<T> result, Callback<void(Result<T>)> done) {
+Operation SourceAdviser::complete(monitoring::Dispatcher& dispatcher,
+                                  const discovery::Request& request, Result<T> result,
+                                  Callback<void(Result<T>)> done) {
     std::optional<Error> symptom;
     if (!result) {
         symptom = result.error();
@@ -59,7 +60,7 @@ Operation SourceAdviser::complete(transport::HttpClient& http, const discovery::
         return {};
     }
     return discovery::diagnose_source(
-        http, request, *std::move(symptom),
+        dispatcher, request, *std::move(symptom),
         [this, line = std::move(line), result = std::move(result),
          done = std::move(done)](discovery::Diagnosis diagnosis) mutable {
             last_symptom_ = std::move(line);
@@ -68,9 +69,9 @@ Operation SourceAdviser::complete(transport::HttpClient& http, const discovery::
         });
 }
 
-template Operation SourceAdviser::complete(transport::HttpClient&, const discovery::Request&,
+template Operation SourceAdviser::complete(monitoring::Dispatcher&, const discovery::Request&,
                                            Result<Discovery>, Callback<void(Result<Discovery>)>);
-template Operation SourceAdviser::complete(transport::HttpClient&, const discovery::Request&,
+template Operation SourceAdviser::complete(monitoring::Dispatcher&, const discovery::Request&,
                                            Result<StatusReport>,
                                            Callback<void(Result<StatusReport>)>);
 

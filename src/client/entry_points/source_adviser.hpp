@@ -1,5 +1,6 @@
 #pragma once
 
+#include "requests/dispatcher.hpp"
 #include "status/source_diagnosis.hpp"
 
 #include <patroni/status.hpp>
@@ -14,7 +15,7 @@ class SourceAdviser {
 public:
     /// Calls `done`, immediately if no diagnosis is needed. `T` is Discovery or StatusReport.
     template <class T>
-    Operation complete(transport::HttpClient& http, const discovery::Request& request,
+    Operation complete(monitoring::Dispatcher& dispatcher, const discovery::Request& request,
                        Result<T> result, Callback<void(Result<T>)> done);
 
 private:

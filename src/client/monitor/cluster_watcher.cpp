@@ -41,12 +41,11 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
       source_(store_ ? Source::store : Source::members),
       store_timer_(http.context()),
       store_warning_(http.context(), [this] { return has_found_cluster(); }),
-      source_check_(
-          std::make_shared<monitoring::SourceCheck>(http, seeds_, member_tls, roster_.known())),
       dispatcher_(std::make_shared<monitoring::Dispatcher>(http, store, member_tls)),
+      source_check_(std::make_shared<monitoring::SourceCheck>(*dispatcher_, seeds_, member_tls,
+                                                              roster_.known())),
       witness_(std::make_shared<monitoring::MemberWitness>(
-          http, std::move(member_tls), dispatcher_->contacts(),
-          std::bind_front(&ClusterWatcher::members_on, this))),
+          *dispatcher_, std::move(member_tls), std::bind_front(&ClusterWatcher::members_on, this))),
       clusters_(std::bind_front(&ClusterWatcher::make_cluster, this)) {}
 
 void ClusterWatcher::start(Log log) {
@@ -301,7 +300,8 @@ std::vector<monitoring::MemberWitness::Expected> ClusterWatcher::members_on(
             }
             if (member.api->address.host == host ||
                 (member.postgres && member.postgres->host == host)) {
-                found.push_back({*member.api, now.scope, member.patroni_name, identifier});
+                found.push_back(
+                    {*member.api, member.postgres, now.scope, member.patroni_name, identifier});
             }
         }
     });

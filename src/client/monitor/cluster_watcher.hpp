@@ -190,8 +190,8 @@ private:
     std::optional<Error> store_error_;
     std::string missing_in_store_;  ///< Why the requested cluster is missing.
 
-    std::shared_ptr<monitoring::SourceCheck> source_check_;
     std::shared_ptr<monitoring::Dispatcher> dispatcher_;
+    std::shared_ptr<monitoring::SourceCheck> source_check_;
     std::shared_ptr<monitoring::MemberWitness> witness_;  ///< nullptr after `stop`.
     monitoring::ClusterTable clusters_;
     std::optional<monitoring::MemberWatcher> members_;  ///< From `start` on.

@@ -2,7 +2,6 @@
 
 #include "base/clock.hpp"
 #include "codec/member_decoder.hpp"
-#include "rest/member_api.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -24,13 +23,11 @@ bool shows_member(const MemberStatus& status, const MemberWitness::Expected& mem
 
 }  // namespace
 
-MemberWitness::MemberWitness(const transport::HttpClient& http,
-                             std::shared_ptr<const TlsSettings> member_tls,
-                             const topology::Contacts& contacts, FindMembers find_members)
-    : member_tls_(std::move(member_tls)),
-      contacts_(contacts),
-      find_members_(std::move(find_members)),
-      http_(http.another()) {}
+MemberWitness::MemberWitness(Dispatcher& dispatcher, std::shared_ptr<const TlsSettings> member_tls,
+                             FindMembers find_members)
+    : dispatcher_(dispatcher),
+      member_tls_(std::move(member_tls)),
+      find_members_(std::move(find_members)) {}
 
 void MemberWitness::confirm(const transport::DeniedHost& host, Done done) {
     std::erase_if(checks_, [now = steady_now()](const auto& entry) {
@@ -62,7 +59,7 @@ bool MemberWitness::is_recent(const Check& check, const std::string& host,
     Time confirmed_at = check.ended_at;
     Time doubted_at{};
     for (const Expected& member : members) {
-        const topology::Contact& contact = contacts_.at(member.api);
+        const topology::Contact& contact = dispatcher_.contacts().at(member.api);
         if (member.api.address.host != host || contact.ended_at <= check.ended_at) {
             continue;
         }
@@ -85,11 +82,16 @@ void MemberWitness::send(const transport::DeniedHost& host, const std::vector<Ex
         .origin = member.api,
         .tls = member_tls_,
         .deadlines = {.total = steady_now() + topology::k_late_response}};
-    rest::get_status(*http_, access,
-                     [this, name = host.name, member](const Result<MemberStatus>& status) {
-                         const bool is_confirmed = status && shows_member(*status, member);
-                         finish(name, is_confirmed ? std::optional(member.api.ip) : std::nullopt);
-                     });
+    // The lookup of another name could be waiting for its own confirmation.
+    std::optional<HostPort> postgres;
+    if (member.postgres && member.postgres->host == host.name) {
+        postgres = HostPort{member.api.ip, member.postgres->port};
+    }
+    dispatcher_.observe_by_address(
+        postgres, access, [this, name = host.name, member](const topology::Observation& seen) {
+            const bool is_confirmed = seen.answer && shows_member(*seen.answer, member);
+            finish(name, is_confirmed ? std::optional(member.api.ip) : std::nullopt);
+        });
 }
 
 void MemberWitness::finish(const std::string& host, const std::optional<std::string>& address) {

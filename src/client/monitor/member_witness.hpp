@@ -1,9 +1,7 @@
 #pragma once
 
-#include "observe/contacts.hpp"
-#include "requests/need.hpp"
+#include "requests/dispatcher.hpp"
 #include "transport/host_witness.hpp"
-#include "transport/http_client.hpp"
 
 #include <functional>
 #include <map>
@@ -17,14 +15,14 @@ namespace patroni::monitoring {
 /// Confirms the last address of a host name while the REST API there shows a member that a Monitor
 /// expects on that host.
 ///
-/// Its request is not scheduled, because the scheduled request to that member may be waiting for
-/// the name. The responses to scheduled requests renew a confirmation, so a member that is polled
+/// The responses to the Monitor's other requests renew a confirmation, so a member that is polled
 /// gets only one further request.
 class MemberWitness final : public transport::HostWitness {
 public:
     /// Unknown fields are empty, except for `scope`.
     struct Expected {
         Origin api;
+        std::optional<HostPort> postgres;
         std::string scope;
         std::string name;
         std::string system_identifier;
@@ -32,9 +30,9 @@ public:
     /// Returns the members whose REST API or PostgreSQL has this host name.
     using FindMembers = std::function<std::vector<Expected>(const std::string& host)>;
 
-    /// `contacts` must outlive this object.
-    MemberWitness(const transport::HttpClient& http, std::shared_ptr<const TlsSettings> member_tls,
-                  const topology::Contacts& contacts, FindMembers find_members);
+    /// Stop `dispatcher` when this object ends.
+    MemberWitness(Dispatcher& dispatcher, std::shared_ptr<const TlsSettings> member_tls,
+                  FindMembers find_members);
 
     bool knows(const std::string& host) override { return !find_members_(host).empty(); }
     void confirm(const transport::DeniedHost& host, Done done) override;
@@ -55,11 +53,10 @@ private:
               std::size_t failures);
     void finish(const std::string& host, const std::optional<std::string>& address);
 
+    Dispatcher& dispatcher_;
     std::shared_ptr<const TlsSettings> member_tls_;
-    const topology::Contacts& contacts_;
     FindMembers find_members_;
     std::map<std::string, Check> checks_;  ///< By host name.
-    std::unique_ptr<transport::HttpClient> http_;
 };
 
 }  // namespace patroni::monitoring

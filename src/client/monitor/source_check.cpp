@@ -29,12 +29,12 @@ Error symptom_of(Error error) {
 
 }  // namespace
 
-SourceCheck::SourceCheck(transport::HttpClient& http, Seeds source,
+SourceCheck::SourceCheck(monitoring::Dispatcher& dispatcher, Seeds source,
                          std::shared_ptr<const TlsSettings> member_tls, const RosterState& known)
-    : http_(http),
+    : dispatcher_(dispatcher),
       request_{std::move(source), std::move(member_tls), Time::max()},
       has_known_members_(!known.members.empty()),
-      timer_(http.context()) {}
+      timer_(dispatcher.http().context()) {}
 
 void SourceCheck::start(std::weak_ptr<Host> host, Log log) {
     host_ = std::move(host);
@@ -72,7 +72,7 @@ void SourceCheck::check() {
 void SourceCheck::diagnose(const Error& symptom) {
     symptom_ = symptom.kind;
     diagnosed_at_ = steady_now();
-    discovery::diagnose_source(http_, request_, symptom,
+    discovery::diagnose_source(dispatcher_, request_, symptom,
                                [weak = weak_from_this()](discovery::Diagnosis diagnosis) {
                                    if (const auto self = weak.lock()) {
                                        self->on_diagnosis(std::move(diagnosis));
@@ -128,7 +128,7 @@ void SourceCheck::on_awaited(const std::string& scope) {
     if (warnings_.size() == k_max_warnings) {
         warnings_.clear();
     }
-    LoopTimer& timer = warnings_.try_emplace(scope, http_.context()).first->second;
+    LoopTimer& timer = warnings_.try_emplace(scope, dispatcher_.http().context()).first->second;
     timer.start(k_warning_delay, [this, scope] { warn(scope); });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "requests/dispatcher.hpp"
 #include "requests/need.hpp"
 #include "status/source_diagnosis.hpp"
 #include "transport/loop_timer.hpp"
@@ -27,7 +28,7 @@ public:
     };
 
     /// `http` must outlive this object. `known` are the members of an earlier run.
-    SourceCheck(transport::HttpClient& http, Seeds source,
+    SourceCheck(monitoring::Dispatcher& dispatcher, Seeds source,
                 std::shared_ptr<const TlsSettings> member_tls, const RosterState& known);
 
     void start(std::weak_ptr<Host> host, Log log);
@@ -48,7 +49,7 @@ private:
     bool has_diagnosis_for(const std::string& scope) const;
     void warn(const std::string& scope);
 
-    transport::HttpClient& http_;
+    monitoring::Dispatcher& dispatcher_;
     discovery::Request request_;
     bool has_known_members_;
     std::weak_ptr<Host> host_;

@@ -25,11 +25,167 @@ Reach reach_of(const Result<Data>& result) {
     return is_reached ? Reach::reached : Reach::not_reached;
 }
 
+/// A call that had to wait for its turn.
+struct LateCall {
+    Operation request;  ///< Empty while it waits.
+    bool is_cancelled = false;
+};
+
+Time halfway_to(Time deadline) {
+    const Time now = steady_now();
+    return now + (deadline - now) / 2;
+}
+
+template <class Read>
+Operation start_read(transport::HttpClient& http, const rest::MemberAccess& access,
+                     Callback<void(Result<typename Read::Data>)> done) {
+    return rest::MemberCaller(http, access)
+        .start(Read{}, access.deadlines.total,
+               [done = std::move(done)](Result<Reply<typename Read::Data>> reply) mutable {
+                   if (!reply) {
+                       return done(std::move(reply).error());
+                   }
+                   done(std::move(reply->data));
+               });
+}
+
 }  // namespace
 
 Dispatcher::Dispatcher(transport::HttpClient& http, dcs::Backend* store,
                        std::shared_ptr<const TlsSettings> member_tls)
     : http_(http), store_(store), member_tls_(std::move(member_tls)), timer_(http.context()) {}
+
+// Calls
+
+template <class Outcome, class Start>
+Operation Dispatcher::call(const Origin& server, Time latest, Start start,
+                           Callback<void(Outcome)> done) {
+    const CallId id = ++last_call_;
+    done = ending_call(server, std::move(done));
+    if (scheduler_.add_call(id, server, latest, steady_now())) {
+        return start(std::move(done));
+    }
+    const auto late = std::make_shared<LateCall>();
+    waiting_calls_[id] = [late, start = std::move(start), done = std::move(done)]() mutable {
+        late->request = start(std::move(done));
+        if (late->is_cancelled) {  // So its caller gets the usual error.
+            late->request.cancel();
+        }
+    };
+    set_timer();
+    return Operation(while_running([this, id, late] {
+        late->is_cancelled = true;
+        late->request.cancel();
+        scheduler_.hurry_call(id);
+        set_timer();
+    }));
+}
+
+template <class Outcome>
+Callback<void(Outcome)> Dispatcher::ending_call(const Origin& server,
+                                                Callback<void(Outcome)> done) {
+    return [weak = weak_from_this(), server, done = std::move(done)](Outcome outcome) mutable {
+        if (const auto self = weak.lock()) {
+            self->scheduler_.on_call_result(server);
+            self->set_timer();
+        }
+        done(std::move(outcome));
+    };
+}
+
+Operation Dispatcher::observe(const std::optional<Origin>& api,
+                              const std::optional<HostPort>& postgres, rest::MemberAccess access,
+                              PortChecks checks, Callback<void(topology::Observation)> done) {
+    if (!api) {  // Only its port is checked.
+        return observe_member(http_, api, postgres, std::move(access), checks, std::move(done));
+    }
+    const Time latest = halfway_to(access.deadlines.total);
+    auto start = [this, api, postgres, access = std::move(access), checks](auto on_end) mutable {
+        return start_observing(http_, api, postgres, std::move(access), checks, std::move(on_end));
+    };
+    return call(*api, latest, std::move(start), std::move(done));
+}
+
+void Dispatcher::observe_by_address(const std::optional<HostPort>& postgres,
+                                    rest::MemberAccess access,
+                                    Callback<void(topology::Observation)> done) {
+    if (!by_address_) {
+        by_address_ = http_.another();
+    }
+    const Origin api = access.origin;
+    auto start = [this, api, postgres, access = std::move(access)](auto on_end) mutable {
+        return start_observing(
+            *by_address_, api, postgres, std::move(access),
+            {.for_hang = true, .after_failure = false, .hang_time = k_hang_check_timeout},
+            std::move(on_end));
+    };
+    call(api, steady_now(), std::move(start), std::move(done));
+}
+
+Operation Dispatcher::start_observing(transport::HttpClient& http, const std::optional<Origin>& api,
+                                      const std::optional<HostPort>& postgres,
+                                      rest::MemberAccess access, PortChecks checks,
+                                      Callback<void(topology::Observation)> done) {
+    checks.for_hang = checks.for_hang && !unchecked_.contains(api);
+    return observe_member(
+        http, api, postgres, std::move(access), checks,
+        [weak = weak_from_this(), api, done = std::move(done)](topology::Observation seen) mutable {
+            if (const auto self = weak.lock()) {
+                self->unchecked_.note(api, seen.answer);
+            }
+            done(std::move(seen));
+        });
+}
+
+Operation Dispatcher::get_status(rest::MemberAccess access,
+                                 Callback<void(Result<MemberStatus>)> done) {
+    access.is_polling = true;
+    auto start = [this, access](auto on_end) {
+        return rest::get_status(http_, access, std::move(on_end));
+    };
+    return call(access.origin, halfway_to(access.deadlines.total), std::move(start),
+                std::move(done));
+}
+
+Operation Dispatcher::get_cluster(rest::MemberAccess access,
+                                  Callback<void(Result<rest::ClusterResponse>)> done) {
+    access.is_polling = true;
+    auto start = [this, access](auto on_end) {
+        return rest::get_cluster(http_, access, std::move(on_end));
+    };
+    return call(access.origin, halfway_to(access.deadlines.total), std::move(start),
+                std::move(done));
+}
+
+template <class Read>
+Operation Dispatcher::read(rest::MemberAccess access,
+                           Callback<void(Result<typename Read::Data>)> done) {
+    access.is_polling = true;
+    auto start = [this, access](auto on_end) {
+        return start_read<Read>(http_, access, std::move(on_end));
+    };
+    return call(access.origin, halfway_to(access.deadlines.total), std::move(start),
+                std::move(done));
+}
+
+Operation Dispatcher::get_config(rest::MemberAccess access, Callback<void(Result<Value>)> done) {
+    return read<GetConfig>(std::move(access), std::move(done));
+}
+
+Operation Dispatcher::get_history(rest::MemberAccess access, Callback<void(Result<History>)> done) {
+    return read<GetHistory>(std::move(access), std::move(done));
+}
+
+/// PostgreSQL serves many connections at the same time, so this call does not wait.
+Operation Dispatcher::check_port(const HostPort& postgres, PortDepth depth, Duration timeout,
+                                 Callback<void(PostgresPort)> done) {
+    auto start = [this, postgres, depth, timeout](auto on_end) {
+        return check_postgres_port(http_, postgres, depth, timeout, std::move(on_end));
+    };
+    return call({.address = postgres}, steady_now(), std::move(start), std::move(done));
+}
+
+// Needs
 
 OwnerId Dispatcher::add_owner(Receiver receiver) {
     receivers_[++last_owner_] = std::move(receiver);
@@ -57,6 +213,8 @@ void Dispatcher::stop() {
     timer_.stop();
     connections_.clear();
     spent_.clear();
+    waiting_calls_.clear();
+    by_address_.reset();
 }
 
 void Dispatcher::set_timer() {
@@ -71,6 +229,11 @@ void Dispatcher::set_timer() {
                 deliver(request.owner, request, Sent{});
             }
         }
+        for (const CallId id : scheduler_.take_due_calls(steady_now())) {
+            if (auto waiting = waiting_calls_.extract(id)) {
+                waiting.mapped()();
+            }
+        }
         set_timer();
     };
     timer_.start(std::max(*wake_up, steady_now()), while_running(send_due));
@@ -80,18 +243,17 @@ void Dispatcher::send(const Request& request) {
     const auto on_overview = [this, request](Result<rest::ClusterResponse> response) {
         finish(request, rest::overview_of(std::move(response)));
     };
-    const auto on_config = [this, request](Result<Reply<Value>> reply) {
-        finish(request, reply ? Result<Value>(std::move(reply->data)) : std::move(reply).error());
+    const auto on_config = [this, request](Result<Value> config) {
+        finish(request, std::move(config));
     };
     switch (request.need.query) {
         case Query::status:
-            return get_status(request);
+            return send_status(request);
         case Query::overview:
             rest::get_cluster(http_, access_for(request), while_running(on_overview));
             return;
         case Query::config:
-            rest::MemberCaller(http_, access_for(request))
-                .start(GetConfig{}, request.deadline(), while_running(on_config));
+            start_read<GetConfig>(http_, access_for(request), while_running(on_config));
             return;
         case Query::connect:
             return connect(request);
@@ -116,23 +278,22 @@ rest::MemberAccess Dispatcher::access_for(const Request& request) const {
             .is_polling = true};
 }
 
-void Dispatcher::get_status(const Request& request) {
+void Dispatcher::send_status(const Request& request) {
     const Origin& api = request.need.server;
     contacts_.on_sent(api, request.sent_at);
     rest::MemberAccess access = access_for(request);
     const Spent spent = access.spent = std::make_shared<transport::SpentConnection>();
-    observe_member(http_, api, request.need.postgres, std::move(access),
-                   {.for_hang = !unchecked_.contains(api),
-                    .after_failure = request.need.checks_port,
-                    .hang_time = k_hang_check_timeout},
-                   while_running([this, request, spent](topology::Observation seen) {
-                       on_status(request, spent, std::move(seen));
-                   }));
+    start_observing(http_, api, request.need.postgres, std::move(access),
+                    {.for_hang = true,
+                     .after_failure = request.need.checks_port,
+                     .hang_time = k_hang_check_timeout},
+                    while_running([this, request, spent](topology::Observation seen) {
+                        on_status(request, spent, std::move(seen));
+                    }));
 }
 
 void Dispatcher::on_status(const Request& request, const Spent& spent, topology::Observation seen) {
     const Origin& api = request.need.server;
-    unchecked_.note(api, seen.answer);
     if (seen.answer) {
         if (const auto previous = spent_.extract(api); previous && !request.is_background) {
             spent->add_previous(*previous.mapped());

@@ -41,7 +41,8 @@ private:
     std::set<Origin> apis_;
 };
 
-/// Queries a member (`GET /patroni`). Without `api` the result is an error (config).
+/// For the Dispatcher. Queries a member (`GET /patroni`). Without `api` the result is an error
+/// (config).
 Operation observe_member(transport::HttpClient& http, const std::optional<Origin>& api,
                          const std::optional<HostPort>& postgres, rest::MemberAccess access,
                          PortChecks checks, Callback<void(topology::Observation)> done);

@@ -96,7 +96,62 @@ std::set<OwnerId> Scheduler::on_result(const Request& request, Reach reach, Time
 }
 
 std::optional<Time> Scheduler::next_wake_up() const {
-    return earlier(next_foreground(), next_background());
+    return earlier(earlier(next_foreground(), next_background()), next_call());
+}
+
+bool Scheduler::add_call(CallId id, const Origin& server, Time latest, Time now) {
+    if (now < latest && !has_room_for_call(server)) {
+        waiting_calls_.push_back({id, server, latest});
+        return false;
+    }
+    open_calls_.insert(server);
+    return true;
+}
+
+void Scheduler::hurry_call(CallId id) {
+    const auto call = std::ranges::find(waiting_calls_, id, &WaitingCall::id);
+    if (call != waiting_calls_.end()) {
+        call->latest = Time();
+    }
+}
+
+std::vector<CallId> Scheduler::take_due_calls(Time now) {
+    std::vector<CallId> due;
+    for (auto call = waiting_calls_.begin(); call != waiting_calls_.end();) {
+        if (now < call->latest && !has_room_for_call(call->server)) {
+            ++call;
+            continue;
+        }
+        due.push_back(call->id);
+        open_calls_.insert(call->server);
+        call = waiting_calls_.erase(call);
+    }
+    return due;
+}
+
+void Scheduler::on_call_result(const Origin& server) {
+    open_calls_.erase(open_calls_.find(server));
+}
+
+/// Beside a Monitor's needs, a status of many members must not take all connections.
+bool Scheduler::has_room_for_call(const Origin& server) const {
+    if (!owners_.empty() && open_calls_.size() >= k_max_open_in_background) {
+        return false;
+    }
+    const auto needed = servers_.find(server);
+    const bool has_open_need = needed != servers_.end() && needed->second.is_busy;
+    return !has_open_need && !open_calls_.contains(server);
+}
+
+std::optional<Time> Scheduler::next_call() const {
+    std::optional<Time> next;
+    for (const WaitingCall& call : waiting_calls_) {
+        if (has_room_for_call(call.server)) {
+            return Time();
+        }
+        next = earlier(next, std::optional(call.latest));
+    }
+    return next;
 }
 
 /// nullopt: the need is met, or its server is busy.

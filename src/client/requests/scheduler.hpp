@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <list>
 #include <map>
 #include <optional>
 #include <set>
@@ -33,12 +34,19 @@ struct Request {
     Time deadline() const { return sent_at + need.timeout; }
 };
 
-/// Decides when each request of a Monitor is sent, apart from its watch of the DCS.
+/// A *call* is a single request whose caller waits for it until a deadline, as in a status.
+using CallId = std::uint64_t;
+
+/// Decides when each request to a member is sent: the needs of a Monitor, and the calls.
 ///
 /// A server has at most one open request. Clients do not know their number, so each one pauses in
 /// proportion to the time that a server took. That keeps the server's queue short.
 ///
-/// No I/O and no clock: send what `take_due` returns, and call it again at `next_wake_up`.
+/// A call waits for the open request of its server. A need never waits for a call, whose deadline
+/// can be far away: the rules could not notice that a leader is late.
+///
+/// No I/O and no clock: send what `take_due` and `take_due_calls` return, and call them again at
+/// `next_wake_up`.
 class Scheduler {
 public:
     /// Whether the request has cost its server any work.
@@ -56,7 +64,20 @@ public:
     std::set<OwnerId> on_result(const Request& request, Reach reach, Time now);
     std::optional<Time> next_wake_up() const;
 
+    /// Returns true if the call is to be sent now. Otherwise `take_due_calls` returns it when its
+    /// turn has come, or at `latest`.
+    bool add_call(CallId id, const Origin& server, Time latest, Time now);
+    /// Ends the wait of a call.
+    void hurry_call(CallId id);
+    std::vector<CallId> take_due_calls(Time now);
+    void on_call_result(const Origin& server);
+
 private:
+    struct WaitingCall {
+        CallId id = 0;
+        Origin server;
+        Time latest{};
+    };
     struct Exchange {
         Time sent_at{};
         Time ended_at{};
@@ -87,6 +108,8 @@ private:
     std::optional<Time> next_background() const;
     Request start_next(OwnerId id, Time now);
     void forget_idle_servers(Time now);
+    bool has_room_for_call(const Origin& server) const;
+    std::optional<Time> next_call() const;
 
     std::map<Origin, Server> servers_;
     std::map<OwnerId, Owner> owners_;
@@ -95,6 +118,8 @@ private:
     std::size_t open_requests_ = 0;
     Time background_from_{};
     Time cleaned_at_{};
+    std::list<WaitingCall> waiting_calls_;  ///< The oldest one first.
+    std::multiset<Origin> open_calls_;      ///< Their servers.
 };
 
 }  // namespace patroni::monitoring

@@ -13,6 +13,7 @@
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 #include "status/progress_check.hpp"
+#include "status/seed_members.hpp"
 #include "transport/connect_limit.hpp"
 
 #include <algorithm>
@@ -76,8 +77,9 @@ transport::SteadyTime part_of(transport::SteadyTime deadline, int percent) {
     return now + (deadline - now) * percent / 100;
 }
 
-MemberPoll::MemberPoll(transport::HttpClient& http, discovery::Request request, PollMemory& memory)
-    : http_(http),
+MemberPoll::MemberPoll(monitoring::Dispatcher& dispatcher, discovery::Request request,
+                       PollMemory& memory)
+    : dispatcher_(dispatcher),
       request_(std::move(request)),
       memory_(memory),
       budget_(std::make_shared<transport::Budget>(
@@ -88,16 +90,16 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     done_ = std::move(done);
     started_at_ = steady_now();
     if (request_.listed) {
-        operations_.push_back(
-            http_.wait(std::chrono::milliseconds(0),
-                       [this, owner = owner_.lock()] { on_discovery(*request_.listed); }));
+        operations_.push_back(dispatcher_.http().wait(
+            std::chrono::milliseconds(0),
+            [this, owner = owner_.lock()] { on_discovery(*request_.listed); }));
         return;
     }
     auto source = request_;
     source.deadline = part_of(request_.deadline, k_source_percent);
     source.member_budget = budget_;
-    operations_.push_back(
-        discovery::discover(http_, source, [this, owner = owner_.lock()](Result<Discovery> result) {
+    operations_.push_back(discovery::find_members(
+        dispatcher_, source, [this, owner = owner_.lock()](Result<Discovery> result) {
             on_discovery(std::move(result));
         }));
 }
@@ -265,24 +267,24 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
         const RosterEntry& member = discovery_.members[index];
         if (const auto seen = member.api ? earlier_.find(*member.api) : earlier_.end();
             seen != earlier_.end()) {
-            operations_.push_back(http_.wait(
+            operations_.push_back(dispatcher_.http().wait(
                 std::chrono::milliseconds(0), [this, owner = owner_.lock(), index, seen] {
                     on_observation(index, topology::Observation(seen->second));
                 }));
             continue;
         }
         operations_.push_back(
-            observe_member(http_, member.api, postgres_of(member), access(index, deadline),
-                           {.for_hang = needs_hang_check(member),
-                            .after_failure = member.postgres.has_value(),
-                            .depth = port_depth_for(member),
-                            .of_primary = memory_.checks_health},
-                           [this, owner = owner_.lock(), index](topology::Observation&& seen) {
-                               on_observation(index, std::move(seen));
-                           }));
+            dispatcher_.observe(member.api, postgres_of(member), access(index, deadline),
+                                {.for_hang = needs_hang_check(member),
+                                 .after_failure = member.postgres.has_value(),
+                                 .depth = port_depth_for(member),
+                                 .of_primary = memory_.checks_health},
+                                [this, owner = owner_.lock(), index](topology::Observation&& seen) {
+                                    on_observation(index, std::move(seen));
+                                }));
     }
     if (next < count) {
-        operations_.push_back(http_.wait(
+        operations_.push_back(dispatcher_.http().wait(
             std::chrono::milliseconds(0),
             [this, owner = owner_.lock(), next, deadline] { query_batch(next, deadline); }));
     }
@@ -310,11 +312,10 @@ std::optional<HostPort> MemberPoll::postgres_of(const RosterEntry& member) const
 bool MemberPoll::needs_hang_check(const RosterEntry& member) const {
     const bool may_be_hung = (member.api && were_silent_.contains(*published_api(member.api))) ||
                              member.seen_at || discovery_.is_remembered;
-    return (request_.is_repeated || may_be_hung) && !memory_.unchecked.contains(member.api);
+    return request_.is_repeated || may_be_hung;
 }
 
 void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen) {
-    memory_.unchecked.note(discovery_.members[index].api, seen.answer);
     auto& silent_since = discovery_.members[index].memory.silent_since;
     silent_since = seen.answer ? std::nullopt : std::optional(silent_since.value_or(seen.at));
     observations_[index] = std::move(seen);
@@ -381,8 +382,8 @@ void MemberPoll::check_gone_standbys() {
     }
     pending_ = standbys.size();
     for (GoneMember* standby : standbys) {
-        operations_.push_back(check_postgres_port(
-            http_, *standby->postgres, PortDepth::listener, port_timeout_until(request_.deadline),
+        operations_.push_back(dispatcher_.check_port(
+            *standby->postgres, PortDepth::listener, port_timeout_until(request_.deadline),
             [this, owner = owner_.lock(), standby](const PostgresPort& port) {
                 standby->postgres_listens = port.listens;
                 if (--pending_ == 0) {
@@ -403,7 +404,7 @@ void MemberPoll::check_replicas() {
         return end(std::nullopt);
     }
     auto shared = access(questions.front().asked, part_of(request_.deadline, k_members_percent));
-    operations_.push_back(check_progress(http_, std::move(shared), discovery_.members,
+    operations_.push_back(check_progress(dispatcher_, std::move(shared), discovery_.members,
                                          observations_, memory_.replicas, std::move(questions),
                                          [this, owner = owner_.lock()] { end(std::nullopt); }));
 }

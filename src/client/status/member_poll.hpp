@@ -4,10 +4,9 @@
 #include "discovery/discover.hpp"
 #include "listing/unlisted_seeds.hpp"
 #include "observe/grouping.hpp"
-#include "requests/observe_member.hpp"
+#include "requests/dispatcher.hpp"
 #include "rest/member_access.hpp"
 #include "status/replica_samples.hpp"
-#include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
 
@@ -27,7 +26,6 @@ transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);
 
 /// What the polls of one client share.
 struct PollMemory {
-    UncheckedMembers unchecked = {};
     UnlistedSeeds seeds = {};
     SamplesByAddress replicas = {};
     bool checks_health = false;  ///< Also checks the progress of replicas, and for a hung primary.
@@ -38,7 +36,7 @@ struct PollMemory {
 class MemberPoll {
 public:
     /// `memory` must outlive this object.
-    MemberPoll(transport::HttpClient& http, discovery::Request request, PollMemory& memory);
+    MemberPoll(monitoring::Dispatcher& dispatcher, discovery::Request request, PollMemory& memory);
 
     /// `owner` is the object that holds this one; pending requests keep it alive. `done` is called
     /// once: with the error of the source, or without one after all members responded or failed.
@@ -86,7 +84,7 @@ private:
     void check_replicas();
     void end(std::optional<Error> error);
 
-    transport::HttpClient& http_;
+    monitoring::Dispatcher& dispatcher_;
     discovery::Request request_;
     PollMemory& memory_;
     std::shared_ptr<transport::Budget> budget_;

@@ -3,7 +3,6 @@
 #include "base/clock.hpp"
 #include "observe/cluster_request.hpp"
 #include "rest/member_api.hpp"
-#include "rest/member_caller.hpp"
 #include "status/member_poll.hpp"
 
 #include <algorithm>
@@ -18,18 +17,17 @@ constexpr int k_detail_percent = 50;
 
 }  // namespace
 
-OverviewQuery::OverviewQuery(transport::HttpClient& http, std::vector<Candidate> candidates,
+OverviewQuery::OverviewQuery(monitoring::Dispatcher& dispatcher, std::vector<Candidate> candidates,
                              Done done)
-    : http_(http), candidates_(std::move(candidates)), done_(std::move(done)) {}
+    : dispatcher_(dispatcher), candidates_(std::move(candidates)), done_(std::move(done)) {}
 
 void OverviewQuery::start() {
-    rest::MemberAccess access = candidates_[index_].access;
-    access.deadlines.total = deadline_for(k_overview_percent);
     sent_at_ = steady_now();
-    step_ = rest::get_cluster(http_, access,
-                              [self = shared_from_this()](Result<rest::ClusterResponse> response) {
-                                  self->on_overview(rest::overview_of(std::move(response)));
-                              });
+    step_ = dispatcher_.get_cluster(
+        access_for(k_overview_percent),
+        [self = shared_from_this()](Result<rest::ClusterResponse> response) {
+            self->on_overview(rest::overview_of(std::move(response)));
+        });
 }
 
 void OverviewQuery::cancel() {
@@ -56,14 +54,15 @@ void OverviewQuery::start_details(ClusterOverview overview) {
     if (is_cancelled_) {
         return done_(std::move(read_));
     }
-    send<GetConfig>([this](Result<Value> config) {
-        if (config) {
-            read_.overview.config = *std::move(config);
-        } else {
-            read_.config_error = std::move(config).error();
-        }
-        read_history();
-    });
+    step_ = dispatcher_.get_config(access_for(k_detail_percent),
+                                   [this, self = shared_from_this()](Result<Value> config) {
+                                       if (config) {
+                                           read_.overview.config = *std::move(config);
+                                       } else {
+                                           read_.config_error = std::move(config).error();
+                                       }
+                                       read_history();
+                                   });
 }
 
 /// If only the Patroni of a primary fails, `GET /cluster` no longer lists the member after its key
@@ -74,12 +73,13 @@ void OverviewQuery::read_history() {
     if (is_cancelled_ || is_hung || leader == nullptr || leader->timeline.value_or(1) <= 1) {
         return done_(std::move(read_));
     }
-    send<GetHistory>([this](Result<History> history) {
-        if (history) {
-            read_.history = std::move(history->entries);
-        }
-        done_(std::move(read_));
-    });
+    step_ = dispatcher_.get_history(access_for(k_detail_percent),
+                                    [this, self = shared_from_this()](Result<History> history) {
+                                        if (history) {
+                                            read_.history = std::move(history->entries);
+                                        }
+                                        done_(std::move(read_));
+                                    });
 }
 
 /// A slow member gets more than `percent` of the time: twice as long as its `GET /patroni` took.
@@ -91,17 +91,10 @@ transport::SteadyTime OverviewQuery::deadline_for(int percent) const {
                     std::min(expected, part_of(deadline, k_overview_percent)));
 }
 
-template <class Request>
-void OverviewQuery::send(Callback<void(Result<typename Request::Data>)> done) {
-    rest::MemberCaller caller(http_, candidates_[index_].access);
-    step_ = caller.start(Request{}, deadline_for(k_detail_percent),
-                         [self = shared_from_this(), done = std::move(done)](
-                             Result<Reply<typename Request::Data>> reply) mutable {
-                             if (!reply) {
-                                 return done(std::move(reply).error());
-                             }
-                             done(std::move(reply->data));
-                         });
+rest::MemberAccess OverviewQuery::access_for(int percent) const {
+    rest::MemberAccess access = candidates_[index_].access;
+    access.deadlines.total = deadline_for(percent);
+    return access;
 }
 
 }  // namespace patroni

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "listing/overview_schedule.hpp"
+#include "requests/dispatcher.hpp"
 #include "rest/member_access.hpp"
-#include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
 #include <patroni/cluster.hpp>
@@ -28,7 +28,7 @@ public:
     };
     using Done = Callback<void(Result<OverviewRead>)>;
 
-    OverviewQuery(transport::HttpClient& http, std::vector<Candidate> candidates, Done done);
+    OverviewQuery(monitoring::Dispatcher& dispatcher, std::vector<Candidate> candidates, Done done);
 
     /// The next candidate is tried only if `topology::may_try_next_member` allows that.
     void start();
@@ -40,10 +40,9 @@ private:
     void on_overview(Result<ClusterOverview> overview);
     void read_history();
     transport::SteadyTime deadline_for(int percent) const;
-    template <class Request>
-    void send(Callback<void(Result<typename Request::Data>)> done);
+    rest::MemberAccess access_for(int percent) const;
 
-    transport::HttpClient& http_;
+    monitoring::Dispatcher& dispatcher_;
     std::vector<Candidate> candidates_;
     Done done_;
     std::size_t index_ = 0;

@@ -33,10 +33,10 @@ std::vector<topology::SeenCluster> FoundClusters::seen() const {
     return all;
 }
 
-PartnerSearch::PartnerSearch(transport::HttpClient& http, discovery::Request own,
+PartnerSearch::PartnerSearch(monitoring::Dispatcher& dispatcher, discovery::Request own,
                              PartnerQuery query, PartnerConnections& connections,
                              Callback<void(Result<FoundClusters>)> done)
-    : http_(http),
+    : dispatcher_(dispatcher),
       own_(std::move(own)),
       own_source_(codec::source_of_site(own_.seeds)),
       query_(std::move(query)),
@@ -86,7 +86,7 @@ std::optional<discovery::Request> PartnerSearch::request_for(const Seeds& seeds)
     } else if (is_store(seeds.kind)) {
         std::shared_ptr<dcs::Backend>& store = connections_.stores[source];
         if (!store) {
-            auto made = dcs::make_backend(http_, seeds);
+            auto made = dcs::make_backend(dispatcher_.http(), seeds);
             if (!made) {
                 found_.error = std::move(made).error();
                 return std::nullopt;
@@ -119,7 +119,8 @@ void PartnerSearch::search(const Seeds& seeds, Reason reason) {
     };
     ++pending_;
     operations_.push_back(discovery::discover(
-        http_, *request, [self = shared_from_this(), seeds, read_related](Result<Discovery> all) {
+        dispatcher_.http(), *request,
+        [self = shared_from_this(), seeds, read_related](Result<Discovery> all) {
             if (all) {
                 read_related(seeds, *all);
             } else {
@@ -141,7 +142,7 @@ void PartnerSearch::read(const Seeds& seeds, Reason reason) {
     }
     ++pending_;
     const auto round = std::make_shared<StatusRound>(
-        http_, *std::move(request), memory,
+        dispatcher_, *std::move(request), memory,
         [self = shared_from_this(), seeds, reason](Result<StatusReport> report) {
             if (!report) {
                 self->found_.error = std::move(report).error();

@@ -2,6 +2,7 @@
 
 #include "dcs/backend.hpp"
 #include "report/partners.hpp"
+#include "requests/dispatcher.hpp"
 #include "status/status_round.hpp"
 
 #include <map>
@@ -52,7 +53,7 @@ struct PartnerConnections {
 class PartnerSearch : public std::enable_shared_from_this<PartnerSearch> {
 public:
     /// `own` has the source of the cluster itself, and the deadline.
-    PartnerSearch(transport::HttpClient& http, discovery::Request own, PartnerQuery query,
+    PartnerSearch(monitoring::Dispatcher& dispatcher, discovery::Request own, PartnerQuery query,
                   PartnerConnections& connections, Callback<void(Result<FoundClusters>)> done);
 
     /// Calls `done` before it returns if there is nothing to read. The only Error is `cancelled`.
@@ -69,7 +70,7 @@ private:
     void read_stored_addresses();
     void end_step();
 
-    transport::HttpClient& http_;
+    monitoring::Dispatcher& dispatcher_;
     discovery::Request own_;
     std::string own_source_;
     PartnerQuery query_;

@@ -19,16 +19,15 @@ using topology::Observation;
 
 class ProgressCheck : public std::enable_shared_from_this<ProgressCheck> {
 public:
-    ProgressCheck(transport::HttpClient& http, rest::MemberAccess access,
+    ProgressCheck(monitoring::Dispatcher& dispatcher, rest::MemberAccess access,
                   const std::vector<RosterEntry>& members, std::vector<Observation>& observations,
                   SamplesByAddress& samples, Callback<void()> done)
-        : http_(http),
+        : dispatcher_(dispatcher),
           access_(std::move(access)),
           members_(members),
           observations_(observations),
           samples_(samples),
           done_(std::move(done)) {
-        access_.is_polling = true;
         transport::extend_handshake_limit(access_.deadlines);
     }
 
@@ -49,8 +48,8 @@ private:
         pending_ = undecided_.size();
         for (const ProgressQuestion question : std::exchange(undecided_, {})) {
             access_.origin = *members_[question.asked].api;
-            operations_.push_back(rest::get_status(
-                http_, access_,
+            operations_.push_back(dispatcher_.get_status(
+                access_,
                 [self = shared_from_this(), question](const Result<MemberStatus>& response) {
                     self->on_response(question, response);
                 }));
@@ -89,7 +88,7 @@ private:
             return done_();
         }
         pauses_left_ = delay < k_stall_time ? 0 : pauses_left_ - 1;
-        operations_.push_back(http_.wait(delay, [self = shared_from_this()] {
+        operations_.push_back(dispatcher_.http().wait(delay, [self = shared_from_this()] {
             if (self->is_cancelled_) {
                 return self->done_();
             }
@@ -97,7 +96,7 @@ private:
         }));
     }
 
-    transport::HttpClient& http_;
+    monitoring::Dispatcher& dispatcher_;
     rest::MemberAccess access_;
     const std::vector<RosterEntry>& members_;
     std::vector<Observation>& observations_;
@@ -112,11 +111,11 @@ private:
 
 }  // namespace
 
-Operation check_progress(transport::HttpClient& http, rest::MemberAccess access,
+Operation check_progress(monitoring::Dispatcher& dispatcher, rest::MemberAccess access,
                          const std::vector<RosterEntry>& members,
                          std::vector<Observation>& observations, SamplesByAddress& samples,
                          std::vector<ProgressQuestion> questions, Callback<void()> done) {
-    const auto check = std::make_shared<ProgressCheck>(http, std::move(access), members,
+    const auto check = std::make_shared<ProgressCheck>(dispatcher, std::move(access), members,
                                                        observations, samples, std::move(done));
     check->start(std::move(questions));
     return operation_of(check);

@@ -2,9 +2,9 @@
 
 #include "codec/roster_types.hpp"
 #include "observe/grouping.hpp"
+#include "requests/dispatcher.hpp"
 #include "rest/member_access.hpp"
 #include "status/replica_samples.hpp"
-#include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
 #include <patroni/operation.hpp>
@@ -17,7 +17,7 @@ namespace patroni {
 /// gets it again after one second, and after two. Notes the results in `observations`, and calls
 /// `done`. The deadline of `access` can leave a result unknown. The references must live until
 /// then.
-Operation check_progress(transport::HttpClient& http, rest::MemberAccess access,
+Operation check_progress(monitoring::Dispatcher& dispatcher, rest::MemberAccess access,
                          const std::vector<RosterEntry>& members,
                          std::vector<topology::Observation>& observations,
                          SamplesByAddress& samples, std::vector<ProgressQuestion> questions,

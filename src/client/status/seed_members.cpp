@@ -1,3 +1,5 @@
+#include "status/seed_members.hpp"
+
 #include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
@@ -47,18 +49,19 @@ Discovery from_status(const Origin& seed, const MemberStatus& status) {
 /// results decide which of them get `GET /cluster`.
 class SeedQueries : public std::enable_shared_from_this<SeedQueries> {
 public:
-    SeedQueries(transport::HttpClient& http, Request request,
+    SeedQueries(monitoring::Dispatcher& dispatcher, Request request,
                 Callback<void(Result<Discovery>)> done)
-        : http_(http), request_(std::move(request)), done_(std::move(done)) {}
+        : dispatcher_(dispatcher), request_(std::move(request)), done_(std::move(done)) {}
 
     void get_next_status() {
         // A dead seed must not use up the time of the others.
         const std::size_t seed = results_.size();
         const auto share = share_of_time(seeds().size() - seed);
-        call_ = rest::get_status(http_, access(seed, steady_now() + share * 2 / 3),
-                                 [self = shared_from_this()](const Result<MemberStatus>& status) {
-                                     self->on_status(status);
-                                 });
+        call_ =
+            dispatcher_.get_status(access(seed, steady_now() + share * 2 / 3),
+                                   [self = shared_from_this()](const Result<MemberStatus>& status) {
+                                       self->on_status(status);
+                                   });
     }
 
     void cancel() { call_.cancel(); }
@@ -76,8 +79,7 @@ private:
                 .tls = request_.member_tls,
                 .deadlines = {.total = deadline},
                 .budget = request_.member_budget,
-                .by_our_clock = true,
-                .is_polling = true};
+                .by_our_clock = true};
     }
 
     std::optional<WallTime> silent_since(const Origin& seed) const {
@@ -147,8 +149,8 @@ private:
         if (const auto seed = next_recipient(recipients)) {
             asked_.insert(*seed);
             asked_at_ = steady_now();
-            call_ = rest::get_cluster(
-                http_, access(*seed, request_.deadline),
+            call_ = dispatcher_.get_cluster(
+                access(*seed, request_.deadline),
                 [self = shared_from_this(), seed = *seed](Result<rest::ClusterResponse> response) {
                     self->on_cluster(seed, std::move(response));
                 });
@@ -212,7 +214,7 @@ private:
         done_(std::move(discovery));
     }
 
-    transport::HttpClient& http_;
+    monitoring::Dispatcher& dispatcher_;
     Request request_;
     Callback<void(Result<Discovery>)> done_;
     WallTime started_at_ = wall_now();
@@ -230,9 +232,15 @@ private:
 
 }  // namespace
 
-Operation read_seed_members(transport::HttpClient& http, const Request& request,
-                            Callback<void(Result<Discovery>)> done) {
-    auto queries = std::make_shared<SeedQueries>(http, request, std::move(done));
+Operation find_members(monitoring::Dispatcher& dispatcher, const Request& request,
+                       Callback<void(Result<Discovery>)> done) {
+    if (request.seeds.kind != Seeds::Kind::api || request.published) {
+        return discover(dispatcher.http(), request, std::move(done));
+    }
+    auto finish = [done = std::move(done)](Result<Discovery> found) mutable {
+        done(finish_discovery(std::move(found), Seeds::Kind::api));
+    };
+    auto queries = std::make_shared<SeedQueries>(dispatcher, request, std::move(finish));
     queries->get_next_status();
     return operation_of(queries);
 }

@@ -19,9 +19,9 @@ constexpr std::size_t k_max_containers = 5;
 /// Examines one server after the other, until one of them may still begin to work.
 class Examination : public std::enable_shared_from_this<Examination> {
 public:
-    Examination(transport::HttpClient& http, const Request& request, Error symptom,
+    Examination(monitoring::Dispatcher& dispatcher, const Request& request, Error symptom,
                 Callback<void(Diagnosis)> done)
-        : http_(http),
+        : dispatcher_(dispatcher),
           source_(request.seeds),
           member_tls_(request.member_tls),
           deadline_(std::min(request.deadline, steady_now() + k_time_limit)),
@@ -30,7 +30,9 @@ public:
           peer_(peer_of(source_)),
           servers_(source_.endpoints.begin(), source_.endpoints.end()) {}
 
-    void start() { step_ = http_.wait(std::chrono::milliseconds(0), then(&Examination::begin)); }
+    void start() {
+        step_ = dispatcher_.http().wait(std::chrono::milliseconds(0), then(&Examination::begin));
+    }
 
     void cancel() {
         is_cancelled_ = true;
@@ -76,15 +78,15 @@ private:
         if (peer_ == Peer::store) {
             return read(source_, then(&Examination::on_listing));
         }
-        step_ = rest::get_status(
-            http_,
+        step_ = dispatcher_.get_status(
             {.origin = servers_.front(), .tls = member_tls_, .deadlines = {.total = deadline_}},
             then(&Examination::on_status));
     }
 
     void read(Seeds source, Callback<void(Result<Discovery>)> next) {
         source.endpoints = {servers_.front()};
-        step_ = discover(http_, {std::move(source), member_tls_, deadline_}, std::move(next));
+        step_ = discover(dispatcher_.http(), {std::move(source), member_tls_, deadline_},
+                         std::move(next));
     }
 
     void on_listing(Result<Discovery> listed) {
@@ -128,8 +130,8 @@ private:
         }
         auto tls =
             peer_ == Peer::store ? std::make_shared<const TlsSettings>(source_.tls) : member_tls_;
-        step_ = identify_port(http_, servers_.front(), error_, std::move(tls), deadline_,
-                              then(&Examination::on_identity));
+        step_ = identify_port(dispatcher_.http(), servers_.front(), error_, std::move(tls),
+                              deadline_, then(&Examination::on_identity));
     }
 
     void on_identity(PortIdentity identity) {
@@ -172,7 +174,7 @@ private:
         done_(std::move(diagnosis));
     }
 
-    transport::HttpClient& http_;
+    monitoring::Dispatcher& dispatcher_;
     Seeds source_;
     std::shared_ptr<const TlsSettings> member_tls_;
     transport::SteadyTime deadline_;
@@ -190,10 +192,10 @@ private:
 
 }  // namespace
 
-Operation diagnose_source(transport::HttpClient& http, const Request& request, Error symptom,
+Operation diagnose_source(monitoring::Dispatcher& dispatcher, const Request& request, Error symptom,
                           Callback<void(Diagnosis)> done) {
     const auto examination =
-        std::make_shared<Examination>(http, request, std::move(symptom), std::move(done));
+        std::make_shared<Examination>(dispatcher, request, std::move(symptom), std::move(done));
     examination->start();
     return operation_of(examination);
 }

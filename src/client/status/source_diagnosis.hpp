@@ -2,6 +2,7 @@
 
 #include "discovery/discover.hpp"
 #include "discovery/source_advice.hpp"
+#include "requests/dispatcher.hpp"
 
 namespace patroni::discovery {
 
@@ -16,7 +17,7 @@ struct Diagnosis {
 ///
 /// The cure is a change only if each endpoint shows a mistake. `done` is called within about a
 /// second, and never from within this function. After a cancel, there is no advice.
-Operation diagnose_source(transport::HttpClient& http, const Request& request, Error symptom,
+Operation diagnose_source(monitoring::Dispatcher& dispatcher, const Request& request, Error symptom,
                           Callback<void(Diagnosis)> done);
 
 }  // namespace patroni::discovery

@@ -61,10 +61,10 @@ std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
     return std::max<std::size_t>(requests_to({&cluster, 1}, requests) + other_requests, 1);
 }
 
-StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request,
+StatusRound::StatusRound(monitoring::Dispatcher& dispatcher, discovery::Request request,
                          std::shared_ptr<RoundMemory> memory,
                          Callback<void(Result<StatusReport>)> done)
-    : http_(http),
+    : dispatcher_(dispatcher),
       deadline_(request.deadline),
       seeds_(request.seeds),
       uses_member_names_(request.uses_member_names),
@@ -74,7 +74,7 @@ StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request
       skips_seeds_(memory_->listed.has_value()),
       done_(std::move(done)),
       started_at_(steady_now()),
-      members_(http, with_memory(std::move(request)), memory_->poll) {}
+      members_(dispatcher, with_memory(std::move(request)), memory_->poll) {}
 
 discovery::Request StatusRound::with_memory(discovery::Request request) const {
     request.is_repeated = is_repeated_;
@@ -186,10 +186,9 @@ void StatusRound::list_other_members() {
     memory_->lists_others_at = steady_now() + k_other_members_interval;
     const rest::MemberAccess access = members_.access(*index, part_of(deadline_, 50));
     ++pending_;
-    operations_.push_back(rest::get_cluster(
-        http_, access,
-        [this, self = shared_from_this(),
-         sender = access.origin](const Result<rest::ClusterResponse>& response) {
+    operations_.push_back(dispatcher_.get_cluster(
+        access, [this, self = shared_from_this(),
+                 sender = access.origin](const Result<rest::ClusterResponse>& response) {
             if (is_cancelled_ || !response || !response->overview) {
                 return end_step();
             }
@@ -220,15 +219,15 @@ void StatusRound::read_keys_of_patroni(const Indices& members) {
     for (Seeds& source : memory_->keys.sources(
              seeds_, members_.discovery(), members_.observations(), members, uses_member_names_)) {
         ++pending_;
-        operations_.push_back(
-            discovery::discover(http_, {std::move(source), nullptr, part_of(deadline_, 90)},
-                                [self = shared_from_this()](Result<Discovery> stored) {
-                                    self->memory_->keys.on_read(stored);
-                                    if (stored) {
-                                        self->stored_.push_back(*std::move(stored));
-                                    }
-                                    self->end_step();
-                                }));
+        operations_.push_back(discovery::discover(
+            dispatcher_.http(), {std::move(source), nullptr, part_of(deadline_, 90)},
+            [self = shared_from_this()](Result<Discovery> stored) {
+                self->memory_->keys.on_read(stored);
+                if (stored) {
+                    self->stored_.push_back(*std::move(stored));
+                }
+                self->end_step();
+            }));
     }
 }
 
@@ -300,7 +299,7 @@ std::shared_ptr<OverviewQuery> StatusRound::make_query(const std::string& key,
     }
     ++pending_;
     auto query = std::make_shared<OverviewQuery>(
-        http_, std::move(chosen),
+        dispatcher_, std::move(chosen),
         [self = shared_from_this(), key, members](Result<OverviewRead> read) {
             if (!self->is_cancelled_) {
                 self->on_read(key, members, std::move(read));
@@ -399,8 +398,8 @@ void StatusRound::check_former_leaders(std::size_t overview) {
             continue;
         }
         ++pending_;
-        operations_.push_back(check_postgres_port(
-            http_, *gone[index].postgres, PortDepth::login, port_timeout_until(deadline_),
+        operations_.push_back(dispatcher_.check_port(
+            *gone[index].postgres, PortDepth::login, port_timeout_until(deadline_),
             [self = shared_from_this(), overview, index](PostgresPort port) {
                 GoneMember& member = self->overviews_[overview].overview->gone[index];
                 member.postgres_listens = port.listens;

@@ -5,9 +5,9 @@
 #include "listing/key_search.hpp"
 #include "listing/overview_schedule.hpp"
 #include "report/status_report.hpp"
+#include "requests/dispatcher.hpp"
 #include "status/member_poll.hpp"
 #include "status/overview_query.hpp"
-#include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
 #include <patroni/result.hpp>
@@ -61,7 +61,7 @@ bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster)
 class StatusRound : public std::enable_shared_from_this<StatusRound> {
 public:
     /// `memory` is nullptr for a single round.
-    StatusRound(transport::HttpClient& http, discovery::Request request,
+    StatusRound(monitoring::Dispatcher& dispatcher, discovery::Request request,
                 std::shared_ptr<RoundMemory> memory, Callback<void(Result<StatusReport>)> done);
 
     void start();
@@ -98,7 +98,7 @@ private:
     void finish(Result<StatusReport> report);
     Result<StatusReport> make_report();
 
-    transport::HttpClient& http_;
+    monitoring::Dispatcher& dispatcher_;
     transport::SteadyTime deadline_;
     Seeds seeds_;
     bool uses_member_names_;

@@ -11,7 +11,6 @@
 #include "observe/cluster_choice.hpp"
 #include "observe/dcs_contact.hpp"
 #include "rest/member_api.hpp"
-#include "rest/send.hpp"
 #include "roster/listing.hpp"
 #include "status/status_round.hpp"
 
@@ -27,9 +26,9 @@ constexpr std::chrono::milliseconds k_config_timeout{1000};
 
 class MemberReader : public std::enable_shared_from_this<MemberReader> {
 public:
-    MemberReader(transport::HttpClient& http, rest::MemberAccess access, std::string scope,
+    MemberReader(monitoring::Dispatcher& dispatcher, rest::MemberAccess access, std::string scope,
                  Callback<void(Result<std::vector<Cluster>>)> done)
-        : http_(http),
+        : dispatcher_(dispatcher),
           access_(std::move(access)),
           scope_(std::move(scope)),
           done_(std::move(done)) {}
@@ -41,7 +40,7 @@ public:
             request.roster->remember(roster::adopt(known, seeds.kind));
         }
         const auto round =
-            std::make_shared<StatusRound>(http_, std::move(request), memory_,
+            std::make_shared<StatusRound>(dispatcher_, std::move(request), memory_,
                                           [self = shared_from_this()](Result<StatusReport> report) {
                                               self->on_report(std::move(report));
                                           });
@@ -111,35 +110,31 @@ private:
         if (next_ == responsive_.size()) {
             return next_ > 0 ? end_without_config() : done_(std::move(clusters_));
         }
-        protocol::Request request;
-        request.method = "GET";
-        request.target = "/config";
-        step_ = rest::send(
-            http_,
-            access_.to(responsive_[next_++], std::chrono::steady_clock::now() + k_config_timeout),
-            std::move(request), [self = shared_from_this()](Result<protocol::Response> response) {
-                self->on_config(std::move(response));
+        step_ = dispatcher_.get_config(
+            access_.to(responsive_[next_++], deadline_after(k_config_timeout)),
+            [self = shared_from_this()](Result<Value> config) {
+                self->on_config(std::move(config));
             });
     }
 
-    void on_config(Result<protocol::Response> response) {
-        constexpr int k_no_config = 502;  // Patroni's status if there is no configuration.
-        if (!response && response.error().kind == ErrorKind::cancelled) {
-            return done_(std::move(response).error());
+    void on_config(Result<Value> config) {
+        if (config) {
+            change::add_config(clusters_.front(), codec::to_json(*config));
+            return done_(std::move(clusters_));
         }
-        if (!response && rest::is_unanswered(response.error())) {
+        if (config.error().kind == ErrorKind::not_found) {  // The cluster has none.
+            return done_(std::move(clusters_));
+        }
+        if (config.error().kind == ErrorKind::cancelled) {
+            return done_(std::move(config).error());
+        }
+        if (rest::is_unanswered(config.error())) {
             return end_without_config();  // The next member would block too.
         }
-        if (!response || (response->status != 200 && response->status != k_no_config)) {
-            return read_config();
-        }
-        if (response->status == 200) {
-            change::add_config(clusters_.front(), response->body);
-        }
-        done_(std::move(clusters_));
+        read_config();
     }
 
-    transport::HttpClient& http_;
+    monitoring::Dispatcher& dispatcher_;
     rest::MemberAccess access_;
     std::string scope_;
     Callback<void(Result<std::vector<Cluster>>)> done_;
@@ -152,11 +147,11 @@ private:
 
 }  // namespace
 
-Operation read_from_members(transport::HttpClient& http, const Seeds& seeds, const Discovery& known,
-                            rest::MemberAccess access, std::string scope,
+Operation read_from_members(monitoring::Dispatcher& dispatcher, const Seeds& seeds,
+                            const Discovery& known, rest::MemberAccess access, std::string scope,
                             Callback<void(Result<std::vector<Cluster>>)> done) {
-    const auto reader =
-        std::make_shared<MemberReader>(http, std::move(access), std::move(scope), std::move(done));
+    const auto reader = std::make_shared<MemberReader>(dispatcher, std::move(access),
+                                                       std::move(scope), std::move(done));
     reader->start(seeds, known);
     return operation_of(reader);
 }
@@ -169,7 +164,8 @@ Cluster read_from_members(const Seeds& seeds, const Discovery& known, const Memb
     auto clusters = loop.block<Clusters>(
         timeout, [&](std::chrono::milliseconds, Callback<void(Result<Clusters>)> done) {
             loop.begin<Clusters>(std::move(done), [&](Callback<void(Result<Clusters>)> next) {
-                return read_from_members(loop.http(), seeds, known, access, scope, std::move(next));
+                return read_from_members(loop.dispatcher(), seeds, known, access, scope,
+                                         std::move(next));
             });
         });
     return topology::pick_cluster(std::move(clusters), scope, std::nullopt);

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "requests/dispatcher.hpp"
 #include "rest/member_access.hpp"
-#include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
 #include <patroni/cluster.hpp>
@@ -22,8 +22,8 @@ constexpr std::chrono::milliseconds k_members_timeout{2500};
 
 /// Reads a cluster and its dynamic configuration from the members, for a source without a DCS.
 /// `access` has the deadline. `known` has containers that registrator may no longer list.
-Operation read_from_members(transport::HttpClient& http, const Seeds& seeds, const Discovery& known,
-                            rest::MemberAccess access, std::string scope,
+Operation read_from_members(monitoring::Dispatcher& dispatcher, const Seeds& seeds,
+                            const Discovery& known, rest::MemberAccess access, std::string scope,
                             Callback<void(Result<std::vector<Cluster>>)> done);
 
 /// The same on an event loop of its own. Without a cluster of this name, the result has no members.

@@ -33,8 +33,8 @@ Result<FoundClusters> search_partners(Session& session, PartnerQuery query) {
     }
     PartnerConnections connections;
     return session.loop().run<FoundClusters>([&](Callback<void(Result<FoundClusters>)> done) {
-        const auto search = std::make_shared<PartnerSearch>(calls.http(), own, std::move(query),
-                                                            connections, std::move(done));
+        const auto search = std::make_shared<PartnerSearch>(
+            calls.dispatcher(), own, std::move(query), connections, std::move(done));
         search->start();
         return operation_of(search);
     });

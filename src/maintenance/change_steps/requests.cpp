@@ -5,11 +5,10 @@
 #include "base/operation_of.hpp"
 #include "change_rules/plan.hpp"
 #include "change_steps/member_reader.hpp"
-#include "codec/dcs_values.hpp"
 #include "codec/member_decoder.hpp"
 #include "observe/cluster_choice.hpp"
+#include "requests/dispatcher.hpp"
 #include "rest/address_map.hpp"
-#include "rest/member_api.hpp"
 #include "rest/send.hpp"
 
 #include <algorithm>
@@ -77,8 +76,8 @@ Result<std::vector<Cluster>> Requests::read_groups(const std::string& scope) {
     if (!store_) {
         const auto deadline = deadline_after(std::min(k_members_timeout, limits_.store_timeout));
         return loop_.run<Clusters>([&](auto done) {
-            return read_from_members(calls_.http(), seeds_, known_, access_.to({}, deadline), scope,
-                                     std::move(done));
+            return read_from_members(calls_.dispatcher(), seeds_, known_, access_.to({}, deadline),
+                                     scope, std::move(done));
         });
     }
     try {
@@ -139,9 +138,8 @@ Result<MemberStatus> Requests::get_status(const Origin& member) {
 
 Operation Requests::start_get_status(const Origin& member, milliseconds timeout,
                                      Callback<void(Result<MemberStatus>)> done) {
-    rest::MemberAccess access = access_.to(member, deadline_after(timeout));
-    access.is_polling = true;
-    return rest::get_status(calls_.http(), access, std::move(done));
+    return calls_.dispatcher().get_status(access_.to(member, deadline_after(timeout)),
+                                          std::move(done));
 }
 
 change::Statuses Requests::poll(const PolledMembers& members, milliseconds timeout) {
@@ -175,14 +173,10 @@ change::Statuses Requests::poll(const OperationPlan& plan,
 }
 
 Result<History> Requests::get_history(const Origin& member) {
-    protocol::Request request;
-    request.method = "GET";
-    request.target = "/history";
-    const auto response = send(member, std::move(request), k_members_timeout);
-    if (!response) {
-        return response.error();
-    }
-    return codec::decode_history(response->body);
+    return loop_.run<History>([&](auto done) {
+        return calls_.dispatcher().get_history(
+            access_.to(member, deadline_after(k_members_timeout)), std::move(done));
+    });
 }
 
 Result<Outcome> Requests::call(const Origin& member, const rest::AnyRequest& request) {

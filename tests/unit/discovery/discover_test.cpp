@@ -2,6 +2,7 @@
 #include "discovery/discover.hpp"
 
 #include "base/base64.hpp"
+#include "status/seed_members.hpp"
 #include "support/event_loop.hpp"
 #include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
@@ -21,9 +22,10 @@ using ::testing::IsEmpty;
 Result<Discovery> discover(Seeds seeds, milliseconds timeout = milliseconds(2000)) {
     EventLoop loop;
     std::optional<Result<Discovery>> slot;
-    discovery::discover(loop.http,
-                        {std::move(seeds), std::make_shared<TlsSettings>(), EventLoop::in(timeout)},
-                        [&](Result<Discovery> result) { slot = std::move(result); });
+    const auto dispatcher = std::make_shared<monitoring::Dispatcher>(loop.http);
+    discovery::find_members(
+        *dispatcher, {std::move(seeds), std::make_shared<TlsSettings>(), EventLoop::in(timeout)},
+        [&](Result<Discovery> result) { slot = std::move(result); });
     loop.wait(slot);
     return std::move(*slot);
 }
@@ -254,8 +256,9 @@ TEST(Discover, CancelWorksForEachSource) {
           Seeds::etcd3(quiet.text()), Seeds::api(quiet.text() + ",h:1")}) {
         EventLoop loop;
         std::optional<Result<Discovery>> slot;
-        auto operation = discovery::discover(
-            loop.http,
+        const auto dispatcher = std::make_shared<monitoring::Dispatcher>(loop.http);
+        auto operation = discovery::find_members(
+            *dispatcher,
             {seeds.value(), std::make_shared<TlsSettings>(), EventLoop::in(milliseconds(5000))},
             [&](Result<Discovery> result) { slot = std::move(result); });
         loop.context.run_for(milliseconds(30));

@@ -3,6 +3,7 @@
 #include "client_config/known_members.hpp"
 #include "discovery/discover.hpp"
 #include "monitor/known_members_writer.hpp"
+#include "status/seed_members.hpp"
 #include "status/status_round.hpp"
 #include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
@@ -197,9 +198,12 @@ public:
             request.listed = *source_error;
         }
         std::size_t cost = 0;
-        std::make_shared<StatusRound>(http_, request, memory_, [&](Result<StatusReport> report) {
-            cost = memory_->requests_for(report.value().clusters.at(0));
-        })->start();
+        std::make_shared<StatusRound>(*dispatcher_, request, memory_,
+                                      [&](Result<StatusReport> report) {
+                                          cost =
+                                              memory_->requests_for(report.value().clusters.at(0));
+                                      })
+            ->start();
         context_.restart();
         context_.run();
         return cost;
@@ -210,6 +214,8 @@ private:
     Seeds seeds_;
     boost::asio::io_context context_;
     transport::HttpClient http_{context_};
+    std::shared_ptr<monitoring::Dispatcher> dispatcher_ =
+        std::make_shared<monitoring::Dispatcher>(http_);
     std::shared_ptr<roster::Roster> roster_ = std::make_shared<roster::Roster>();
     std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
 };
@@ -293,8 +299,9 @@ TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
     request.is_repeated = true;
     boost::asio::io_context context;
     transport::HttpClient http(context);
-    discovery::read_seed_members(http, request,
-                                 [](const Result<Discovery>& found) { EXPECT_FALSE(found); });
+    const auto dispatcher = std::make_shared<monitoring::Dispatcher>(http);
+    discovery::find_members(*dispatcher, request,
+                            [](const Result<Discovery>& found) { EXPECT_FALSE(found); });
     context.run();
     EXPECT_EQ(member.count("/cluster"), 0);
 }

@@ -202,9 +202,11 @@ TEST(FaultDns, ANameServerThatNeverAnswersIsATimeout) {
         transport::HttpClient http(context, options);
         std::optional<Error> error;
         const milliseconds total(1000);
+        const auto dispatcher = std::make_shared<monitoring::Dispatcher>(http);
         const auto round = std::make_shared<StatusRound>(
-            http, discovery::Request{seeds, nullptr, std::chrono::steady_clock::now() + total},
-            nullptr, [&](Result<StatusReport> report) {
+            *dispatcher,
+            discovery::Request{seeds, nullptr, std::chrono::steady_clock::now() + total}, nullptr,
+            [&](Result<StatusReport> report) {
                 error = report ? report->clusters.at(0).members.at(0).error
                                : std::optional(report.error());
             });

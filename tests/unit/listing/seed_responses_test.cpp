@@ -1,4 +1,4 @@
-#include "published_ports.hpp"
+#include "unit/status/published_ports.hpp"
 
 #include <patroni/client.hpp>
 #include <patroni/maintenance.hpp>

@@ -12,7 +12,7 @@ class MemberWitnessTest : public ::testing::Test {
 protected:
     MemberWitnessTest() {
         sim_.add_cluster({.scope = "demo"});
-        expected_ = {{false, {"db1.test", sim_.api("pg1").port}}, "demo", "pg1", ""};
+        expected_ = {{false, {"db1.test", sim_.api("pg1").port}}, std::nullopt, "demo", "pg1", ""};
     }
 
     /// Each `denial` is another time at which the name has disappeared.
@@ -29,10 +29,12 @@ protected:
     Simulator sim_;
     boost::asio::io_context context_{1};
     transport::HttpClient http_{context_};
-    topology::Contacts contacts_;
+    std::shared_ptr<monitoring::Dispatcher> dispatcher_ =
+        std::make_shared<monitoring::Dispatcher>(http_);
+    topology::Contacts& contacts_ = dispatcher_->contacts();
     monitoring::MemberWitness::Expected expected_;
     monitoring::MemberWitness witness_{
-        http_, nullptr, contacts_, [this](const std::string&) { return std::vector{expected_}; }};
+        *dispatcher_, nullptr, [this](const std::string&) { return std::vector{expected_}; }};
 };
 
 TEST_F(MemberWitnessTest, ConfirmsItsMemberWithOneRequest) {

@@ -11,6 +11,7 @@ namespace {
 
 using namespace std::chrono_literals;
 using ::testing::AllOf;
+using ::testing::ElementsAre;
 using ::testing::Ge;
 using ::testing::IsEmpty;
 using ::testing::Le;
@@ -97,6 +98,37 @@ TEST_F(Scheduling, ThousandsOfOtherClustersDoNotDelayASelectedOne) {
     const auto requests = scheduler_.take_due(now_);
     ASSERT_THAT(requests, SizeIs(1));
     EXPECT_EQ(requests[0].owner, 1U);
+}
+
+TEST_F(Scheduling, CallsToOneServerTakeTurns) {
+    EXPECT_TRUE(scheduler_.add_call(1, member(1), now_ + 1s, now_));
+    EXPECT_FALSE(scheduler_.add_call(2, member(1), now_ + 1s, now_));
+    EXPECT_FALSE(scheduler_.add_call(3, member(1), now_ + 1s, now_));
+    EXPECT_TRUE(scheduler_.add_call(4, member(2), now_ + 1s, now_));
+    EXPECT_THAT(scheduler_.take_due_calls(now_), IsEmpty());
+    scheduler_.on_call_result(member(1));
+    EXPECT_LE(scheduler_.next_wake_up().value(), now_);
+    EXPECT_THAT(scheduler_.take_due_calls(now_), ElementsAre(2));
+}
+
+TEST_F(Scheduling, ACallWaitsForAnOpenNeedOnlyUntilItsLatestTime) {
+    scheduler_.set_demand(1, {.needs = {{.server = member(1)}}}, now_);
+    ASSERT_THAT(scheduler_.take_due(now_), SizeIs(1));
+    EXPECT_FALSE(scheduler_.add_call(1, member(1), now_ + 1s, now_));
+    EXPECT_EQ(scheduler_.next_wake_up(), now_ + 1s);
+    EXPECT_THAT(scheduler_.take_due_calls(now_ + 1s), ElementsAre(1));
+}
+
+TEST_F(Scheduling, CallsNeverDelayANeed) {
+    scheduler_.set_demand(1, {.needs = {{.server = member(1)}}}, now_);
+    std::size_t sent = 0;
+    for (std::uint16_t number = 1; number <= 1000; ++number) {
+        if (scheduler_.add_call(number, member(number), now_ + 1s, now_)) {
+            ++sent;
+        }
+    }
+    EXPECT_EQ(sent, 128U) << "the other connections are kept for the needs";
+    EXPECT_THAT(scheduler_.take_due(now_), SizeIs(1));
 }
 
 }  // namespace

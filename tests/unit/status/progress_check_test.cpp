@@ -90,7 +90,8 @@ TEST(StallCheck, LeavesTheHandshakeOfAStandbyAllOfItsTime) {
 
     SamplesByAddress samples;
     observations[0].notes.is_stalled.reset();
-    check_progress(http, {.deadlines = {.total = deadline, .connect = 100ms}}, members,
+    const auto dispatcher = std::make_shared<monitoring::Dispatcher>(http);
+    check_progress(*dispatcher, {.deadlines = {.total = deadline, .connect = 100ms}}, members,
                    observations, samples, {ProgressQuestion()}, [] {});
     context.run();
 
