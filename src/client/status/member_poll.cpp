@@ -29,6 +29,8 @@ using std::chrono::steady_clock;
 constexpr int k_source_percent = 60;
 constexpr int k_members_percent = 80;
 constexpr int k_spare_seeds_percent = 50;
+/// A slow DCS gets all but this time, which is enough for members that are healthy.
+constexpr std::chrono::milliseconds k_time_after_slow_source{500};
 /// For the responses of all members: 60,000 with 2 kB each.
 constexpr std::size_t k_budget_bytes = std::size_t{128} * 1024 * 1024;
 constexpr std::size_t k_min_batch = 8;
@@ -98,6 +100,14 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     auto source = request_;
     source.deadline = part_of(request_.deadline, k_source_percent);
     source.member_budget = budget_;
+    // A slow seed is a member, so its later requests would need as long as the first one.
+    if (request_.seeds.kind != Seeds::Kind::api) {
+        const auto late_after =
+            std::chrono::floor<std::chrono::milliseconds>(source.deadline - started_at_);
+        source.deadline = std::max(source.deadline, request_.deadline - k_time_after_slow_source);
+        source_timer_ = dispatcher_.http().wait(
+            late_after, [this, owner = owner_.lock()] { on_source_late(); });
+    }
     operations_.push_back(discovery::find_members(
         dispatcher_, source, [this, owner = owner_.lock()](Result<Discovery> result) {
             on_discovery(std::move(result));
@@ -118,6 +128,7 @@ void MemberPoll::restart(Result<Discovery> listed, Callback<void(std::optional<E
 
 void MemberPoll::cancel() {
     is_cancelled_ = true;
+    source_timer_.cancel();
     for (auto& operation : operations_) {
         operation.cancel();
     }
@@ -136,7 +147,25 @@ std::vector<std::string> MemberPoll::waiting_for() const {
     return names;
 }
 
+/// The known members are queried in the meantime. So a dead source does not take their time, and
+/// a slow one is not taken for dead.
+void MemberPoll::on_source_late() {
+    if (source_ != Source::awaited || is_cancelled_ || !known_members().expects_members()) {
+        return;
+    }
+    source_ = Source::late;
+    poll(Error{.kind = ErrorKind::timeout, .message = "no response yet"});
+}
+
 void MemberPoll::on_discovery(Result<Discovery> result) {
+    source_timer_.cancel();
+    if (source_ == Source::late) {
+        late_listing_ = std::move(result);
+        return;
+    }
+    if (std::exchange(source_, Source::read) == Source::awaited_after_members) {
+        return restart(std::move(result), std::move(done_));
+    }
     // Reading a long response can use up the time. Then all members would look unreachable.
     const auto now = steady_now();
     if (request_.deadline - now < (request_.deadline - started_at_) / 20) {
@@ -410,6 +439,13 @@ void MemberPoll::check_replicas() {
 }
 
 void MemberPoll::end(std::optional<Error> error) {
+    if (source_ == Source::late) {
+        source_ = Source::awaited_after_members;
+        if (late_listing_) {
+            on_discovery(*std::exchange(late_listing_, std::nullopt));
+        }
+        return;
+    }
     if (auto done = std::exchange(done_, nullptr)) {
         if (request_.store != nullptr) {
             discovery_.store = request_.store->known();

@@ -64,6 +64,14 @@ public:
     const transport::RequestCounts& requests() const noexcept { return budget_->requests(); }
 
 private:
+    enum class Source {
+        awaited,
+        late,                   ///< The known members are being queried while it is awaited.
+        awaited_after_members,  ///< They have all responded or failed.
+        read,
+    };
+
+    void on_source_late();
     void on_discovery(Result<Discovery> result);
     void poll(Result<Discovery> listed);
     Error source_too_slow(std::chrono::steady_clock::duration elapsed) const;
@@ -91,6 +99,9 @@ private:
     transport::SteadyTime started_at_{};
     std::weak_ptr<void> owner_;
     Callback<void(std::optional<Error>)> done_;
+    Source source_ = Source::awaited;
+    Operation source_timer_;
+    std::optional<Result<Discovery>> late_listing_;  ///< It has arrived in the state `late`.
     /// The error of a seed that did not list the members. It is the result if the seed does not
     /// report its own state either.
     std::optional<Error> seed_error_;
