@@ -60,6 +60,10 @@ struct ClientOptions {
     bool accepts_published = false;
     PartnerOptions partners = {};  ///< For standby clusters and their upstream clusters.
     SqlOptions sql = {};           ///< Whether `status` logs in to the primary.
+    /// If true, `status` reports only the cluster `Seeds::scope`, whatever else the source lists,
+    /// and throws Failure (not_found) without it. With registrator, the containers that are known
+    /// to be in other clusters get no request, unless this cluster lacks its leader or a member.
+    bool reports_only_scope = false;
 };
 
 /// Finds the members of Patroni clusters and reports their status. To find out where to connect,

@@ -13,11 +13,15 @@
 
 namespace patroni {
 
+/// A wait for one cluster must not poll all the others while its leader is missing.
+constexpr std::chrono::minutes k_all_containers_interval{1};
+
 /// One call of `status`. The callback of its running step keeps it alive.
 struct StatusReader::Status {
     monitoring::Dispatcher& dispatcher;
     discovery::Request request;
     Callback<void(Result<StatusReport>)> done;
+    transport::SteadyTime started_at = steady_now();
     std::optional<transport::LoopTimer> waiting = std::nullopt;  ///< For `on_waiting`.
     // A step can end, and start the next one, before its own Operation is stored.
     Operation round = {};
@@ -44,7 +48,11 @@ StatusReader::StatusReader(CallLoop& loop, Seeds seeds, ClientOptions options,
       accepts_published_(options.accepts_published),
       roster_(std::move(roster)),
       partners_(std::move(options.partners)),
-      sql_(loop, std::move(options.sql), is_store(seeds_.kind) ? "" : seeds_.scope) {}
+      sql_(loop, std::move(options.sql), is_store(seeds_.kind) ? "" : seeds_.scope) {
+    if (options.reports_only_scope) {
+        memory_->poll.only_scope = seeds_.scope;
+    }
+}
 
 discovery::Request StatusReader::request_for(const Access& access) const {
     return {seeds_, member_tls_, access.deadline, access.store, roster_};
@@ -77,10 +85,28 @@ Operation StatusReader::status(const Access& access, std::shared_ptr<const Clust
     request.published = std::move(published);
     request.uses_member_names = uses_member_names_;
     request.accepts_published = accepts_published_;
+    if (reads_one_cluster_of_dcs()) {
+        request.roster = std::make_shared<roster::Roster>(roster_->known_cluster(seeds_.scope));
+    }
     const std::shared_ptr<Status> status(
         new Status{access.dispatcher, std::move(request), std::move(done)});
     start_round(status);
     return operation_of(status);
+}
+
+/// The roster can have other clusters then, and a round would take their members for missing.
+bool StatusReader::reads_one_cluster_of_dcs() const {
+    return is_store(seeds_.kind) && !memory_->poll.only_scope.empty();
+}
+
+/// What is known about the skipped containers can be out of date.
+bool StatusReader::must_query_all_containers(const StatusReport& report) {
+    const auto now = steady_now();
+    if (!memory_->has_skipped_containers) {
+        queries_all_containers_from_ = now + k_all_containers_interval;
+        return false;
+    }
+    return now >= queries_all_containers_from_ && may_have_skipped_member(report, seeds_.scope);
 }
 
 void StatusReader::start_round(const std::shared_ptr<Status>& status) {
@@ -109,12 +135,28 @@ void StatusReader::on_round(std::shared_ptr<Status> status, Result<StatusReport>
     if (!report) {
         return finish(status, std::move(report));
     }
+    if (reads_one_cluster_of_dcs()) {
+        roster_->remember_cluster(seeds_.scope, status->request.roster->known());
+        roster_->on_report(*report, seeds_.scope);
+    }
+    if (must_query_all_containers(*report)) {
+        memory_->poll.skips_other_clusters = false;
+        const auto now = steady_now();
+        if (status->request.deadline - now >
+            now - status->started_at) {  // Or the next status does.
+            queries_all_containers_from_ = now + k_all_containers_interval;
+            return start_round(status);
+        }
+    }
     status->partners = partners_.start(
         status->dispatcher, status->request, *std::move(report),
         [this, status](Result<StatusReport> compared) { log_in(status, std::move(compared)); });
 }
 
 void StatusReader::log_in(std::shared_ptr<Status> status, Result<StatusReport> report) {
+    if (report && !memory_->poll.only_scope.empty() && !is_store(seeds_.kind)) {
+        report = report_of_scope(*std::move(report), seeds_.scope);
+    }
     if (!report) {
         return finish(status, std::move(report));
     }

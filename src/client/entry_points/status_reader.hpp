@@ -52,6 +52,8 @@ private:
     void on_round(std::shared_ptr<Status> status, Result<StatusReport> report);
     void log_in(std::shared_ptr<Status> status, Result<StatusReport> report);
     void finish(std::shared_ptr<Status> status, Result<StatusReport> report);
+    bool must_query_all_containers(const StatusReport& report);
+    bool reads_one_cluster_of_dcs() const;
     void count_requests(const StatusReport& report);
 
     CallLoop& loop_;
@@ -67,6 +69,7 @@ private:
     SourceAdviser adviser_;
     std::shared_ptr<RoundMemory> memory_ =
         std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_health = true}});
+    transport::SteadyTime queries_all_containers_from_{};
     RequestBudget budget_;
     std::atomic<std::chrono::steady_clock::time_point> next_status_at_;
     topology::ProblemAges ages_;

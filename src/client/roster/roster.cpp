@@ -1,5 +1,6 @@
 #include "roster/roster.hpp"
 
+#include "base/cluster_name.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
 #include "codec/member_names.hpp"
@@ -95,6 +96,24 @@ RosterState Roster::known() const {
     return known;
 }
 
+RosterState Roster::known_cluster(const std::string& scope) const {
+    const std::lock_guard lock(mutex_);
+    return copy_of_cluster(scope);
+}
+
+RosterState Roster::copy_of_cluster(const std::string& scope) const {
+    const auto is_other = [&](const auto& entry) { return !selects_cluster(scope, entry.first); };
+    RosterState known = facts_;
+    std::erase_if(known.configs, is_other);
+    std::erase_if(known.promotions_due, is_other);
+    for (const auto& cluster : by_scope_) {
+        if (!is_other(cluster)) {
+            known.members.insert(known.members.end(), cluster.second.begin(), cluster.second.end());
+        }
+    }
+    return known;
+}
+
 Members Roster::members_of(const std::string& scope) const {
     const std::lock_guard lock(mutex_);
     const auto found = by_scope_.find(scope);
@@ -134,11 +153,30 @@ void Roster::remember(RosterState found) {
     set(merge(std::move(found), std::move(before)));
 }
 
-void Roster::on_report(const StatusReport& report) {
+void Roster::remember_cluster(const std::string& scope, RosterState found) {
     const std::lock_guard lock(mutex_);
-    facts_.promotions_due.clear();
-    absent_.clear();
+    RosterState merged = merge(std::move(found), copy_of_cluster(scope));
+    const auto is_own = [&](const auto& entry) { return selects_cluster(scope, entry.first); };
+    std::erase_if(by_scope_, is_own);
+    for (RosterEntry& member : merged.members) {
+        by_scope_[member.scope.value_or(scope)].push_back(std::move(member));
+    }
+    std::erase_if(facts_.configs, is_own);
+    facts_.configs.merge(merged.configs);
+    facts_.found_at = merged.found_at;
+    facts_.store = std::move(merged.store);
+}
+
+void Roster::on_report(const StatusReport& report, const std::string& scope) {
+    const std::lock_guard lock(mutex_);
+    std::erase_if(facts_.promotions_due,
+                  [&](const auto& entry) { return selects_cluster(scope, entry.first); });
+    std::erase_if(absent_,
+                  [&](const RosterEntry& absent) { return selects_cluster(scope, *absent.scope); });
     for (const ClusterStatus& cluster : report.clusters) {
+        if (!selects_cluster(scope, cluster.scope)) {
+            continue;
+        }
         if (cluster.promotion_due_since) {
             facts_.promotions_due.emplace(cluster.scope, *cluster.promotion_due_since);
         }

@@ -26,6 +26,8 @@ public:
     explicit Roster(RosterState known = {});
 
     RosterState known() const;
+    /// What a round needs that reads only this cluster from a DCS.
+    RosterState known_cluster(const std::string& scope) const;
     Members members_of(const std::string& scope) const;
     /// Those of a cluster that the source no longer lists, including the forgotten ones.
     Members missing(const std::string& scope) const;
@@ -35,8 +37,11 @@ public:
 
     /// Adds the result of a round, or of another roster.
     void remember(RosterState found);
-    /// Notes which members can be forgotten, and which promotions are due.
-    void on_report(const StatusReport& report);
+    /// The same for a round that has read only this cluster from a DCS, with its groups of Citus.
+    void remember_cluster(const std::string& scope, RosterState found);
+    /// Notes which members can be forgotten, and which promotions are due. With a scope, the report
+    /// is only about that cluster.
+    void on_report(const StatusReport& report, const std::string& scope = {});
     void on_cluster(const Cluster& cluster, WallTime now);
     void on_cluster_removed(const std::string& scope);
 
@@ -47,6 +52,7 @@ public:
 
 private:
     void set(RosterState known);
+    RosterState copy_of_cluster(const std::string& scope) const;
     std::size_t size() const;
     RosterEntry& entry_of(const std::string& name, const std::string& scope, WallTime now);
 

@@ -191,6 +191,10 @@ void MemberPoll::poll(Result<Discovery> listed) {
         discovery_ = *std::move(recalled);
     }
     rest::map_addresses(request_.seeds, discovery_);
+    if (request_.seeds.kind == Seeds::Kind::registrator && !memory_.only_scope.empty() &&
+        std::exchange(memory_.skips_other_clusters, true)) {
+        skipped_ = take_other_containers(discovery_, wanted_clusters());
+    }
     if (discovery_.seed) {
         // The seed that responded is in the list, whatever its address there is.
         add_unlisted_seeds({*discovery_.seed});
@@ -429,6 +433,10 @@ void MemberPoll::check_replicas() {
     }
     auto questions =
         sample_replicas(discovery_.members, observations_, memory_.replicas, steady_now());
+    const IsWantedCluster is_wanted = wanted_clusters();
+    std::erase_if(questions, [&](const ProgressQuestion& question) {
+        return is_in_other_cluster(discovery_.members[question.replica], is_wanted);
+    });
     if (questions.empty()) {
         return end(std::nullopt);
     }

@@ -2,6 +2,7 @@
 
 #include "codec/roster_types.hpp"
 #include "discovery/discover.hpp"
+#include "listing/other_clusters.hpp"
 #include "listing/unlisted_seeds.hpp"
 #include "observe/grouping.hpp"
 #include "requests/dispatcher.hpp"
@@ -29,6 +30,11 @@ struct PollMemory {
     UnlistedSeeds seeds = {};
     SamplesByAddress replicas = {};
     bool checks_health = false;  ///< Also checks the progress of replicas, and for a hung primary.
+    /// The only cluster that the caller needs, if the source lists others too.
+    std::string only_scope = {};
+    /// With `only_scope` and registrator, the containers of other clusters get no request. After a
+    /// poll that has queried all of them, it is true again.
+    bool skips_other_clusters = true;
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
@@ -56,6 +62,12 @@ public:
         return observations_;
     }
     std::vector<topology::Observation>& observations() noexcept { return observations_; }
+    /// The containers of other clusters, which were not queried.
+    const roster::Members& skipped() const noexcept { return skipped_; }
+    /// Members of other clusters get at most `GET /patroni`.
+    IsWantedCluster wanted_clusters() const {
+        return scope_and_partners(memory_.only_scope, discovery_.members);
+    }
     roster::Roster& roster() const noexcept { return *request_.roster; }
     rest::MemberAccess access(std::size_t index, transport::SteadyTime deadline) const;
     /// Returns the members without a response, or the source while it is being read.
@@ -107,6 +119,7 @@ private:
     std::optional<Error> seed_error_;
     std::optional<Error> source_error_;
     Census discovery_;
+    roster::Members skipped_;
     std::vector<topology::Observation> observations_;
     std::vector<bool> has_ended_;
     std::size_t pending_ = 0;

@@ -203,7 +203,11 @@ void StatusRound::list_other_members() {
 void StatusRound::read_groups() {
     std::set<std::string> keys;
     Indices wanted;
+    const IsWantedCluster is_wanted = members_.wanted_clusters();
     for (const auto& group : findings().clusters()) {
+        if (!is_wanted(group.scope, group.system_identifier.value_or(""))) {
+            continue;
+        }
         const std::string key = group.scope + "/" + group.system_identifier.value_or("");
         keys.insert(key);
         read_cluster(key, group.members);
@@ -233,7 +237,7 @@ void StatusRound::read_keys_of_patroni(const Indices& members) {
 
 Findings StatusRound::findings() {
     return {seeds_,  members_.discovery(), members_.observations(), overviews_,
-            stored_, memory_->keys};
+            stored_, memory_->keys,        members_.skipped()};
 }
 
 /// What the roster has about the cluster of these members.
@@ -418,6 +422,7 @@ void StatusRound::end_step() {
 
 void StatusRound::finish(Result<StatusReport> report) {
     memory_->requests = members_.requests();
+    memory_->has_skipped_containers = !members_.skipped().empty();
     // No cluster pays for the containers that are not placed.
     if (seeds_.kind != Seeds::Kind::registrator) {
         memory_->other_requests = memory_->all_requests() -
@@ -458,7 +463,7 @@ Result<StatusReport> StatusRound::make_report() {
     if (accepts_published_) {
         topology::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
     }
-    members_.roster().on_report(report);
+    members_.roster().on_report(report, memory_->poll.only_scope);
     report.store = members_.discovery().store;
     report.observed_at = wall_now();
     report.elapsed = duration_cast<microseconds>(steady_now() - started_at_);
