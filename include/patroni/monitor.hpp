@@ -7,6 +7,7 @@
 #include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/status.hpp>
 #include <patroni/tls_settings.hpp>
 #include <patroni/topology.hpp>
 
@@ -99,6 +100,28 @@ public:
 
     /// Returns the members that the monitor has found. Save them with `known_to_json`.
     Discovery known() const;
+    /// Adds what a Client or another Monitor of the same source knows. The newer facts are kept.
+    void remember(Discovery known);
+
+    /// Like `Client::status`, with what the monitor remembers. It reports only the cluster `scope`;
+    /// see `ClientOptions::reports_only_scope`. An empty `scope` means `Seeds::scope`, or else all
+    /// clusters. Simultaneous calls share their requests, but no report is older than its call.
+    /// A zero `timeout` means `Client::default_timeout`.
+    ///
+    /// Throws like `Client::status`, and Failure (cancelled) after `close`. Like `select`, it must
+    /// not be called from a callback.
+    StatusReport status(std::string_view scope = {}, std::chrono::milliseconds timeout = {});
+    /// Like `Client::discover`; see `status`.
+    Discovery discover(std::chrono::milliseconds timeout = {});
+    /// Asynchronous version of `status`. The callback is called once.
+    Operation start_status(std::string_view scope, std::chrono::milliseconds timeout,
+                           Callback<void(Result<StatusReport>)> done);
+    /// Asynchronous version of `discover`. The callback is called once.
+    Operation start_discover(std::chrono::milliseconds timeout,
+                             Callback<void(Result<Discovery>)> done);
+
+    /// Stops reporting a member that was removed for good; see `Client::forget`.
+    bool forget_member(std::string_view member, std::string_view scope = {});
 
     /// Forgets a cluster that was deleted: its members get no more requests, and a cluster that is
     /// created with this scope counts as a new one. Only new pools and guards can use that one.

@@ -36,14 +36,14 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
     : http_(http),
       seeds_(std::move(seeds)),
       store_(store),
-      roster_(roster::adopt(std::move(known), seeds_.kind)),
+      roster_(std::make_shared<roster::Roster>(roster::adopt(std::move(known), seeds_.kind))),
       options_(options),
       source_(store_ ? Source::store : Source::members),
       store_timer_(http.context()),
       store_warning_(http.context(), [this] { return has_found_cluster(); }),
       dispatcher_(std::make_shared<monitoring::Dispatcher>(http, store, member_tls)),
       source_check_(std::make_shared<monitoring::SourceCheck>(*dispatcher_, seeds_, member_tls,
-                                                              roster_.known())),
+                                                              roster_->known())),
       witness_(std::make_shared<monitoring::MemberWitness>(
           *dispatcher_, std::move(member_tls), std::bind_front(&ClusterWatcher::members_on, this))),
       clusters_(std::bind_front(&ClusterWatcher::make_cluster, this)) {}
@@ -51,11 +51,11 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
 void ClusterWatcher::start(Log log) {
     source_check_->start(weak_from_this(), std::move(log));
     http_.add_witness(witness_);
-    members_.emplace(weak_from_this(), seeds_, roster_, clusters_, *dispatcher_, http_.context());
+    members_.emplace(weak_from_this(), seeds_, *roster_, clusters_, *dispatcher_, http_.context());
     if (!store_) {
         return members_->start();
     }
-    RosterState known = roster_.known();
+    RosterState known = roster_->known();
     rest::map_addresses(seeds_, known.members);
     for (const RosterEntry& member : known.members) {
         if (member.name && member.postgres) {
@@ -150,9 +150,9 @@ void ClusterWatcher::on_store_lost(std::optional<Error> error) {
 
 void ClusterWatcher::on_store_read() {
     has_read_store_ = true;
-    for (const std::string& scope : roster_.scopes()) {
+    for (const std::string& scope : roster_->scopes()) {
         if (!clusters_.contains(monitoring::name_of(scope, seeds_))) {
-            roster_.on_cluster_removed(scope);
+            roster_->on_cluster_removed(scope);
         }
     }
     publish_initial_state();
@@ -177,11 +177,11 @@ void ClusterWatcher::on_cluster_changed(const Name& name,
     cluster.stored = stored;
     if (stored) {
         missing_in_store_.clear();
-        roster_.on_cluster(*stored, wall_now());
+        roster_->on_cluster(*stored, wall_now());
         clusters_.choices.insert_or_assign(
             name, topology::ClusterChoice(stored->initialize.value_or("")));
     } else if (store_) {
-        roster_.on_cluster_removed(text_of(name));
+        roster_->on_cluster_removed(text_of(name));
         clusters_.choices.erase(name);
     }
     if (is_catching_up_ && stored && has_older_leader(*stored, *cluster.live.topology())) {

@@ -95,7 +95,7 @@ public:
         return clusters_.write_permission(scope, group);
     }
     /// Thread-safe.
-    RosterState known() const { return roster_.known(); }
+    const std::shared_ptr<roster::Roster>& roster() const noexcept { return roster_; }
 
     monitoring::StoreWarning& store_warning() noexcept { return store_warning_; }
     monitoring::Dispatcher& dispatcher() const noexcept { return *dispatcher_; }
@@ -174,7 +174,7 @@ private:
     transport::HttpClient& http_;
     Seeds seeds_;
     dcs::Backend* store_;
-    roster::Roster roster_;
+    const std::shared_ptr<roster::Roster> roster_;
     std::map<std::string, topology::LiveCluster::Addresses> known_addresses_;  ///< By cluster.
     topology::LiveCluster::Options options_;
     Source source_;

@@ -66,7 +66,7 @@ void ClusterWatcher::notify_forgotten(const std::shared_ptr<const Topology>& las
 }
 
 void ClusterWatcher::forget_members_of(const std::string& scope) {
-    for (const std::string& cluster : roster_.scopes()) {
+    for (const std::string& cluster : roster_->scopes()) {
         if (monitoring::name_of(cluster, seeds_).first == scope) {
             known_addresses_.erase(cluster);
             members_->forget(cluster);

@@ -321,7 +321,7 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
     if (is_known) {
         const Topology& now = *(*cluster)->live.topology();
         error.message = topology::no_match_reason(now, selector);
-        const auto published = roster_.members_of(monitoring::text_of({now.scope, now.group}));
+        const auto published = roster_->members_of(monitoring::text_of({now.scope, now.group}));
         if (monitoring::needs_address_advice(now, published, dispatcher_->contacts())) {
             error.message += "\n  " + topology::address_advice();
         }

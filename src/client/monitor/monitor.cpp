@@ -1,12 +1,15 @@
+#include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/start_thread.hpp"
 #include "base/text.hpp"
+#include "base/wall_now.hpp"
 #include "codec/public_members.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "entry_points/shared_store.hpp"
 #include "monitor/blocked_call.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "monitor/until_stopped.hpp"
+#include "roster/listing.hpp"
 
 #include <future>
 
@@ -70,6 +73,8 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     hang_watch_ = std::make_shared<HangWatch>(loop_.http().context(), watcher_, store_ != nullptr);
     identity_checks_ =
         std::make_shared<monitoring::IdentityChecks>(loop_.http().context(), watcher_, loop_.log());
+    status_calls_ = std::make_shared<monitoring::StatusCalls>(
+        loop_, watcher_->dispatcher(), store_.get(), source_.seeds, source_.member_tls, roster());
     if (options.log.is_enabled(LogLevel::warning)) {  // A trace is only about requests.
         const Log log = log_until(user_detached(), options.log);
         watcher_->add(
@@ -108,6 +113,7 @@ Monitor::Impl::~Impl() {
     if (own_) {
         own_->impl().on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
     }
+    status_calls_.reset();
     identity_checks_->stop();
     hang_watch_->stop();
     watcher_->stop();
@@ -146,13 +152,77 @@ void Monitor::Impl::close() {
 }
 
 void Monitor::Impl::forget(std::string scope) {
+    auto forget_cluster = [scope = std::move(scope),
+                           calls = std::weak_ptr(status_calls_)](ClusterWatcher& watcher) {
+        if (const auto statuses = calls.lock()) {
+            statuses->on_cluster_forgotten(scope);
+        }
+        watcher.forget(scope);
+    };
     if (own_ && !runtime_.running_in_this_thread()) {
-        run_and_wait([&] { watcher_->forget(scope); });
+        run_and_wait([&] { forget_cluster(*watcher_); });
     } else {
-        post([scope = std::move(scope)](ClusterWatcher& watcher) { watcher.forget(scope); });
+        post(std::move(forget_cluster));
     }
     const std::lock_guard lock(observed_mutex_);
     observed_.clear();  // The next call of `observe` states its interest again.
+}
+
+template <class Start>
+Operation Monitor::Impl::start_on_loop(Start start) const {
+    const auto running = std::make_shared<Operation>();
+    const std::weak_ptr<monitoring::StatusCalls> weak = status_calls_;
+    runtime_.post([weak, running, start = std::move(start)]() mutable {
+        if (const auto calls = weak.lock()) {
+            *running = start(*calls);
+        }
+    });
+    const auto cancel = [&runtime = runtime_, weak, running] {
+        if (weak.expired()) {
+            return;
+        }
+        runtime.post([weak, running] {
+            if (!weak.expired()) {
+                running->cancel();
+            }
+        });
+    };
+    return only_for(owner(), Operation(cancel));
+}
+
+Operation Monitor::Impl::start_status(std::string scope, std::chrono::milliseconds timeout,
+                                      Callback<void(Result<StatusReport>)> done) const {
+    return start_on_loop(
+        [scope = std::move(scope), limit = or_default(timeout, Client::default_timeout),
+         done = user_callback(runtime_, std::move(done))](monitoring::StatusCalls& calls) mutable {
+            return calls.status(std::move(scope), limit, std::move(done));
+        });
+}
+
+Operation Monitor::Impl::start_discover(std::chrono::milliseconds timeout,
+                                        Callback<void(Result<Discovery>)> done) const {
+    return start_on_loop(
+        [limit = or_default(timeout, Client::default_timeout),
+         done = user_callback(runtime_, std::move(done))](monitoring::StatusCalls& calls) mutable {
+            return calls.discover(limit, std::move(done));
+        });
+}
+
+template <class T, class Start>
+T Monitor::Impl::block(std::string_view name, Start start) const {
+    refuse_if_inherited(owner());
+    if (runtime_.running_in_this_thread()) {
+        throw Failure(Error{.kind = ErrorKind::config,
+                            .message = "Monitor::" + std::string(name) +
+                                       " cannot wait in a callback: use start_" +
+                                       std::string(name)});
+    }
+    const auto blocked = std::make_shared<BlockedCall<T>>();
+    const auto end = [&] { blocked->end(monitor_closed()); };
+    const std::stop_callback on_close(closed_.get_token(), end);
+    const std::stop_callback on_gone(user_detached(), end);
+    start([blocked](Result<T> result) { blocked->end(std::move(result)); });
+    return blocked->wait().value();
 }
 
 void Monitor::Impl::watch_for_hangs(std::weak_ptr<ReadPool> pool) const {
@@ -271,7 +341,47 @@ std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
 
 Discovery Monitor::known() const {
     refuse_if_inherited(impl_->owner());
-    return to_public(impl_->watcher().known());
+    return to_public(impl_->roster()->known());
+}
+
+void Monitor::remember(Discovery known) {
+    refuse_if_inherited(impl_->owner());
+    impl_->roster()->remember(roster::adopt(std::move(known), impl_->source().seeds.kind));
+}
+
+bool Monitor::forget_member(std::string_view member, std::string_view scope) {
+    refuse_if_inherited(impl_->owner());
+    return impl_->roster()->forget(member, scope, wall_now()).value();
+}
+
+StatusReport Monitor::status(std::string_view scope, std::chrono::milliseconds timeout) {
+    return impl_->block<StatusReport>("status", [&](Callback<void(Result<StatusReport>)> done) {
+        impl_->start_status(std::string(scope), timeout, std::move(done));
+    });
+}
+
+Discovery Monitor::discover(std::chrono::milliseconds timeout) {
+    return impl_->block<Discovery>("discover", [&](Callback<void(Result<Discovery>)> done) {
+        impl_->start_discover(timeout, std::move(done));
+    });
+}
+
+Operation Monitor::start_status(std::string_view scope, std::chrono::milliseconds timeout,
+                                Callback<void(Result<StatusReport>)> done) {
+    refuse_if_inherited(impl_->owner());
+    refuse_if_empty(done);
+    done = until_stopped(impl_->user_detached(), std::move(done));
+    return cancellable_until(impl_->user_detached(),
+                             impl_->start_status(std::string(scope), timeout, std::move(done)));
+}
+
+Operation Monitor::start_discover(std::chrono::milliseconds timeout,
+                                  Callback<void(Result<Discovery>)> done) {
+    refuse_if_inherited(impl_->owner());
+    refuse_if_empty(done);
+    done = until_stopped(impl_->user_detached(), std::move(done));
+    return cancellable_until(impl_->user_detached(),
+                             impl_->start_discover(timeout, std::move(done)));
 }
 
 void Monitor::forget(std::string_view scope) {

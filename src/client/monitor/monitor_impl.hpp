@@ -4,6 +4,7 @@
 #include "monitor/cluster_watcher.hpp"
 #include "monitor/hang_watch.hpp"
 #include "monitor/identity_checks.hpp"
+#include "monitor/status_calls.hpp"
 
 #include <patroni/monitor.hpp>
 
@@ -38,6 +39,21 @@ public:
         TlsSettings member_tls;
     };
     const Source& source() const noexcept { return source_; }
+
+    /// What the Monitor remembers. Thread-safe.
+    const std::shared_ptr<roster::Roster>& roster() const noexcept { return watcher_->roster(); }
+    /// Replaces the defaults of `status`. Call it before the loop runs.
+    void set_status_options(ClientOptions options) {
+        status_calls_->set_options(std::move(options));
+    }
+    /// As in Monitor, but `done` is also called after `detach_user`. Thread-safe.
+    Operation start_status(std::string scope, std::chrono::milliseconds timeout,
+                           Callback<void(Result<StatusReport>)> done) const;
+    Operation start_discover(std::chrono::milliseconds timeout,
+                             Callback<void(Result<Discovery>)> done) const;
+    /// Waits for `start(done)`, for the function of Monitor with this name.
+    template <class T, class Start>
+    T block(std::string_view name, Start start) const;
 
     /// Thread-safe.
     void close();
@@ -88,6 +104,9 @@ public:
 private:
     /// Only with its own thread, and not on that thread.
     void run_and_wait(const std::function<void()>& work);
+    /// Calls `start(status_calls)` on the loop, and returns an Operation for any thread.
+    template <class Start>
+    Operation start_on_loop(Start start) const;
 
     const Source source_;
     std::stop_source user_detached_;
@@ -98,6 +117,7 @@ private:
     std::shared_ptr<ClusterWatcher> watcher_;
     std::shared_ptr<HangWatch> hang_watch_;
     std::shared_ptr<monitoring::IdentityChecks> identity_checks_;
+    std::shared_ptr<monitoring::StatusCalls> status_calls_;
     std::shared_ptr<monitoring::StoreWarning::Listener> store_log_;
     std::stop_source closed_;  ///< Ends blocked selections, even if the loop is not running.
     std::mutex observed_mutex_;
