@@ -1,11 +1,10 @@
 #include "pool/pool_opener.hpp"
 
-#include "base/deadline_after.hpp"
 #include "base/start_thread.hpp"
-#include "entry_points/call_loop.hpp"
+#include "monitor/blocked_call.hpp"
+#include "monitor/monitor_impl.hpp"
 #include "pool/pool_guard_access.hpp"
 #include "pool/pool_sqlstate.hpp"
-#include "requests/port_probe.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -18,21 +17,13 @@ constexpr std::chrono::milliseconds k_port_timeout_after_failure{1000};
 /// For `PoolGuard::report_error`.
 constexpr std::string_view k_server_not_responding = "08001";
 
-PortResponse probe_after_failure(const HostPort& endpoint) {
-    CallLoop loop(nullptr, {});
-    const auto start = [&](std::chrono::milliseconds left,
-                           Callback<void(Result<PortResponse>)> done) {
-        probe_port(loop.http(), endpoint, PortRequest::gss, k_port_timeout_after_failure,
-                   deadline_after(left), std::move(done));
-    };
-    return loop.block<PortResponse>(2 * k_port_timeout_after_failure, start);
-}
-
 }  // namespace
 
-PoolOpener::PoolOpener(PoolCore::Connect connect, const PoolSessions& sessions,
-                       PoolConnections& connections, PoolGuard& guard, PoolIdentity identity)
-    : connect_(std::move(connect)),
+PoolOpener::PoolOpener(Monitor::Impl& monitor, PoolCore::Connect connect,
+                       const PoolSessions& sessions, PoolConnections& connections, PoolGuard& guard,
+                       PoolIdentity identity)
+    : monitor_(monitor),
+      connect_(std::move(connect)),
       sessions_(sessions),
       connections_(connections),
       guard_(guard),
@@ -198,12 +189,26 @@ void PoolOpener::report_failure(const HostPort& endpoint, std::string_view sqlst
     if (sqlstate.starts_with("57P")) {  // The server is starting or stopping.
         return guard_.report_error(endpoint, 0, sqlstate);
     }
-    const PortResponse response = probe_after_failure(endpoint);
+    const PortResponse response = probe(endpoint);
     if (response == PortResponse::unanswered || response == PortResponse::host_silent) {
         guard_.report_error(endpoint, 0, k_server_not_responding);
     } else if (response == PortResponse::refused) {
         guard_.report_error(endpoint, 0, "");
     }
+}
+
+/// Waits for the Monitor's loop, as the check of each new connection does.
+PortResponse PoolOpener::probe(const HostPort& endpoint) const {
+    const auto response = std::make_shared<BlockedCall<PortResponse>>();
+    const std::stop_callback on_end(destroyed_.get_token(),
+                                    [&] { response->end(PortResponse::unknown); });
+    monitor_.post([endpoint, response](ClusterWatcher& watcher) {
+        watcher.dispatcher().probe_postgres(
+            endpoint, k_port_timeout_after_failure, [response](const Result<PortResponse>& result) {
+                response->end(result ? *result : PortResponse::unknown);
+            });
+    });
+    return *response->wait();
 }
 
 void PoolOpener::join_ended() {

@@ -5,6 +5,7 @@
 #include "pool/pool_identity.hpp"
 #include "pool/pool_queue.hpp"
 #include "pool/pool_sessions.hpp"
+#include "requests/port_response.hpp"
 
 #include <patroni/pool_core.hpp>
 #include <patroni/pool_guard.hpp>
@@ -24,7 +25,7 @@ namespace patroni {
 /// interrupted. Thread-safe. The destructor waits for these threads.
 class PoolOpener {
 public:
-    PoolOpener(PoolCore::Connect connect, const PoolSessions& sessions,
+    PoolOpener(Monitor::Impl& monitor, PoolCore::Connect connect, const PoolSessions& sessions,
                PoolConnections& connections, PoolGuard& guard, PoolIdentity identity);
     ~PoolOpener();
 
@@ -69,8 +70,10 @@ private:
     Outcome connect(const HostPort& endpoint, std::uint64_t generation);
     Outcome identify(PoolEntry& entry, PoolCall::Time deadline);
     void report_failure(const HostPort& endpoint, std::string_view sqlstate);
+    PortResponse probe(const HostPort& endpoint) const;
     void join_ended();
 
+    Monitor::Impl& monitor_;
     const PoolCore::Connect connect_;
     const PoolSessions& sessions_;
     PoolConnections& connections_;

@@ -37,7 +37,7 @@ PoolSupply::PoolSupply(Monitor& monitor, const PoolOptions& options, PoolCore::C
       sessions_(std::move(sqlstate), std::move(functions), guard_,
                 options.selector.target == Selector::Target::primary),
       connections_(monitor_, options, guard_, sessions_.knows_state()),
-      opener_(std::move(connect), sessions_, connections_, guard_,
+      opener_(monitor_, std::move(connect), sessions_, connections_, guard_,
               PoolIdentity(monitor_, options.selector, sessions_, connections_)) {
     guard_.on_clear([this](const PoolClear& clear) {
         connections_.on_clear(clear);

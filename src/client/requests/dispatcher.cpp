@@ -185,6 +185,15 @@ Operation Dispatcher::check_port(const HostPort& postgres, PortDepth depth, Dura
     return call({.address = postgres}, steady_now(), std::move(start), std::move(done));
 }
 
+Operation Dispatcher::probe_postgres(const HostPort& postgres, Duration timeout,
+                                     Callback<void(Result<PortResponse>)> done) {
+    auto start = [this, postgres, timeout](auto on_end) {
+        return probe_port(http_, postgres, PortRequest::gss, timeout, steady_now() + 2 * timeout,
+                          std::move(on_end));
+    };
+    return call({.address = postgres}, steady_now(), std::move(start), std::move(done));
+}
+
 // Needs
 
 OwnerId Dispatcher::add_owner(Receiver receiver) {

@@ -69,6 +69,9 @@ public:
     /// See `check_postgres_port`.
     Operation check_port(const HostPort& postgres, PortDepth depth, Duration timeout,
                          Callback<void(PostgresPort)> done);
+    /// See `probe_port`. The connection and the response each get `timeout`.
+    Operation probe_postgres(const HostPort& postgres, Duration timeout,
+                             Callback<void(Result<PortResponse>)> done);
 
     // Needs
 
