@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "discovery/dcs_members.hpp"
 #include "discovery/registrator.hpp"
+#include "observe/cluster_choice.hpp"
 #include "transport/tls_error.hpp"
 
 #include <algorithm>
@@ -209,9 +210,11 @@ Advice advice_for_similar(const Seeds& similar, const Discovery& found) {
     for (const auto& [scope, cluster] : found.clusters) {
         advice.scopes.insert(scope);
     }
-    advice.cause = "the cluster " + in_quotes(*advice.scopes.begin());
+    const std::string names = topology::some_scopes({advice.scopes.begin(), advice.scopes.end()});
+    advice.cause = advice.scopes.size() == 1 ? "the cluster " + names + " uses"
+                                             : "the clusters " + names + " use";
     advice.cure = Cure::change;
-    advice.cause += similar.kind == Kind::etcd2 ? " uses etcd's v2 API" : " uses etcd's v3 API";
+    advice.cause += similar.kind == Kind::etcd2 ? " etcd's v2 API" : " etcd's v3 API";
     advice.remedy = "Use " + url;
     return advice;
 }

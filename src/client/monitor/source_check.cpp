@@ -107,7 +107,49 @@ bool SourceCheck::has_diagnosis_for(const std::string& scope) const {
     return scope.empty() || scopes.empty() || scopes.contains(scope);
 }
 
+/// One read covers all scopes, because a program may await many new clusters, and each read needs a
+/// login.
+void SourceCheck::read_other_api(const std::string& scope) {
+    const Seeds::Kind kind = request_.seeds.kind;
+    const bool is_etcd = kind == Seeds::Kind::etcd2 || kind == Seeds::Kind::etcd3;
+    if (!is_etcd || steady_now() < other_api_expires_at_) {
+        return;
+    }
+    const auto symptom = missing_in_this_api(scope);
+    if (!symptom) {
+        return;
+    }
+    other_api_ = {};
+    other_api_expires_at_ = steady_now() + k_diagnosis_interval;
+    discovery::diagnose_source(dispatcher_, request_, *symptom,
+                               [weak = weak_from_this()](discovery::Diagnosis diagnosis) {
+                                   const auto self = weak.lock();
+                                   if (const auto host = self ? self->host_.lock() : nullptr) {
+                                       self->other_api_ = std::move(diagnosis.advice);
+                                       host->retry_selections();
+                                   }
+                               });
+}
+
+/// Returns the error of a Client if the DCS has been read, and has only other clusters.
+std::optional<Error> SourceCheck::missing_in_this_api(const std::string& scope) const {
+    const auto host = host_.lock();
+    if (scope.empty() || !host || !host->has_found_cluster()) {
+        return std::nullopt;
+    }
+    const auto error = host->why_awaited(scope);
+    if (!error || symptom_of(*error).kind != ErrorKind::not_found) {
+        return std::nullopt;
+    }
+    return symptom_of(*error);
+}
+
 std::optional<Error> SourceCheck::mistake(const std::string& scope) const {
+    if (other_api_.scopes.contains(scope) && steady_now() < other_api_expires_at_) {
+        if (const auto symptom = missing_in_this_api(scope)) {
+            return other_api_.added_to(*symptom);
+        }
+    }
     if (!has_diagnosis_for(scope) || diagnosis_->advice.cure != Cure::change) {
         return std::nullopt;
     }
@@ -122,6 +164,7 @@ Error SourceCheck::explained(const std::string& scope, Error error) const {
 }
 
 void SourceCheck::on_awaited(const std::string& scope) {
+    read_other_api(scope);
     if (!log_.is_enabled(LogLevel::warning) || warnings_.contains(scope)) {
         return;
     }

@@ -15,7 +15,8 @@
 namespace patroni::monitoring {
 
 /// Diagnoses the source of a Monitor until it has led to a cluster, and warns once of each cluster
-/// that is awaited. It does not change what the Monitor tries.
+/// that is awaited. Such a cluster is also looked for in etcd's other API. It does not change what
+/// the Monitor tries.
 class SourceCheck : public std::enable_shared_from_this<SourceCheck> {
 public:
     class Host {
@@ -47,6 +48,8 @@ private:
     void diagnose(const Error& symptom);
     void on_diagnosis(discovery::Diagnosis diagnosis);
     bool has_diagnosis_for(const std::string& scope) const;
+    void read_other_api(const std::string& scope);
+    std::optional<Error> missing_in_this_api(const std::string& scope) const;
     void warn(const std::string& scope);
 
     monitoring::Dispatcher& dispatcher_;
@@ -59,6 +62,9 @@ private:
     std::optional<ErrorKind> symptom_;  ///< Of the last diagnosis. nullopt once the source works.
     Time diagnosed_at_{};
     std::optional<discovery::Diagnosis> diagnosis_;
+    /// About the clusters in etcd's other API, while this one has clusters too.
+    discovery::Advice other_api_;
+    Time other_api_expires_at_{};
     /// By scope. The empty one is for the source itself.
     std::map<std::string, transport::LoopTimer> warnings_;
 };

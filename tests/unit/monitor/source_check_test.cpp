@@ -71,6 +71,21 @@ TEST_F(FirstMistake, AnotherKindOfSourceFailsEarly) {
     expect_early_failure("registrator+etcd://" + etcd() + "/pg-5432", "usually /pg-8008");
 }
 
+TEST_F(FirstMistake, TheOtherApiIsNamedBesideOtherClusters) {
+    const IdleClock clock;
+    sim_.add_cluster({.scope = "robin", .members = {"pg2"}, .store = SimulatedStore::etcd3});
+    Monitor monitor("etcd3://" + etcd());
+    const Error error = failure_of([&] { monitor.select({.scope = "batman"}, 20s); });
+    EXPECT_EQ(error.kind, ErrorKind::not_found);
+    EXPECT_THAT(error.message, HasSubstr("uses etcd's v2 API. Use etcd://" + etcd()));
+    EXPECT_THAT(failure_of([&] { monitor.select({.scope = "joker"}, 100ms); }).message,
+                HasSubstr("Check its name"));
+    EXPECT_EQ(monitor.select({.scope = "robin"}, 20s).postgres, sim_.postgres("pg2"));
+    EXPECT_THAT(
+        failure_of([&] { Monitor("etcd://" + etcd()).select({.scope = "robin"}, 20s); }).message,
+        HasSubstr("uses etcd's v3 API. Use etcd3://" + etcd()));
+}
+
 TEST_F(FirstMistake, WrongTlsFailsEarly) {
     sim_.tls("pg1", SimulatedTls::valid);
     expect_early_failure("http://" + member(), "Use https://" + member());
