@@ -17,7 +17,8 @@ struct DoctorOptions {
     /// For the status with which it begins: TLS, known members, the log, the login and test write.
     ClientOptions client = {};
     /// For the DCS and the REST APIs. The whole call takes about twice as long at most, plus the
-    /// SQL check of the status. PGUSER and PGSERVICE imply that check.
+    /// SQL check of the status. PGUSER and PGSERVICE imply that check. A DCS that responds, but too
+    /// late for the status, adds a second status with twice this time.
     std::chrono::milliseconds timeout{2500};
     /// A file for `PatroniFile::read`. That of a member lets `run_doctor` examine this host.
     std::optional<std::string> config_file = {};

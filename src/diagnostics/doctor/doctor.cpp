@@ -248,13 +248,37 @@ void check_servers(Client& client, const StatusReport& status, const Request& re
     }
 }
 
-void check_members(const Request& request, Deadline end, DoctorReport& report) {
+/// The result of `check_store`, which runs at the same time as the other checks.
+using StoreCheck = std::shared_future<DoctorReport>;
+
+/// A status gives the DCS less time than `check_store` does. A DCS that has responded there is only
+/// slow, so the status is repeated. That postpones `end`.
+StatusReport read_status_patiently(Client& client, const Request& request, const StoreCheck& store,
+                                   Deadline& end) {
+    const auto started_at = std::chrono::steady_clock::now();
+    try {
+        StatusReport status = read_status(client, request.options.timeout);
+        if (!status.is_remembered || !store.get().is_store_read()) {
+            return status;
+        }
+    } catch (const Failure& failure) {
+        if (failure.error().kind != ErrorKind::timeout || !store.get().is_store_read()) {
+            throw;
+        }
+    }
+    StatusReport status = read_status(client, 2 * request.options.timeout);
+    end += std::chrono::steady_clock::now() - started_at;
+    return status;
+}
+
+void check_members(const Request& request, const StoreCheck& store, Deadline end,
+                   DoctorReport& report) {
     auto& scope = report.scope;
     try {
         ClientOptions options = request.options.client;
         options.sql = {};  // One check follows all rounds.
         Client client(request.seeds, std::move(options));
-        auto status = read_status(client, request.options.timeout);
+        auto status = read_status_patiently(client, request, store, end);
         if (request.seeds.kind == Seeds::Kind::registrator && !request.seeds.scope.empty()) {
             status.clusters = {
                 topology::select_cluster(status.clusters, request.seeds.scope).value()};
@@ -325,10 +349,10 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
 }
 
 /// An endpoint that hangs can take the time that the client needs for the others.
-void retry_without_failed_endpoints(Request request, const DoctorReport& store, Deadline end,
+void retry_without_failed_endpoints(Request request, const StoreCheck& store, Deadline end,
                                     DoctorReport& report) {
     const auto removed = std::erase_if(request.seeds.endpoints, [&](const Origin& origin) {
-        return std::ranges::any_of(store.endpoints, [&](const DoctorReport::Endpoint& one) {
+        return std::ranges::any_of(store.get().endpoints, [&](const DoctorReport::Endpoint& one) {
             return one.diagnosis.error && one.diagnosis.endpoint == origin;
         });
     });
@@ -336,7 +360,7 @@ void retry_without_failed_endpoints(Request request, const DoctorReport& store, 
         request.options.timeout /= 2;
         report.scope.message.clear();
         report.scope.advice.clear();
-        check_members(request, end, report);
+        check_members(request, store, end, report);
     }
 }
 
@@ -389,7 +413,7 @@ Request with_locked_trace(Request request) {
 DoctorReport examine(const Request& request) {
     const auto timeout = request.options.timeout;
     const Deadline end = std::chrono::steady_clock::now() + timeout * 7 / 4;
-    const std::shared_future store = start_task(&check_store, std::cref(request));
+    const StoreCheck store = start_task(&check_store, std::cref(request));
     // Hosts show the state without the DCS.
     const bool needs_store =
         has_store(request) && !own_scope(request) && !request.options.uses_ssh &&
@@ -400,9 +424,9 @@ DoctorReport examine(const Request& request) {
     DoctorReport report = empty_report(request);
     // An endpoint that does not respond takes the whole timeout.
     if (store.wait_for(timeout / 10) != std::future_status::ready || !is_stuck()) {
-        check_members(request, end, report);
+        check_members(request, store, end, report);
         if (!report.scope.found.has_value() && store.get().is_store_read()) {
-            retry_without_failed_endpoints(request, store.get(), end, report);
+            retry_without_failed_endpoints(request, store, end, report);
         }
         check_own_host(request, end, report);
     }

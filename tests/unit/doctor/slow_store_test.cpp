@@ -1,0 +1,36 @@
+#include "support/idle_clock.hpp"
+
+#include <patroni/client.hpp>
+#include <patroni/doctor.hpp>
+#include <patroni/simulator.hpp>
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+
+namespace patroni::testing {
+namespace {
+
+TEST(DoctorWithLittleTime, DoesNotCallADcsSilentThatHasResponded) {
+    const IdleClock clock;
+    Simulator sim{{.time = SimulatedTime::real}};
+    sim.add_cluster({.scope = "demo"});
+    sim.require_etcd_login("patroni", "secret");
+    Seeds seeds = Seeds::etcd3(sim.etcd().text(), "demo").value();
+    seeds.user = "patroni";
+    seeds.password = Secret("secret");
+    Client earlier(seeds);
+    earlier.status();
+    // The simulator checks one password at a time, so the login of the status takes twice this.
+    sim.etcd_login_time(std::chrono::milliseconds(1300));
+
+    for (const Discovery& known : {earlier.known(), Discovery()}) {
+        const DoctorReport report = run_doctor(seeds, {.client = {.known = known}});
+        ASSERT_TRUE(report.is_store_read());
+        EXPECT_EQ(report.scope.message, "");
+        EXPECT_EQ(report.scope.found, true);
+    }
+}
+
+}  // namespace
+}  // namespace patroni::testing
