@@ -51,6 +51,9 @@ Error answered_error(ErrorKind kind, const Response& response, std::string messa
 }
 
 Response without_secrets(Response response) {
+    if (response.secrets.empty()) {
+        return response;
+    }
     const bool is_document = response.status / 100 == 2 && !response.body.empty() &&
                              (response.body.front() == '{' || response.body.front() == '[');
     if (!is_document) {

@@ -20,11 +20,15 @@ bool is_token(std::string_view text) {
     return !text.empty() && std::ranges::all_of(text, is_token_character);
 }
 
-// A space or line end would let a path add headers or a second request.
-bool is_target(std::string_view text, std::string_view method = "GET") {
+// A space or line end would let a path or a host add headers or a second request.
+bool is_visible(std::string_view text) {
+    return std::ranges::all_of(text, [](char c) { return c > ' ' && c < '\x7f'; });
+}
+
+bool is_target(std::string_view text, std::string_view method) {
     const bool is_for_proxy = method == "CONNECT" || text.starts_with("http://");
     const bool has_form = text == "*" || text.starts_with('/') || is_for_proxy;
-    return has_form && std::ranges::all_of(text, [](char c) { return c > ' ' && c < '\x7f'; });
+    return has_form && is_visible(text);
 }
 
 bool is_field_value(std::string_view text) {
@@ -60,7 +64,7 @@ std::string defect_of(const Request& request, std::string_view host) {
         return "the request path does not start with '/', or contains a space, control or "
                "non-ASCII character";
     }
-    if (host.empty() || !is_target("/" + std::string(host))) {
+    if (host.empty() || !is_visible(host)) {
         return "the host name contains a space, control or non-ASCII character";
     }
     for (const auto& [name, value] : request.headers) {
@@ -90,7 +94,7 @@ Result<std::string> request_text(const Request& request, std::string_view host, 
         append_header(text, "Host", host);
     }
     if (!find_header(request.headers, "User-Agent")) {
-        append_header(text, "User-Agent", std::string("libpatroni/") + build_version());
+        text.append("User-Agent: libpatroni/").append(build_version()).append("\r\n");
     }
     append_header(text, "Connection", keep_alive ? "keep-alive" : "close");
     for (const auto& [name, value] : request.headers) {

@@ -62,7 +62,7 @@ ResponseParser::State ResponseParser::finish(StreamEnd end) {
     // ends a head.
     if (state_ == State::more && !parser_ && end != StreamEnd::reset && is_bare_status_line()) {
         head_ += "\r\n";
-        parse_head();
+        parse_head(head_);
     }
     if (state_ != State::more) {
         return state_;
@@ -114,8 +114,11 @@ bool ResponseParser::is_bare_status_line() const {
 std::string_view ResponseParser::put_head(std::string_view bytes) {
     const std::size_t had = head_.size();
     const std::size_t room = limits_.head_bytes - interim_bytes_ - had;
-    head_.append(bytes.substr(0, room));
-    const std::string_view start = std::string_view(head_).substr(0, k_http.size());
+    std::string_view head = bytes.substr(0, room);
+    if (had > 0) {
+        head = head_.append(head);
+    }
+    const std::string_view start = head.substr(0, k_http.size());
     if (start != k_http.substr(0, start.size())) {
         fail(ErrorKind::protocol,
              start[0] == '\x15'
@@ -124,23 +127,26 @@ std::string_view ResponseParser::put_head(std::string_view bytes) {
         return {};
     }
     // The end can be split between two parts.
-    const std::size_t end = head_.find(k_head_end, had < 3 ? 0 : had - 3);
-    if (end == std::string::npos) {
+    const std::size_t end = head.find(k_head_end, had < 3 ? 0 : had - 3);
+    if (end == std::string_view::npos) {
+        if (had == 0) {
+            head_ = head;
+        }
         if (bytes.size() >= room) {
             fail(ErrorKind::limit, "the response headers are larger than " +
                                        std::to_string(limits_.head_bytes) + " bytes");
         }
         return {};
     }
-    head_.resize(end + k_head_end.size());
-    bytes.remove_prefix(head_.size() - had);
-    parse_head();
+    head = head.substr(0, end + k_head_end.size());
+    bytes.remove_prefix(head.size() - had);
+    parse_head(head);
     return bytes;
 }
 
-void ResponseParser::parse_head() {
+void ResponseParser::parse_head(std::string_view head) {
     parser_ = std::make_unique<BeastParser>(head_request_, limits_.body_bytes);
-    feed(head_);
+    feed(head);
     if (state_ == State::failed) {
         return;
     }
@@ -150,7 +156,7 @@ void ResponseParser::parse_head() {
         fail(ErrorKind::protocol, "the server unexpectedly switched to another protocol");
     } else if (status < 200) {
         parser_.reset();
-        interim_bytes_ += head_.size();
+        interim_bytes_ += head.size();
     } else if (parser_->is_done()) {
         state_ = State::done;
     }

@@ -58,7 +58,7 @@ public:
 private:
     bool is_bare_status_line() const;
     std::string_view put_head(std::string_view bytes);
-    void parse_head();
+    void parse_head(std::string_view head);
     std::string_view put_body(std::string_view bytes);
     std::size_t feed(std::string_view bytes);
     State fail(ErrorKind kind, std::string message);
@@ -66,7 +66,7 @@ private:
     bool head_request_;
     ResponseLimits limits_;
     State state_ = State::more;
-    std::string head_;                     ///< Empty when the head is complete.
+    std::string head_;                     ///< The parts of a head that is not complete.
     std::string pending_;                  ///< Bytes of the body that the parser could not use yet.
     std::unique_ptr<BeastParser> parser_;  ///< Created when the head is complete.
     bool body_begun_ = false;              ///< The first bytes of a chunked body were parsed.

@@ -38,6 +38,36 @@ bool occupies_thread(const protocol::Request& request) {
            (request.target == "/patroni" || request.target == "/cluster");
 }
 
+/// Credentials are only for the original host, and only sent if required: over plain HTTP they can
+/// be read on the way.
+void add_headers(const MemberAccess& access, const Origin& origin, protocol::Request& request) {
+    if (!access.retry.user_agent.empty()) {
+        request.headers.emplace_back("User-Agent", access.retry.user_agent);
+    }
+    const Credentials& credentials = access.credentials;
+    const bool wanted = credentials.for_reads || !is_read(request.method);
+    if (wanted && !credentials.user.empty() && origin == access.origin) {
+        request.headers.emplace_back(
+            "Authorization", basic_authorization(credentials.user, credentials.password.reveal()));
+    }
+}
+
+/// `origin` differs from that of `access` after a redirect.
+transport::Call call_of(const MemberAccess& access, const Origin& origin,
+                        protocol::Request request) {
+    transport::Call call;
+    call.origin = origin;
+    call.request = std::move(request);
+    add_headers(access, origin, call.request);
+    call.deadlines = access.deadlines;
+    call.tls = access.tls;
+    call.budget = access.budget;
+    call.takes_long = takes_long(call.request);
+    call.occupies_server = access.is_polling && occupies_thread(call.request);
+    call.spent = access.spent;
+    return call;
+}
+
 /// All attempts and redirects of one request.
 class Attempts : public std::enable_shared_from_this<Attempts> {
 public:
@@ -51,17 +81,7 @@ public:
           done_(std::move(done)) {}
 
     void start() {
-        transport::Call call;
-        call.origin = origin_;
-        call.request = request_;
-        add_headers(call.request);
-        call.deadlines = access_.deadlines;
-        call.tls = access_.tls;
-        call.budget = access_.budget;
-        call.takes_long = takes_long(request_);
-        call.occupies_server = access_.is_polling && occupies_thread(request_);
-        call.spent = access_.spent;
-        step_ = http_.start(std::move(call),
+        step_ = http_.start(call_of(access_, origin_, request_),
                             [self = shared_from_this()](Result<protocol::Response> result) {
                                 self->on_result(std::move(result));
                             });
@@ -74,21 +94,6 @@ public:
     }
 
 private:
-    /// Credentials are only for the original host, and only sent if required: over plain HTTP they
-    /// can be read on the way.
-    void add_headers(protocol::Request& request) const {
-        if (!access_.retry.user_agent.empty()) {
-            request.headers.emplace_back("User-Agent", access_.retry.user_agent);
-        }
-        const Credentials& credentials = access_.credentials;
-        const bool wanted = credentials.for_reads || !is_read(request.method);
-        if (wanted && !credentials.user.empty() && origin_ == access_.origin) {
-            request.headers.emplace_back(
-                "Authorization",
-                basic_authorization(credentials.user, credentials.password.reveal()));
-        }
-    }
-
     void on_result(Result<protocol::Response> result) {
         if (result) {
             return is_redirect(result->status) && access_.retry.follow_redirects
@@ -194,10 +199,13 @@ private:
 
 }  // namespace
 
-Operation send(transport::HttpClient& http, MemberAccess access, protocol::Request request,
+Operation send(transport::HttpClient& http, const MemberAccess& access, protocol::Request request,
                Callback<void(Result<protocol::Response>)> done) {
+    if (access.retry.more_attempts <= 0 && !access.retry.follow_redirects) {
+        return http.start(call_of(access, access.origin, std::move(request)), std::move(done));
+    }
     const auto attempts =
-        std::make_shared<Attempts>(http, std::move(access), std::move(request), std::move(done));
+        std::make_shared<Attempts>(http, access, std::move(request), std::move(done));
     attempts->start();
     return operation_of(attempts);
 }

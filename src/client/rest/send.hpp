@@ -13,7 +13,7 @@ namespace patroni::rest {
 /// all attempts fail, returns the last Error, with the `delivery` of the attempt that got furthest.
 ///
 /// `done` is called from the loop, and not after the end of the HttpClient.
-Operation send(transport::HttpClient& http, MemberAccess access, protocol::Request request,
+Operation send(transport::HttpClient& http, const MemberAccess& access, protocol::Request request,
                Callback<void(Result<protocol::Response>)> done);
 
 }  // namespace patroni::rest

@@ -7,18 +7,16 @@
 
 namespace patroni::transport {
 
-Deadline::Deadline(boost::asio::io_context& context, Time total, Callback<void()> expired)
-    : timer_(context),
-      total_(total),
-      expired_(std::make_shared<Callback<void()>>(std::move(expired))) {}
+Deadline::Deadline(boost::asio::io_context& context, Time total, std::function<void()> expired)
+    : timer_(context), total_(total), expired_(std::move(expired)) {}
 
 void Deadline::begin_phase(Milliseconds limit) {
     phase_start_ = steady_now();
     due_ = limit.count() > 0 ? std::min(total_, phase_start_ + limit) : total_;
-    if (!is_stopped_) {
+    if (!is_stopped_ && !timer_.reschedule(due_)) {
         timer_.start(due_, [this] {
             const auto expired = expired_;  // It may destroy this object.
-            (*expired)();
+            expired();
         });
     }
 }

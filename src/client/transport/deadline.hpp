@@ -3,7 +3,7 @@
 #include "transport/loop_timer.hpp"
 
 #include <chrono>
-#include <memory>
+#include <functional>
 
 namespace patroni::transport {
 
@@ -15,7 +15,7 @@ public:
     using Milliseconds = std::chrono::milliseconds;
 
     /// `expired` is called when a phase has reached its limit. It may begin another phase.
-    Deadline(boost::asio::io_context& context, Time total, Callback<void()> expired);
+    Deadline(boost::asio::io_context& context, Time total, std::function<void()> expired);
 
     /// Ends the previous phase. With a limit of 0 only `total` applies.
     void begin_phase(Milliseconds limit = Milliseconds(0));
@@ -32,7 +32,7 @@ private:
     Time phase_start_{};
     Time due_ = Time::max();
     bool is_stopped_ = false;
-    std::shared_ptr<Callback<void()>> expired_;
+    std::function<void()> expired_;
 };
 
 }  // namespace patroni::transport

@@ -10,6 +10,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
@@ -29,7 +30,7 @@ public:
         std::span<char> read_buffer;
         Callback<void(std::string_view)> trace;  ///< May be empty.
         /// Called after each part of the response; may call close(). May be empty.
-        Callback<void()> received;
+        std::function<void()> received;
         std::chrono::milliseconds next_byte_limit{0};  ///< See Deadlines::next_byte.
     };
 

@@ -50,6 +50,13 @@ struct LoopTimer::State : std::enable_shared_from_this<State> {
         }
     }
 
+    void set_due(Time at) {
+        due = at;
+        if (at < rings_at) {
+            set();
+        }
+    }
+
     void ring() {
         rings_at = Time::max();
         if (steady_now() < due) {
@@ -82,11 +89,16 @@ void LoopTimer::start(std::chrono::milliseconds delay, Callback<void()> work) {
 }
 
 void LoopTimer::start(std::chrono::steady_clock::time_point at, Callback<void()> work) {
-    state_->due = at;
-    if (at < state_->rings_at) {
-        state_->set();
-    }
+    state_->set_due(at);
     state_->work = std::move(work);  // Last: it may own this timer, and `set` may throw.
+}
+
+bool LoopTimer::reschedule(std::chrono::steady_clock::time_point at) {
+    if (!state_->work) {
+        return false;
+    }
+    state_->set_due(at);
+    return true;
 }
 
 void LoopTimer::ring_early() {

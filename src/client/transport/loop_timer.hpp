@@ -29,6 +29,8 @@ public:
     /// Replaces the previous setting. `work` may start the timer again.
     void start(std::chrono::milliseconds delay, Callback<void()> work);
     void start(std::chrono::steady_clock::time_point at, Callback<void()> work);
+    /// Changes the time of the pending work. Returns false if there is none.
+    bool reschedule(std::chrono::steady_clock::time_point at);
     /// Makes the loop call the pending work, if there is any, without further delay.
     void ring_early();
     void stop();
