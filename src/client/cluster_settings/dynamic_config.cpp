@@ -109,8 +109,10 @@ std::span<const DynamicSetting> dynamic_settings() {
 }
 
 const DynamicSetting* find_dynamic_setting(std::string_view name) {
-    const std::string known = name.starts_with(k_parameters) ? to_lower(name) : std::string(name);
-    const auto* setting = std::ranges::find(k_settings, known, &DynamicSetting::name);
+    const bool is_parameter = name.starts_with(k_parameters);
+    const auto* setting = std::ranges::find_if(k_settings, [&](const DynamicSetting& known) {
+        return is_parameter ? equals_ignoring_case(known.name, name) : known.name == name;
+    });
     return setting == k_settings.end() ? nullptr : setting;
 }
 
@@ -215,17 +217,21 @@ std::string ignored_reason(const Value& config) {
                wanted;
     };
     for (const DynamicSetting& setting : k_settings) {
-        const Value* value = find_below(config, setting.name);
-        if (value != nullptr && setting.reading == Reading::python_int && !python_int(*value)) {
-            return explain(setting.name, *value, "a whole number of seconds without a unit");
-        }
-        if (is_set(value) && value->if_object() == nullptr &&
-            std::ranges::count(k_sections, setting.name) > 0) {
-            return explain(setting.name, *value, "a map of settings");
-        }
-        if (value != nullptr && !value->is_null() && setting.reading == Reading::text &&
-            setting.name.starts_with(k_parameters) && value->if_string() == nullptr) {
-            return explain(setting.name, *value, "a string");
+        if (setting.reading == Reading::python_int) {
+            const Value* value = find_below(config, setting.name);
+            if (value != nullptr && !python_int(*value)) {
+                return explain(setting.name, *value, "a whole number of seconds without a unit");
+            }
+        } else if (std::ranges::count(k_sections, setting.name) > 0) {
+            const Value* value = find_below(config, setting.name);
+            if (is_set(value) && value->if_object() == nullptr) {
+                return explain(setting.name, *value, "a map of settings");
+            }
+        } else if (setting.reading == Reading::text && setting.name.starts_with(k_parameters)) {
+            const Value* value = find_below(config, setting.name);
+            if (value != nullptr && !value->is_null() && value->if_string() == nullptr) {
+                return explain(setting.name, *value, "a string");
+            }
         }
     }
     return {};

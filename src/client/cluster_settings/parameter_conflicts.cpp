@@ -8,10 +8,24 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <span>
 #include <utility>
 
 namespace patroni::settings {
 namespace {
+
+std::span<const Value::Field> fields_below_postgresql(const Value& config, std::string_view name) {
+    const Value* postgres = config.find("postgresql");
+    const Value* section = postgres != nullptr ? postgres->find(name) : nullptr;
+    if (section == nullptr || section->if_object() == nullptr) {
+        return {};
+    }
+    return *section->if_object();
+}
+
+bool is_scalar(const Value& value) {
+    return !value.is_null() && !value.is_container();
+}
 
 std::string parameter_text(const Parameters& parameters, std::string_view name) {
     const auto found = parameters.find(name);
@@ -162,18 +176,23 @@ constexpr std::array<std::pair<const char*, const char*>, 3> k_named_on_host{
 }  // namespace
 
 Parameters parameters_of(const Value& config, std::string_view section_name) {
-    const Value* postgres = config.find("postgresql");
-    const Value* section = postgres != nullptr ? postgres->find(section_name) : nullptr;
     Parameters parameters;
-    if (section == nullptr || section->if_object() == nullptr) {
-        return parameters;
-    }
-    for (const auto& [name, value] : *section->if_object()) {
-        if (!value.is_null() && !value.is_container()) {
+    for (const auto& [name, value] : fields_below_postgresql(config, section_name)) {
+        if (is_scalar(value)) {
             parameters[to_lower(name)] = scalar_text(value);
         }
     }
     return parameters;
+}
+
+std::string parameter_of(const Value& config, std::string_view name) {
+    std::string text;
+    for (const auto& [written, value] : fields_below_postgresql(config, "parameters")) {
+        if (is_scalar(value) && equals_ignoring_case(written, name)) {
+            text = scalar_text(value);
+        }
+    }
+    return text;
 }
 
 std::vector<ParameterFault> parameter_conflicts(const Parameters& parameters,

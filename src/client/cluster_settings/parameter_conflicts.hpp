@@ -17,6 +17,9 @@ using Parameters = std::map<std::string, std::string, std::less<>>;
 /// The scalars below `postgresql.parameters`, or a similar section, of a dynamic configuration.
 Parameters parameters_of(const Value& config, std::string_view section_name = "parameters");
 
+/// One value of `parameters_of(config)`; empty if it is missing.
+std::string parameter_of(const Value& config, std::string_view name);
+
 struct ParameterFault {
     std::string name;
     std::string problem;  ///< Escaped.

@@ -131,8 +131,7 @@ StandbyNames awaited_standbys(const Value& config, std::string_view patroni_vers
         is_standby_cluster(config) || !commits_wait_for_standby(config)) {
         return {};
     }
-    Parameters parameters = parameters_of(config);
-    return parse_standby_names(parameters["synchronous_standby_names"], k_with_keywords)
+    return parse_standby_names(parameter_of(config, "synchronous_standby_names"), k_with_keywords)
         .value_or(StandbyNames());
 }
 

@@ -33,6 +33,18 @@ TEST(SettingValue, MatchesPatroni) {
     EXPECT_GT(cases, 300U);
 }
 
+TEST(SettingValue, UsesTheLastScalarOfAParameterInAnyCase) {
+    const auto with = [](const std::string& parameters) {
+        return Value::parse(R"({"postgresql": {"parameters": )" + parameters + "}}").value();
+    };
+    EXPECT_TRUE(commits_wait_for_standby(with("null")));
+    EXPECT_FALSE(commits_wait_for_standby(with(R"({"Synchronous_Commit": "off"})")));
+    EXPECT_TRUE(commits_wait_for_standby(
+        with(R"({"Synchronous_Commit": "off", "synchronous_commit": "on"})")));
+    EXPECT_FALSE(commits_wait_for_standby(
+        with(R"({"Synchronous_Commit": "off", "synchronous_commit": null})")));
+}
+
 TEST(SettingValue, ClampsLargeNumbers) {
     EXPECT_EQ(parse_int("1e30"), std::numeric_limits<std::int64_t>::max());
     EXPECT_EQ(python_int("-99999999999999999999"), std::numeric_limits<std::int64_t>::min());
