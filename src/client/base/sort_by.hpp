@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <numeric>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -13,15 +14,15 @@ namespace patroni {
 template <class T, class KeyOf>
 void sort_by(std::vector<T>& items, KeyOf key_of) {
     std::vector<std::invoke_result_t<KeyOf, const T&>> keys;
-    std::vector<std::size_t> order;
     keys.reserve(items.size());
     for (const T& item : items) {
-        order.push_back(keys.size());
         keys.push_back(key_of(item));
     }
     if (std::ranges::is_sorted(keys)) {
         return;
     }
+    std::vector<std::size_t> order(items.size());
+    std::iota(order.begin(), order.end(), std::size_t{0});
     std::ranges::stable_sort(order,
                              [&](std::size_t a, std::size_t b) { return keys[a] < keys[b]; });
     std::vector<T> sorted;

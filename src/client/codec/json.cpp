@@ -1,5 +1,6 @@
 #include "codec/json.hpp"
 
+#include <boost/container/small_vector.hpp>
 #include <boost/json/basic_parser_impl.hpp>
 
 #include <algorithm>
@@ -33,12 +34,6 @@ public:
     static constexpr std::size_t max_array_size = static_cast<std::size_t>(-1);
     static constexpr std::size_t max_key_size = static_cast<std::size_t>(-1);
     static constexpr std::size_t max_string_size = static_cast<std::size_t>(-1);
-
-    Builder() {
-        // Larger blocks would miss the fast path of glibc's malloc.
-        values_.reserve(24);
-        keys_.reserve(24);
-    }
 
     Value root() { return std::move(values_.front()); }
 
@@ -121,8 +116,11 @@ private:
         return partial_.empty() ? view(last) : std::string_view(partial_ += view(last));
     }
 
-    std::vector<Value> values_;
-    std::vector<std::string> keys_;
+    /// Enough for the usual responses of Patroni.
+    static constexpr std::size_t k_usual_stack = 32;
+
+    boost::container::small_vector<Value, k_usual_stack> values_;
+    boost::container::small_vector<std::string, k_usual_stack> keys_;
     std::string partial_;
     std::size_t count_ = 0;
 };

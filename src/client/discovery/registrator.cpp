@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
-#include <unordered_map>
+#include <span>
 
 namespace patroni::discovery {
 namespace {
@@ -30,12 +30,9 @@ struct Port {
     const dcs::Entry* entry = nullptr;
     std::optional<RegistratorIdentity> identity;
     HostPort address;
-
     /// The ID without the port, which is the same in the directories of both services.
-    std::string_view container() const {
-        const std::string_view id = last_part(entry->key);
-        return identity ? id.substr(0, identity->host.size() + 1 + identity->container.size()) : id;
-    }
+    std::string_view container;
+
     bool is_of_postgres() const { return identity && identity->container_port == k_postgres_port; }
     bool is_on_other_host(const Port& other) const {
         return identity && other.identity && identity->host != other.identity->host;
@@ -47,7 +44,11 @@ std::vector<Port> parse_ports(const dcs::Snapshot& snapshot, std::vector<Problem
     std::vector<Port> ports;
     ports.reserve(snapshot.entries.size());
     for (const dcs::Entry& entry : snapshot.entries) {
-        Port port{&entry, codec::parse_registrator_id(last_part(entry.key)), {}};
+        const std::string_view id = last_part(entry.key);
+        Port port{&entry, codec::parse_registrator_id(id), {}, id};
+        if (const auto& identity = port.identity) {
+            port.container = id.substr(0, identity->host.size() + 1 + identity->container.size());
+        }
         if (auto address = parse_host_port(trim(entry.value))) {
             port.address = *std::move(address);
             ports.push_back(std::move(port));
@@ -114,34 +115,40 @@ std::vector<const Port*> newest_ports(std::string_view directory, const std::vec
 /// Finds the port of PostgreSQL in the container of a REST API.
 class PostgresPorts {
 public:
-    PostgresPorts(const std::vector<Port>& postgres, const std::vector<Port>& apis) {
-        for (const Port& port : postgres) {
-            containers_[port.container()].postgres.push_back(&port.address);
-        }
-        for (const Port& port : apis) {
-            ++containers_[port.container()].apis;
-        }
-    }
+    PostgresPorts(const std::vector<Port>& postgres, const std::vector<Port>& apis)
+        : postgres_(by_container(postgres)), apis_(by_container(apis)) {}
 
     std::optional<HostPort> find(const Port& api) const {
-        const Container& container = containers_.at(api.container());
+        const auto postgres = ports_of(api.container, postgres_);
         // In Consul's catalog, several nodes can have the same ID.
-        const bool is_unique = container.apis == 1 && container.postgres.size() == 1;
-        for (const HostPort* address : container.postgres) {
-            if (is_unique || address->host == api.address.host) {
-                return *address;
+        const bool is_unique = postgres.size() == 1 && ports_of(api.container, apis_).size() == 1;
+        for (const Port* port : postgres) {
+            if (is_unique || port->address.host == api.address.host) {
+                return port->address;
             }
         }
         return std::nullopt;
     }
 
 private:
-    struct Container {
-        int apis = 0;
-        std::vector<const HostPort*> postgres;
-    };
+    using Ports = std::vector<const Port*>;
 
-    std::unordered_map<std::string_view, Container> containers_;
+    static Ports by_container(const std::vector<Port>& ports) {
+        Ports sorted;
+        sorted.reserve(ports.size());
+        for (const Port& port : ports) {
+            sorted.push_back(&port);
+        }
+        std::ranges::stable_sort(sorted, {}, &Port::container);
+        return sorted;
+    }
+
+    static std::span<const Port* const> ports_of(std::string_view container, const Ports& sorted) {
+        return std::ranges::equal_range(sorted, container, {}, &Port::container);
+    }
+
+    Ports postgres_;
+    Ports apis_;
 };
 
 }  // namespace

@@ -83,9 +83,9 @@ private:
             if (assigned_[index].answer) {
                 identifiers_.insert(
                     in_scope_of(member, assigned_[index].answer->system_identifier));
-            }
-            if (const auto server = server_of(assigned_[index])) {
-                servers_.insert(*server);
+                if (const auto server = server_of(observations_[index])) {
+                    servers_.insert(*server);
+                }
             }
         }
     }
@@ -141,7 +141,7 @@ std::optional<Census> set_names_by_address(const Census& discovery,
     if (names.empty()) {
         return std::nullopt;
     }
-    std::map<std::string, std::set<std::string>> start_times;
+    std::map<std::string_view, std::set<std::string_view>> start_times;
     for (const Observation& observation : observations) {
         if (const auto server = server_of(observation)) {
             start_times[server->first].insert(server->second);

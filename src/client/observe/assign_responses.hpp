@@ -6,14 +6,15 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace patroni::topology {
 
 /// Identifies a running server: its member name and the start time of its postmaster. A clone with
-/// the same name has another start time.
-using Server = std::pair<std::string, std::string>;
+/// the same name has another start time. It points into the Observation.
+using Server = std::pair<std::string_view, std::string_view>;
 
 /// Returns nullopt for Patroni < 3.2, which does not report its name.
 std::optional<Server> server_of(const Observation& observation);

@@ -4,14 +4,16 @@
 
 #include <algorithm>
 #include <map>
+#include <string_view>
 #include <utility>
 
 namespace patroni::topology {
 namespace {
 
+/// Points into the member or its response.
 struct Identity {
-    std::string scope;
-    std::optional<std::string> system_identifier;
+    std::string_view scope;
+    std::optional<std::string_view> system_identifier;
 };
 
 Identity identity_of(const RosterEntry& member, const Observation& observation) {
@@ -30,7 +32,7 @@ Identity identity_of(const RosterEntry& member, const Observation& observation) 
 }
 
 /// The key `initialize` is empty while the first member runs initdb.
-std::optional<std::string> initialized_as(const Census& discovery, const std::string& scope) {
+std::optional<std::string_view> initialized_as(const Census& discovery, const std::string& scope) {
     const auto found = discovery.clusters.find(scope);
     if (found == discovery.clusters.end() || !found->second.initialize ||
         found->second.initialize->empty()) {
@@ -40,11 +42,18 @@ std::optional<std::string> initialized_as(const Census& discovery, const std::st
 }
 
 using Indices = std::vector<std::size_t>;
+using IndicesByText = std::map<std::string_view, Indices>;
+
+void add_member(Indices& members, std::size_t index) {
+    constexpr std::size_t k_usual_cluster_size = 3;
+    members.reserve(k_usual_cluster_size);
+    members.push_back(index);
+}
 
 /// True if all members that report an identifier report the same one, and either the lock holder is
 /// among them or no member is without one. Then that identifier is right, not the one in the DCS.
 bool is_key_wrong(const Census& discovery, const std::string& scope,
-                  const std::map<std::string, Indices>& by_identifier, bool is_complete) {
+                  const IndicesByText& by_identifier, bool is_complete) {
     if (by_identifier.size() != 1) {
         return false;
     }
@@ -67,11 +76,11 @@ bool has_namesake(const Census& discovery, std::size_t index, const Indices& oth
 
 void group_scope(const Census& discovery, const std::string& scope, const Indices& indices,
                  const std::vector<Identity>& identities, std::vector<Group>& groups) {
-    std::map<std::string, Indices> by_identifier;
+    IndicesByText by_identifier;
     Indices unidentified;
     for (const std::size_t index : indices) {
         const auto& identifier = identities[index].system_identifier;
-        (identifier ? by_identifier[*identifier] : unidentified).push_back(index);
+        add_member(identifier ? by_identifier[*identifier] : unidentified, index);
     }
     const auto initialized = initialized_as(discovery, scope);
     if (initialized && !is_key_wrong(discovery, scope, by_identifier, unidentified.empty())) {
@@ -94,7 +103,7 @@ void group_scope(const Census& discovery, const std::string& scope, const Indice
     });
     for (auto& [identifier, members] : by_identifier) {
         groups.push_back({.scope = scope,
-                          .system_identifier = identifier,
+                          .system_identifier = std::string(identifier),
                           .members = std::move(members),
                           .contested = existing > 1});
     }
@@ -128,7 +137,8 @@ std::vector<Group> group_members(const Census& discovery,
                                  const std::vector<Observation>& observations,
                                  bool has_other_clusters) {
     std::vector<Identity> identities;
-    std::map<std::string, Indices> by_scope;
+    identities.reserve(discovery.members.size());
+    IndicesByText by_scope;
     Indices without_scope;
     for (const auto& [scope, cluster] : discovery.clusters) {
         by_scope[scope];  // Also a cluster without member keys.
@@ -139,11 +149,12 @@ std::vector<Group> group_members(const Census& discovery,
             continue;
         }
         const auto& scope = identities.back().scope;
-        (scope.empty() ? without_scope : by_scope[scope]).push_back(index);
+        add_member(scope.empty() ? without_scope : by_scope[scope], index);
     }
     std::vector<Group> groups;
+    groups.reserve(by_scope.size());
     for (const auto& [scope, indices] : by_scope) {
-        group_scope(discovery, scope, indices, identities, groups);
+        group_scope(discovery, std::string(scope), indices, identities, groups);
     }
     group_without_scope(groups, std::move(without_scope), has_other_clusters);
     std::sort(groups.begin(), groups.end(), [](const Group& a, const Group& b) {

@@ -3,10 +3,8 @@
 #include "codec/member_names.hpp"
 #include "codec/public_members.hpp"
 
+#include <algorithm>
 #include <set>
-#include <string_view>
-#include <unordered_map>
-#include <unordered_set>
 #include <utility>
 
 namespace patroni::roster {
@@ -16,64 +14,81 @@ namespace {
 /// the same on all hosts.
 enum class Suffix { none, docker_host, api_host, api, key };
 
-std::string name_with(const RosterEntry& member, Suffix suffix) {
-    const std::string marked = member.alias + codec::k_host_mark;
+const std::string& key_of(const RosterEntry& member) {
+    return member.memory.key;
+}
+using patroni::key_of;  // For a DiscoveredMember.
+
+template <class Member>
+void set_name(Member& member, Suffix suffix) {
+    member.name = member.alias;
     if (suffix == Suffix::none) {
-        return member.alias;
+        return;
     }
+    std::string& name = *member.name;
+    name += codec::k_host_mark;
     if (suffix == Suffix::key) {
-        return marked + member.memory.key;
+        name += key_of(member);
+    } else if (suffix == Suffix::docker_host && member.registrator) {
+        name += member.registrator->host;
+    } else if (!member.api) {
+        name += "gone";
+    } else {
+        name += suffix == Suffix::api ? member.api->address.text() : member.api->address.host;
     }
-    if (suffix == Suffix::docker_host && member.registrator) {
-        return marked + member.registrator->host;
-    }
-    if (!member.api) {
-        return marked + "gone";
-    }
-    return marked + (suffix == Suffix::api ? member.api->address.text() : member.api->address.host);
 }
 
-void give_unique_names(std::vector<RosterEntry*> unnamed, const std::set<std::string>& taken) {
-    std::unordered_map<std::string, int> uses;
+/// Returns the members whose name is taken, or is that of another one. Sorts `members`.
+template <class Member>
+std::vector<Member*> with_ambiguous_names(std::vector<Member*>& members,
+                                          const std::set<std::string>& taken) {
+    const auto name_of = [](const Member* member) -> const std::string& { return *member->name; };
+    std::ranges::sort(members, {}, name_of);
+    std::vector<Member*> ambiguous;
+    for (std::size_t index = 0; index < members.size(); ++index) {
+        const std::string& name = name_of(members[index]);
+        if (taken.contains(name) || (index > 0 && name == name_of(members[index - 1])) ||
+            (index + 1 < members.size() && name == name_of(members[index + 1]))) {
+            ambiguous.push_back(members[index]);
+        }
+    }
+    return ambiguous;
+}
+
+template <class Member>
+void give_unique_names(std::vector<Member*> unnamed, std::set<std::string> taken) {
     for (const Suffix suffix :
          {Suffix::none, Suffix::docker_host, Suffix::api_host, Suffix::api, Suffix::key}) {
-        for (RosterEntry* member : unnamed) {
-            member->name = name_with(*member, suffix);
-            ++uses[*member->name];
+        for (Member* member : unnamed) {
+            set_name(*member, suffix);
         }
-        std::erase_if(unnamed, [&](const RosterEntry* member) {
-            return uses[*member->name] == 1 && !taken.contains(*member->name);
-        });
+        std::vector<Member*> ambiguous = with_ambiguous_names(unnamed, taken);
+        if (ambiguous.empty()) {
+            return;
+        }
+        for (const Member* member : unnamed) {
+            taken.insert(*member->name);
+        }
+        unnamed = std::move(ambiguous);
     }
 }
 
 }  // namespace
 
 void name_containers(std::vector<DiscoveredMember>& members) {
-    std::unordered_set<std::string_view> names;
+    std::vector<DiscoveredMember*> all;
+    all.reserve(members.size());
     for (DiscoveredMember& member : members) {
-        member.name = member.alias;
-        names.insert(member.alias);
-    }
-    if (names.size() == members.size()) {
-        return;
-    }
-    Members entries = to_entries(members);
-    std::vector<RosterEntry*> all;
-    all.reserve(entries.size());
-    for (RosterEntry& entry : entries) {
-        all.push_back(&entry);
+        all.push_back(&member);
     }
     give_unique_names(std::move(all), {});
-    for (std::size_t index = 0; index < members.size(); ++index) {
-        members[index].name = std::move(entries[index].name);
-    }
 }
 
 void ContainerNames::assign(Members& members, const std::vector<topology::Group>& clusters) {
     const auto earlier = std::exchange(given_, {});
     for (const topology::Group& cluster : clusters) {
         std::vector<RosterEntry*> unnamed;
+        unnamed.reserve(cluster.members.size());
         std::set<std::string> taken;
         for (const std::size_t index : cluster.members) {
             RosterEntry& member = members[index];
@@ -85,7 +100,7 @@ void ContainerNames::assign(Members& members, const std::vector<topology::Group>
                 unnamed.push_back(&member);
             }
         }
-        give_unique_names(std::move(unnamed), taken);
+        give_unique_names(std::move(unnamed), std::move(taken));
     }
     if (lifetime_ == Lifetime::one_round) {
         return;
@@ -118,7 +133,7 @@ void use_patroni_names(Members& members, const std::vector<topology::Group>& clu
                 continue;
             }
             if (names.contains(*member.name)) {
-                member.name = name_with(member, Suffix::api);
+                set_name(member, Suffix::api);
             }
             member.alias = *member.name;
         }

@@ -4,7 +4,6 @@
 #include "roster/listing.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <string_view>
 #include <tuple>
@@ -27,7 +26,8 @@ Observation other_responds(WallTime at) {
 /// A new system identifier alone is no other member, because `pg_upgrade` makes one.
 bool is_other_member(const RosterEntry& member, const MemberStatus& response) {
     return differ(member.scope.value_or(""), response.scope) ||
-           (differ(member.memory.system_identifier, response.system_identifier.value_or("")) &&
+           (response.system_identifier &&
+            differ(member.memory.system_identifier, *response.system_identifier) &&
             differ(member.memory.patroni_name, response.name.value_or("")));
 }
 
@@ -116,15 +116,18 @@ public:
         for (const ClusterRecords& cluster : clusters) {
             for (const PublishedMember& member : *cluster.members) {
                 const Record record{&cluster, &member};
-                by_name_.emplace(ScopeAndName(cluster.scope, member.name), record);
+                by_name_.emplace_back(ScopeAndName(cluster.scope, member.name), record);
                 if (member.api) {
-                    by_api_.emplace(key_of(member.api->address), record);
+                    by_api_.emplace_back(key_of(member.api->address), record);
                 }
                 if (member.postgres) {
-                    by_postgres_.emplace(key_of(*member.postgres), record);
+                    by_postgres_.emplace_back(key_of(*member.postgres), record);
                 }
             }
         }
+        std::ranges::sort(by_name_, {}, &Entry<ScopeAndName>::first);
+        std::ranges::sort(by_api_, {}, &Entry<Address>::first);
+        std::ranges::sort(by_postgres_, {}, &Entry<Address>::first);
     }
 
     /// Returns nullptr unless exactly one record fits.
@@ -148,14 +151,16 @@ public:
 private:
     using ScopeAndName = std::pair<std::string_view, std::string_view>;
     using Address = std::pair<std::uint16_t, std::string_view>;
+    template <class Key>
+    using Entry = std::pair<Key, Record>;
 
     static Address key_of(const HostPort& address) { return {address.port, address.host}; }
 
     template <class Key>
-    static const Record* find_in(const std::multimap<Key, Record>& records, const Key& key,
+    static const Record* find_in(const std::vector<Entry<Key>>& records, const Key& key,
                                  const RosterEntry& member) {
         const Record* found = nullptr;
-        const auto [begin, end] = records.equal_range(key);
+        const auto [begin, end] = std::ranges::equal_range(records, key, {}, &Entry<Key>::first);
         for (auto entry = begin; entry != end; ++entry) {
             const ClusterRecords& cluster = *entry->second.cluster;
             if ((member.scope && member.scope != cluster.scope) ||
@@ -170,9 +175,10 @@ private:
         return found;
     }
 
-    std::multimap<ScopeAndName, Record> by_name_;
-    std::multimap<Address, Record> by_api_;
-    std::multimap<Address, Record> by_postgres_;
+    // Sorted by their keys.
+    std::vector<Entry<ScopeAndName>> by_name_;
+    std::vector<Entry<Address>> by_api_;
+    std::vector<Entry<Address>> by_postgres_;
 };
 
 /// A member key outlives its container, whose ports Docker can give to one of any cluster. So only
