@@ -458,7 +458,7 @@ TEST_F(Doctor, AnUnauthorizedConsulNeedsAToken) {
 
 TEST_F(Doctor, WaitGivesASlowDcsMoreTime) {
     ScriptedServer slow([this](const SeenRequest& request) {
-        std::this_thread::sleep_for(std::chrono::milliseconds(1800));
+        std::this_thread::sleep_for(std::chrono::milliseconds(2300));
         return etcd(request);
     });
     const auto printed = patctl({"wait", "--etcd3", slow.text(), "batman", "--timeout", "15"},
