@@ -80,7 +80,7 @@ bool may_have_diverged(const MemberHealth& member, std::optional<std::int64_t> l
 }
 
 void fill_lag(MemberHealth& member, const MemberHealth* leader, const PublishedMember* published,
-              const PublishedView& view, const ClusterStatus& cluster) {
+              const PublishedView& view, const ObservedCluster& cluster) {
     if (!is_standby(member.role) || &member == leader) {
         return;
     }

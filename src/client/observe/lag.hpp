@@ -1,5 +1,6 @@
 #pragma once
 
+#include "observe/observed_cluster.hpp"
 #include "observe/published_view.hpp"
 
 #include <patroni/status.hpp>
@@ -19,6 +20,6 @@ bool may_have_diverged(const MemberHealth& member, std::optional<std::int64_t> l
 /// Sets the lags of a standby: from its own position and the leader's, otherwise from the published
 /// values. They stay unknown if the timelines differ. `leader` and `published` may be nullptr.
 void fill_lag(MemberHealth& member, const MemberHealth* leader, const PublishedMember* published,
-              const PublishedView& view, const ClusterStatus& cluster);
+              const PublishedView& view, const ObservedCluster& cluster);
 
 }  // namespace patroni::topology

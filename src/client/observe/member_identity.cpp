@@ -28,23 +28,23 @@ std::optional<std::string> patroni_name(const RosterEntry& member) {
     return member.memory.patroni_name;
 }
 
-bool has_only_missing_containers(const ClusterStatus& cluster) {
+bool has_only_missing_containers(const ClusterRef& cluster) {
     return !cluster.members.empty() && std::ranges::all_of(cluster.members, is_missing_container);
 }
 
-std::string name_beside_containers(const ClusterStatus& cluster, const std::string& name) {
+std::string name_beside_containers(const ClusterRef& cluster, const std::string& name) {
     const bool is_taken = std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
         return member.name == name && is_container(member.discovered);
     });
     return is_taken ? name + codec::k_host_mark + '?' : name;
 }
 
-std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& status) {
+std::vector<const MemberHealth*> one_row_for_each_name(const ClusterRef& cluster) {
     const auto rank = [](const MemberHealth& row) {
         return std::pair(row.observed_at.has_value(), row.discovered.name.has_value());
     };
     std::vector<const MemberHealth*> rows;
-    for (const MemberHealth& row : status.members) {
+    for (const MemberHealth& row : cluster.members) {
         if (rows.empty() || rows.back()->name != row.name) {
             rows.push_back(&row);
         } else if (rank(row) > rank(*rows.back())) {
@@ -58,7 +58,7 @@ const std::string& name_in_patroni(const MemberHealth& member) {
     return member.patroni_name.empty() ? member.name : member.patroni_name;
 }
 
-const MemberHealth* find_by_name_in_patroni(const ClusterStatus& cluster, std::string_view name) {
+const MemberHealth* find_by_name_in_patroni(const ClusterRef& cluster, std::string_view name) {
     const auto found = std::ranges::find_if(cluster.members, [&](const MemberHealth& member) {
         return !has_only_container_name(member) && name_in_patroni(member) == name;
     });

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "codec/public_members.hpp"
+#include "observe/observed_cluster.hpp"
 
 #include <patroni/status.hpp>
 
@@ -25,22 +26,22 @@ inline bool is_container(const DiscoveredMember& member) {
 }
 
 /// True if the source lists no member of the cluster, and none responds.
-bool has_only_missing_containers(const ClusterStatus& cluster);
+bool has_only_missing_containers(const ClusterRef& cluster);
 
 /// The name to show for a member that only Patroni knows. If a container has the same name, it
 /// gets an unknown host: "pg1@?".
-std::string name_beside_containers(const ClusterStatus& cluster, const std::string& name);
+std::string name_beside_containers(const ClusterRef& cluster, const std::string& name);
 
 /// Returns the rows that are members for routing. A seed with a wrong scheme has a second row with
 /// the name of its member.
-std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& status);
+std::vector<const MemberHealth*> one_row_for_each_name(const ClusterRef& cluster);
 
 /// The name to compare with one from Patroni or PostgreSQL. It is a guess if `patroni_name` is
 /// empty.
 const std::string& name_in_patroni(const MemberHealth& member);
 
 /// Returns the member with this name in Patroni, or nullptr. A container's name is no evidence.
-const MemberHealth* find_by_name_in_patroni(const ClusterStatus& cluster, std::string_view name);
+const MemberHealth* find_by_name_in_patroni(const ClusterRef& cluster, std::string_view name);
 
 /// True if the connection has the `application_name` of the member.
 bool has_name_of(const ReplicationConnection& standby, const MemberHealth& member);

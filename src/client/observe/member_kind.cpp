@@ -48,14 +48,14 @@ bool has_connection_of(const MemberHealth& upstream, const MemberHealth& standby
     });
 }
 
-WalSource source_by_connections(const MemberHealth& member, const ClusterStatus& cluster) {
+WalSource source_by_connections(const MemberHealth& member, const ClusterRef& cluster) {
     const auto is_upstream = [&](const MemberHealth& one) {
         return has_connection_of(one, member);
     };
     if (std::ranges::any_of(cluster.members, is_upstream)) {
         return stream_of(member.role);
     }
-    const MemberHealth* leader = cluster.leader();
+    const MemberHealth* leader = cluster.leader;
     if (leader == nullptr || leader == &member || !lists_connections(*leader)) {
         return WalSource::unknown;
     }
@@ -70,13 +70,13 @@ WalSource source_by_connections(const MemberHealth& member, const ClusterStatus&
 }
 
 /// Patroni follows the leader if the tag names the member itself, or none that exists.
-const MemberHealth* upstream_replica(const MemberHealth& member, const ClusterStatus& cluster) {
+const MemberHealth* upstream_replica(const MemberHealth& member, const ClusterRef& cluster) {
     const std::string name = settings::replicates_from(member.tags);
     if (name.empty()) {
         return nullptr;
     }
     const MemberHealth* upstream = find_by_name_in_patroni(cluster, name);
-    const MemberHealth* leader = cluster.leader();
+    const MemberHealth* leader = cluster.leader;
     if (upstream == nullptr || upstream == &member || upstream == leader ||
         upstream->holds_lock == true || upstream->role == Role::gone) {
         return nullptr;
@@ -136,7 +136,7 @@ MemberKind kind_of(const MemberStatus& response) {
     return kind;
 }
 
-MemberKind kind_of(const MemberHealth& member, const ClusterStatus& cluster) {
+MemberKind kind_of(const MemberHealth& member, const ClusterRef& cluster) {
     MemberKind kind{.role = member.role, .serves_queries = serves_queries(member.state)};
     if (member.role == Role::primary) {
         return kind;

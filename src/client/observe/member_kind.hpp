@@ -2,6 +2,8 @@
 // from. Member keys, responses and the rows of a status use other words for that in each version.
 #pragma once
 
+#include "observe/observed_cluster.hpp"
+
 #include <patroni/cluster.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/status.hpp>
@@ -49,7 +51,7 @@ struct MemberKind {
 /// A response alone does not show the other members, so every replica seems to follow the leader.
 MemberKind kind_of(const MemberStatus& response);
 /// Before Patroni 3.0.4, only the replication connections of the other members show a stream.
-MemberKind kind_of(const MemberHealth& member, const ClusterStatus& cluster);
+MemberKind kind_of(const MemberHealth& member, const ClusterRef& cluster);
 /// The PostgreSQL version is not published, so only the key of another member shows that this one
 /// would report a stream.
 MemberKind kind_of(const PublishedMember& member, const Cluster& cluster);

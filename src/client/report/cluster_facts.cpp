@@ -1,6 +1,5 @@
 #include "report/cluster_facts.hpp"
 
-#include "base/own_name.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/upstream.hpp"
@@ -12,26 +11,6 @@
 
 namespace patroni::topology {
 namespace {
-
-/// The name of the lock holder in this report can differ from its name in the DCS.
-std::optional<std::string> lock_holder(const ClusterStatus& cluster,
-                                       const PublishedView& published) {
-    const auto& members = cluster.members;
-    const auto holder = std::ranges::find_if(members.rbegin(), members.rend(), [](const auto& row) {
-        return row.holds_lock.value_or(false);
-    });
-    const auto& name = published.lock_holder();
-    if (!name) {
-        return std::nullopt;
-    }
-    if (holder != members.rend()) {
-        return holder->name;
-    }
-    const MemberHealth* namesake = find_by_own_name(cluster, *name);
-    const bool may_be_holder = namesake != nullptr && namesake->patroni_name.empty() &&
-                               (is_live_primary(*namesake) || is_live_standby_leader(*namesake));
-    return may_be_holder ? *name : name_beside_containers(cluster, *name);
-}
 
 /// Sets `paused` and `failsafe`. The members' own responses take precedence over published values.
 /// `false` is known only from versions that have the mode.
@@ -144,12 +123,9 @@ SyncSummary sync_without_standbys(const Value& config) {
 
 void set_cluster_facts(ClusterStatus& cluster, const PublishedView& published,
                        const std::vector<const MemberStatus*>& responses, bool is_store_silent) {
-    cluster.lock_source = published.source();
-    cluster.lock_holder = lock_holder(cluster, published);
     if (settings::is_standby_cluster(published.config())) {
         cluster.upstream = settings::upstream_of(published.config());
     }
-    cluster.scheduled_switchover = published.scheduled_switchover();
     cluster.paused = published.paused();
     set_modes(cluster, responses);
     if (const auto ttl = settings::number_in_effect(published.config(), "ttl"); ttl > 0) {

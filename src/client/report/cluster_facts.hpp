@@ -9,8 +9,8 @@
 
 namespace patroni::topology {
 
-/// Sets what concerns the whole cluster: the lock holder, the modes, the ttl and the synchronous
-/// standbys. `cluster` has its members; `responses` are their own.
+/// Sets what concerns the whole cluster: the modes, the ttl and the synchronous standbys.
+/// `cluster` has its members; `responses` are their own.
 void set_cluster_facts(ClusterStatus& cluster, const PublishedView& published,
                        const std::vector<const MemberStatus*>& responses, bool is_store_silent);
 

@@ -8,13 +8,6 @@
 
 namespace patroni::topology {
 
-bool is_unplaced(const Group& group, const Census& discovery,
-                 const std::vector<Observation>& observations) {
-    return group.ambiguous && std::ranges::all_of(group.members, [&](std::size_t index) {
-               return discovery.members[index].is_container() && !observations[index].answer;
-           });
-}
-
 void add_unplaced(const RosterEntry& container, const Observation& observation,
                   std::vector<Problem>& problems) {
     if (container.seen_at) {

@@ -9,9 +9,7 @@
 
 namespace patroni::topology {
 
-/// True for containers without a response that can belong to several clusters.
-bool is_unplaced(const Group& group, const Census& discovery,
-                 const std::vector<Observation>& observations);
+/// For a member of a group for which `ObservedSource::is_unplaced` is true.
 void add_unplaced(const RosterEntry& container, const Observation& observation,
                   std::vector<Problem>& problems);
 

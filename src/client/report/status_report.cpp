@@ -1,10 +1,6 @@
 #include "report/status_report.hpp"
 
-#include "base/sort_by.hpp"
 #include "cluster_settings/dynamic_config.hpp"
-#include "codec/gone_members.hpp"
-#include "observe/assign_responses.hpp"
-#include "observe/lag.hpp"
 #include "observe/member_health.hpp"
 #include "observe/member_identity.hpp"
 #include "observe/published_addresses.hpp"
@@ -19,72 +15,10 @@
 
 #include <algorithm>
 #include <iterator>
-#include <map>
-#include <set>
-#include <string_view>
-#include <tuple>
 #include <utility>
 
 namespace patroni::topology {
 namespace {
-
-using Overviews = std::map<std::size_t, const OverviewAnswer*>;  ///< By member.
-
-Overviews index_by_member(const std::vector<OverviewAnswer>& overviews) {
-    Overviews by_member;
-    for (const auto& answer : overviews) {
-        const OverviewAnswer*& kept = by_member[answer.member];
-        kept = kept != nullptr && kept->overview ? kept : &answer;
-    }
-    return by_member;
-}
-
-/// Returns the first usable response of the group, or its last error.
-const OverviewAnswer* overview_of(const Group& group, const Overviews& overviews) {
-    const OverviewAnswer* usable = nullptr;
-    const OverviewAnswer* failed = nullptr;
-    for (const std::size_t member : group.members) {
-        const auto found = overviews.find(member);
-        if (found == overviews.end()) {
-            continue;
-        }
-        const OverviewAnswer* answer = found->second;
-        if (answer->overview) {
-            usable = usable == nullptr ? answer : std::min(usable, answer);
-        } else {
-            failed = failed == nullptr ? answer : std::max(failed, answer);
-        }
-    }
-    return usable != nullptr ? usable : failed;
-}
-
-std::map<Origin, std::string> names_by_address(const std::vector<OverviewAnswer>& overviews) {
-    std::map<Origin, std::string> names;
-    for (const auto& answer : overviews) {
-        if (!answer.overview) {
-            continue;
-        }
-        for (const PublishedMember& member : answer.overview->members) {
-            if (member.api) {
-                names.try_emplace(*member.api, member.name);
-            }
-        }
-    }
-    return names;
-}
-
-/// Returns the cluster in the DCS; nullptr: none. Of two clusters with the same scope, the DCS has
-/// only the one with its system identifier.
-const Cluster* stored_cluster(const Group& group, const Census& discovery) {
-    const auto found = discovery.clusters.find(group.scope);
-    if (found == discovery.clusters.end()) {
-        return nullptr;
-    }
-    const auto& initialize = found->second.initialize;
-    const bool is_same = !group.contested || !initialize || initialize->empty() ||
-                         group.system_identifier == initialize;
-    return is_same ? &found->second : nullptr;
-}
 
 /// Behind NAT, a member connects from another address than the one at which it is listed.
 bool has_translated_addresses(const ClusterStatus& cluster) {
@@ -119,35 +53,21 @@ bool may_be_streaming(const MemberHealth& unnamed, const ClusterStatus& cluster)
 
 class ClusterReport {
 public:
-    ClusterReport(const Group& group, const Census& discovery,
-                  const std::vector<Observation>& observations, const Overviews& overviews)
-        : group_(group), discovery_(discovery), observations_(observations) {
-        if (const Cluster* cluster = stored_cluster(group, discovery)) {
-            view_ = PublishedView(*cluster);
-            return;
-        }
-        const OverviewAnswer* answer = overview_of(group, overviews);
-        if (answer != nullptr && answer->overview) {
-            view_ = PublishedView(*answer->overview);
-            has_unknown_recent_leader_ = answer->has_unknown_recent_leader;
-            names_previous_leader_ = answer->names_previous_leader;
-            add_config_problem(*answer);
-            return;
-        }
-        failed_overview_ = answer;
-        if (const auto config = discovery.configs.find(group.scope);
-            config != discovery.configs.end()) {
-            view_ = PublishedView(config->second);
-        }
-    }
+    ClusterReport(const ObservedSource& source, const Group& group, bool is_contested)
+        : group_(group),
+          is_contested_(is_contested),
+          discovery_(source.census()),
+          observations_(source.observations()),
+          described_(source.describe(group)),
+          view_(described_.published) {}
 
     ClusterStatus build() {
-        status_.scope = group_.scope;
-        status_.system_identifier = group_.system_identifier;
-        add_members();
+        take_observed_facts();
+        add_list_problems();
+        mark_possible_former_leaders();
         set_cluster_facts(status_, view_, responses(), is_store_silent());
         add_source_problems();
-        const MemberHealth* leader = find_leader(status_);
+        const MemberHealth* leader = described_.leader;
         if (leader == nullptr || (is_store_silent() && status_.failsafe != true)) {
             add_store_problem(status_, leader, is_store_silent());
         }
@@ -174,92 +94,23 @@ public:
 private:
     // Members
 
-    void add_members() {
-        const auto preferred = preferred_addresses();
-        std::vector<GoneMember> gone = view_.gone();
-        status_.members.reserve(group_.members.size() + gone.size());
-        for (const std::size_t index : group_.members) {
-            const auto& member = discovery_.members[index];
-            const auto& observation = observations_[index];
-            if (member.seen_at && !observation.answer && !member.is_container()) {
-                add_vanished(gone, member, observation);
-                continue;
-            }
-            const auto server = server_of(observation);
-            const auto& other = discovery_.members[server ? preferred.at(*server) : index];
-            if (other.api < member.api) {
-                list_problems_.push_back(
-                    {"same_member", member.display_name(),
-                     "is listed twice: the same server also responds at " + other.api->text()});
-                continue;
-            }
-            status_.members.push_back(describe_member(member, observation, view_));
-            const PublishedMember* record = view_.find(member, observation);
-            records_.try_emplace(status_.members.back().name, record);
-            if (record != nullptr || member.memory.patroni_name.empty()) {
-                listed_.insert(record);
-            }
-        }
-        add_gone_members(gone);
-        mark_possible_former_leaders();
-        sort_by(status_.members,
-                [](const MemberHealth& row) { return std::tie(row.name, row.discovered.api); });
-    }
-
-    /// Returns the member with the lowest address for each server: one server can be listed under
-    /// several.
-    std::map<Server, std::size_t> preferred_addresses() const {
-        std::map<Server, std::size_t> preferred;
-        for (const std::size_t index : group_.members) {
-            if (const auto server = server_of(observations_[index])) {
-                const auto [entry, added] = preferred.try_emplace(*server, index);
-                if (!added &&
-                    discovery_.members[index].api < discovery_.members[entry->second].api) {
-                    entry->second = index;
-                }
-            }
-        }
-        return preferred;
-    }
-
-    static void add_vanished(std::vector<GoneMember>& all, const RosterEntry& member,
-                             const Observation& observation) {
-        auto gone = std::ranges::find(all, *member.name, &GoneMember::name);
-        if (gone == all.end()) {
-            gone = all.insert(gone, {.name = *member.name,
-                                     .named_by = codec::k_named_by_memory,
-                                     .api = member.api,
-                                     .postgres = member.postgres,
-                                     .may_have_led = member.memory.led_by == *member.name,
-                                     .named_in = NamedIn::memory});
-        }
-        gone->postgres_listens = observation.postgres_listens;
-        gone->postgres_refuses_logins = observation.notes.postgres_refuses_logins;
-        gone->postgres_addresses = observation.notes.postgres_addresses;
-    }
-
-    void add_gone_members(const std::vector<GoneMember>& all) {
-        for (const auto& gone : all) {
-            const auto member = std::ranges::find_if(status_.members, [&](const MemberHealth& one) {
-                return one.patroni_name == gone.name ||
-                       (one.name == gone.name && !is_container(one.discovered));
-            });
-            if (member != status_.members.end()) {
-                // The source can list addresses that are not those of members.
-                member->may_have_led = gone.may_have_led && member->error.has_value();
-            } else {
-                MemberHealth row = describe_gone(gone, group_.scope, view_);
-                row.name = name_beside_containers(status_, row.name);
-                status_.members.push_back(std::move(row));
-            }
-        }
+    /// The rows keep their addresses, so `described_.leader` stays valid.
+    void take_observed_facts() {
+        ObservedCluster& observed = described_.cluster;
+        status_.scope = std::move(observed.scope);
+        status_.system_identifier = std::move(observed.system_identifier);
+        status_.members = std::move(observed.members);
+        status_.primary = std::move(observed.primary);
+        status_.standby_leader = std::move(observed.standby_leader);
+        status_.primaries_seen = std::move(observed.primaries_seen);
+        status_.lock_source = observed.lock_source;
+        status_.lock_holder = std::move(observed.lock_holder);
+        status_.scheduled_switchover = std::move(observed.scheduled_switchover);
     }
 
     /// A list or registrator keeps the address of a member whose key has expired. Unless the roster
     /// has its name in Patroni, it can be any former leader that is not accounted for.
     void mark_possible_former_leaders() {
-        const bool lists_all = std::ranges::all_of(
-            view_.members(), [&](const PublishedMember& one) { return listed_.contains(&one); });
         if (view_.source() != FactSource::cluster) {
             return;
         }
@@ -273,23 +124,19 @@ private:
                 continue;
             }
             member.may_have_led |= memory_of(member.discovered).was_primary;
-            if (!lists_all || memory_of(member.discovered).led_by == view_.lock_holder()) {
+            if (!described_.lists_all_published ||
+                memory_of(member.discovered).led_by == view_.lock_holder()) {
                 continue;
             }
             if (!member.patroni_name.empty()) {
-                member.may_have_led |= has_unknown_recent_leader_;
-            } else if (has_unknown_recent_leader_ || has_leader_without_address) {
+                member.may_have_led |= has_unknown_recent_leader();
+            } else if (has_unknown_recent_leader() || has_leader_without_address) {
                 member.may_have_led |= !may_be_streaming(member, status_);
             }
         }
     }
 
     void check_members(const MemberHealth* leader) {
-        for (auto& member : status_.members) {
-            const auto record = records_.find(member.name);
-            fill_lag(member, leader, record != records_.end() ? record->second : nullptr, view_,
-                     status_);
-        }
         const auto max_lag = settings::maximum_lag_on_failover(view_.config());
         for (auto& member : status_.members) {
             check_health(member, leader, status_, view_.config(), status_.problems);
@@ -324,9 +171,9 @@ private:
             status_.problems.push_back({problem_kind::bad_value, "", "GET /config: " + ignored});
         }
         add_group_problems();
-        if (failed_overview_ != nullptr) {
-            const auto& member = discovery_.members[failed_overview_->member];
-            const std::string& error = failed_overview_->overview.error().message;
+        if (described_.cluster.lacks_overview) {
+            const auto& member = discovery_.members[described_.overview->member];
+            const std::string& error = described_.overview->overview.error().message;
             const std::string request = "GET /cluster";
             status_.problems.push_back(
                 {problem_kind::cluster_unread, member.display_name(),
@@ -338,10 +185,21 @@ private:
                  "failsafe mode is active: Patroni cannot reach the DCS, and the leader "
                  "keeps its role only while every member responds to it"});
         }
-        for (const std::string& name : unlisted_members()) {
+        for (const std::string& name : described_.cluster.unlisted_members) {
             status_.problems.push_back(
                 {problem_kind::unlisted_member, name,
                  "is a member of the cluster, but the source does not list it"});
+        }
+    }
+
+    void add_list_problems() {
+        if (described_.overview != nullptr && described_.overview->overview) {
+            add_config_problem(*described_.overview);
+        }
+        for (const auto& [dropped, kept] : described_.duplicates) {
+            list_problems_.push_back(
+                {"same_member", dropped->display_name(),
+                 "is listed twice: the same server also responds at " + kept->api->text()});
         }
     }
 
@@ -356,7 +214,7 @@ private:
     }
 
     void add_group_problems() {
-        if (group_.contested) {
+        if (is_contested_) {
             status_.problems.push_back({problem_kind::two_system_identifiers, "",
                                         "another cluster has the same name \"" + group_.scope +
                                             "\". This one has the system identifier " +
@@ -370,21 +228,6 @@ private:
                                               "belong to any cluster named \"" +
                                                   group_.scope + "\""});
         }
-    }
-
-    /// Members in `GET /cluster` that the source does not list. A listed member without a known
-    /// name (nullptr) could be any of them.
-    std::vector<std::string> unlisted_members() const {
-        std::vector<std::string> names;
-        if (view_.source() != FactSource::cluster || listed_.contains(nullptr)) {
-            return names;
-        }
-        for (const auto& published : view_.members()) {
-            if (!listed_.contains(&published)) {
-                names.push_back(name_beside_containers(status_, published.name));
-            }
-        }
-        return names;
     }
 
     void find_commit_path() {
@@ -401,7 +244,8 @@ private:
             std::ranges::move(find(status_, view_), std::back_inserter(status_.problems));
         };
         add(find_fencing_problems);
-        if (has_unknown_recent_leader_ && !names_previous_leader_ && discovery_.source == "api") {
+        if (has_unknown_recent_leader() && !described_.overview->names_previous_leader &&
+            discovery_.source == "api") {
             std::ranges::move(find_unnamed_former_leader(status_),
                               std::back_inserter(status_.problems));
         }
@@ -417,6 +261,11 @@ private:
         }
     }
 
+    bool has_unknown_recent_leader() const {
+        const OverviewAnswer* answer = described_.overview;
+        return answer != nullptr && answer->overview && answer->has_unknown_recent_leader;
+    }
+
     /// True if the source is Patroni's DCS and does not respond to this host.
     bool is_store_silent() const {
         return discovery_.is_remembered && discovery_.source != "api" &&
@@ -424,14 +273,11 @@ private:
     }
 
     const Group& group_;
+    bool is_contested_;  ///< Another cluster of the report has the same scope.
     const Census& discovery_;
     const std::vector<Observation>& observations_;
-    PublishedView view_;
-    const OverviewAnswer* failed_overview_ = nullptr;
-    bool has_unknown_recent_leader_ = false;
-    bool names_previous_leader_ = false;
-    std::map<std::string, const PublishedMember*> records_;  ///< By the name in `status_`.
-    std::set<const PublishedMember*> listed_;  ///< By the source; nullptr: without a record.
+    ClusterDescription described_;
+    const PublishedView& view_;
     ClusterStatus status_;
     std::vector<Problem> list_problems_;
 };
@@ -445,32 +291,28 @@ StatusReport assemble_report(const Census& discovery, const std::vector<Observat
     report.source = discovery.source;
     report.is_remembered = discovery.is_remembered;
     report.problems = discovery.problems;
-    const auto named = set_names_by_address(discovery, observations, names_by_address(overviews));
-    const auto& members = named ? *named : discovery;
-    const auto assigned = assign_responses(members, observations);
-    const auto& responses = assigned ? *assigned : observations;
-    const auto by_member = index_by_member(overviews);
+    const ObservedSource source(discovery, observations, overviews, options.has_other_clusters);
     std::string contested;
-    for (Group& group : group_members(members, responses, options.has_other_clusters)) {
-        if (is_unplaced(group, members, responses)) {
+    for (const Group& group : source.groups()) {
+        if (source.is_unplaced(group)) {
             for (const std::size_t index : group.members) {
-                add_unplaced(members.members[index], responses[index], report.problems);
+                add_unplaced(source.census().members[index], source.observations()[index],
+                             report.problems);
             }
             continue;
         }
-        if (!options.system_identifier.empty()) {
-            if (group.system_identifier != options.system_identifier) {
-                continue;
-            }
-            group.contested = false;
+        const bool is_chosen = !options.system_identifier.empty();
+        if (is_chosen && group.system_identifier != options.system_identifier) {
+            continue;
         }
-        ClusterReport cluster(group, members, responses, by_member);
+        const bool is_contested = group.contested && !is_chosen;
+        ClusterReport cluster(source, group, is_contested);
         report.clusters.push_back(cluster.build());
         std::ranges::move(cluster.take_list_problems(), std::back_inserter(report.problems));
         if (std::string advice = address_advice(report.clusters.back()); !advice.empty()) {
             report.problems.push_back({"addresses_unreachable", group.scope, std::move(advice)});
         }
-        if (group.contested && contested != group.scope) {
+        if (is_contested && contested != group.scope) {
             contested = group.scope;
             report.problems.push_back({problem_kind::two_system_identifiers, group.scope,
                                        "two clusters with different system identifiers have "

@@ -246,33 +246,6 @@ Verdict without_leader(ClusterStatus& cluster, bool is_complete) {
 
 }  // namespace
 
-const MemberHealth* find_leader(ClusterStatus& cluster) {
-    const MemberHealth* leader = nullptr;
-    for (const auto& member : cluster.members) {
-        if (is_live_primary(member)) {
-            cluster.primaries_seen.push_back(member.name);
-            leader = &member;
-        }
-    }
-    if (cluster.primaries_seen.size() == 1) {
-        cluster.primary = cluster.primaries_seen.front();
-        return leader;
-    }
-    if (!cluster.primaries_seen.empty()) {
-        return nullptr;
-    }
-    for (const auto& member : cluster.members) {
-        // During a switchover there can be two for a moment.
-        if (is_live_standby_leader(member) && (leader == nullptr || member.holds_lock == true)) {
-            leader = &member;
-        }
-    }
-    if (leader != nullptr) {
-        cluster.standby_leader = leader->name;
-    }
-    return leader;
-}
-
 bool has_hidden_primary(const ClusterStatus& cluster) {
     // There is a failover unless the cluster is paused or Patroni has lost the DCS. In the second
     // case the primary is one of the unresponsive members.

@@ -4,11 +4,8 @@
 
 namespace patroni::topology {
 
-/// Sets `primaries_seen`, `primary` and `standby_leader`. Returns the leader or nullptr.
-const MemberHealth* find_leader(ClusterStatus& cluster);
-
 /// Sets the verdict, and adds the problems of a cluster without a leader. docs/reference/status.md
-/// has the rules. `find_leader` and the checks of the members come first. `is_complete` is false if
+/// has the rules. The checks of the members come first. `is_complete` is false if
 /// there may be members that the source does not list.
 void set_verdict(ClusterStatus& cluster, bool is_complete = true);
 
