@@ -2,7 +2,7 @@
 
 #include "codec/roster_types.hpp"
 #include "listing/key_search.hpp"
-#include "report/status_report.hpp"
+#include "observe/observed_source.hpp"
 #include "roster/container_names.hpp"
 #include "roster/placement.hpp"
 #include "roster/roster.hpp"

@@ -352,7 +352,7 @@ Time MemberList::complete_at() const {
 
 // The report
 
-Result<StatusReport> MemberList::report(Time now) {
+Result<topology::ObservedClusters> MemberList::report(Time now) {
     if (overview_of_seeds_) {
         overview_of_seeds_->on_contacts(contacts_, now);
     }
@@ -380,10 +380,10 @@ Result<StatusReport> MemberList::report(Time now) {
     note_addresses(*listed);
     search_keys(found);
     has_reported_ = skips_other_clusters_ = true;
-    StatusReport report = topology::assemble_report(
-        *listed, observations, overviews, {.has_other_clusters = found.has_other_clusters()});
-    roster_.on_report(report);
-    return report;
+    auto observed =
+        topology::observe_clusters(*listed, observations, overviews, found.has_other_clusters());
+    roster_.on_observed(observed.clusters);
+    return observed;
 }
 
 /// Returns nullopt unless member URLs have never led to a member.
@@ -493,7 +493,8 @@ void MemberList::on_other_members(const Origin& sender, const Result<ClusterOver
     }
 }
 
-std::shared_ptr<OverviewNeeds> MemberList::overview_of(const ClusterStatus& cluster) const {
+std::shared_ptr<OverviewNeeds> MemberList::overview_of(
+    const topology::ObservedCluster& cluster) const {
     const auto found = overviews_.find({cluster.scope, cluster.system_identifier.value_or("")});
     return found != overviews_.end() ? found->second : overview_of_seeds_;
 }

@@ -55,11 +55,11 @@ public:
     /// A report before this time would lack first responses that can still come.
     Time complete_at() const;
     /// It can show that Patroni's keys are needed. `complete_at` then waits for them.
-    Result<StatusReport> report(Time now);
+    Result<topology::ObservedClusters> report(Time now);
     bool has_reported() const noexcept { return has_reported_; }
 
     /// nullptr if the cluster of the last report has none.
-    std::shared_ptr<OverviewNeeds> overview_of(const ClusterStatus& cluster) const;
+    std::shared_ptr<OverviewNeeds> overview_of(const topology::ObservedCluster& cluster) const;
     /// nullptr unless the source has member URLs.
     OverviewNeeds* overview_of_seeds() const noexcept { return overview_of_seeds_.get(); }
     /// See `SeedList::spare`.

@@ -5,7 +5,6 @@
 #include "base/text.hpp"
 #include "discovery/discover.hpp"
 #include "observe/member_identity.hpp"
-#include "report/container_problems.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -13,21 +12,24 @@
 namespace patroni::monitoring {
 namespace {
 
+using topology::ObservedCluster;
+using topology::ObservedClusters;
+
 /// A report covers all members of the source. This time between two reports limits their share of
 /// the processor. With three members it rounds to zero.
 constexpr std::chrono::microseconds k_report_gap_per_member{100};
 /// A start with more members than this is background work, which has lower limits.
 constexpr std::size_t k_max_members_in_foreground = 48;
 
-bool has_leader(const StatusReport& report, const std::string& scope) {
-    return std::ranges::any_of(report.clusters, [&](const ClusterStatus& cluster) {
+bool has_leader(const ObservedClusters& report, const std::string& scope) {
+    return std::ranges::any_of(report.clusters, [&](const ObservedCluster& cluster) {
         return cluster.scope == scope && cluster.leader() != nullptr;
     });
 }
 
 /// A standby cluster has the identifier of its upstream. Returns an empty text unless one fits.
-std::string only_scope_with(const std::string& system_identifier, const StatusReport& report) {
-    const auto field = &ClusterStatus::system_identifier;
+std::string only_scope_with(const std::string& system_identifier, const ObservedClusters& report) {
+    const auto field = &ObservedCluster::system_identifier;
     if (std::ranges::count(report.clusters, system_identifier, field) != 1) {
         return {};
     }
@@ -56,7 +58,7 @@ bool is_news(const topology::Contact& contact, const WatchedCluster& cluster) {
 
 Addresses addresses_of(const topology::Namesakes& clusters, const Addresses& spare) {
     Addresses addresses;
-    for (const ClusterStatus* cluster : clusters) {
+    for (const ObservedCluster* cluster : clusters) {
         for (const MemberHealth& member : cluster->members) {
             if (member.discovered.api) {
                 addresses.emplace(*member.discovered.api, member.postgres);
@@ -262,19 +264,20 @@ void MemberWatcher::make_report() {
     }
 }
 
-void MemberWatcher::on_report(const StatusReport& report) {
+void MemberWatcher::on_report(const ObservedClusters& report) {
     if (seeds_.scope.empty() && !seeds_.system_identifier.empty()) {
         seeds_.scope = only_scope_with(seeds_.system_identifier, report);
     }
     error_.reset();
     std::map<Name, topology::Namesakes> by_name;
-    for (const ClusterStatus& status : report.clusters) {
-        const Name name = name_of(status.scope, seeds_);
+    for (const ObservedCluster& observed : report.clusters) {
+        const Name name = name_of(observed.scope, seeds_);
         // An unreachable member cannot be assigned to a cluster.
-        if (name.first.empty() && !clusters_.contains(name) && topology::has_no_response(status)) {
-            error_ = status.members.empty() ? std::nullopt : status.members.front().error;
-        } else if (is_followed(status)) {
-            by_name[name].push_back(&status);
+        if (name.first.empty() && !clusters_.contains(name) &&
+            topology::has_no_response(observed)) {
+            error_ = observed.members.empty() ? std::nullopt : observed.members.front().error;
+        } else if (is_followed(observed)) {
+            by_name[name].push_back(&observed);
         }
     }
     // A selection without a scope must see all clusters before it takes one for the only one.
@@ -322,16 +325,17 @@ bool MemberWatcher::on_namesakes(const Name& name, const topology::Namesakes& na
     cluster.addresses = addresses_of(namesakes, list_->spare_seeds());
     topology::ClusterChoice& choice =
         clusters_.choices.try_emplace(name, seeds_.system_identifier).first->second;
-    const ClusterStatus* status = choice.choose(namesakes);
+    const ObservedCluster* observed = choice.choose(namesakes);
     cluster.live.set_outlived(choice.is_outlived());
-    if (status == nullptr && !choice.refusal()) {
+    if (observed == nullptr && !choice.refusal()) {
         return false;
     }
-    if (status != nullptr) {
-        check_unlisted_members(*status);
-        const auto overview = list_->overview_of(*status);
-        cluster.live.on_status(*status, overview ? overview->facts() : topology::OverviewFacts(),
-                               dispatcher_.contacts(), steady_now());
+    if (observed != nullptr) {
+        check_unlisted_members(*observed);
+        const auto overview = list_->overview_of(*observed);
+        cluster.live.on_observed(*observed,
+                                 overview ? overview->facts() : topology::OverviewFacts(),
+                                 dispatcher_.contacts(), steady_now());
     }
     if (!cluster.live.has_events()) {  // A program may wait for `writable` after `current`.
         cluster.live.start_events();
@@ -344,8 +348,8 @@ bool MemberWatcher::on_namesakes(const Name& name, const topology::Namesakes& na
 /// Gives the cluster its overviews. Its first status waits for them, because they can rename it.
 bool MemberWatcher::awaits_overview(WatchedCluster& cluster, const topology::Namesakes& namesakes) {
     cluster.overviews.clear();
-    for (const ClusterStatus* status : namesakes) {
-        auto overview = list_->overview_of(*status);
+    for (const ObservedCluster* observed : namesakes) {
+        auto overview = list_->overview_of(*observed);
         if (overview && std::ranges::count(cluster.overviews, overview) == 0) {
             cluster.overviews.push_back(std::move(overview));
         }
@@ -368,12 +372,12 @@ bool MemberWatcher::is_wanted(const std::string& scope,
 }
 
 /// A removed cluster that only the roster knows must not make a selection ambiguous.
-bool MemberWatcher::is_followed(const ClusterStatus& status) const {
-    if (has_other_scope(status.scope)) {
+bool MemberWatcher::is_followed(const ObservedCluster& observed) const {
+    if (has_other_scope(observed.scope)) {
         return false;
     }
-    return !seeds_.scope.empty() || clusters_.contains(name_of(status.scope, seeds_)) ||
-           !topology::has_only_missing_containers(status);
+    return !seeds_.scope.empty() || clusters_.contains(name_of(observed.scope, seeds_)) ||
+           !topology::has_only_missing_containers(observed);
 }
 
 /// A member reports its own cluster, even if the seeds name another scope.
@@ -383,25 +387,21 @@ bool MemberWatcher::has_other_scope(const std::string& scope) const {
 }
 
 /// A new member can have the key and the address of a container that was in another cluster.
-void MemberWatcher::check_unlisted_members(const ClusterStatus& status) {
-    if (seeds_.scope.empty() || status.lock_source == FactSource::none) {
+void MemberWatcher::check_unlisted_members(const ObservedCluster& observed) {
+    if (seeds_.scope.empty() || observed.lock_source == FactSource::none) {
         return;
     }
     const auto earlier = std::exchange(unlisted_members_, {});
-    for (const ClusterProblem& problem : status.problems) {
-        if (problem.kind == problem_kind::unlisted_member) {
-            unlisted_members_.insert(problem.member);
-        }
-    }
+    unlisted_members_.insert(observed.unlisted_members.begin(), observed.unlisted_members.end());
     if (!std::ranges::includes(earlier, unlisted_members_)) {
         list_->recheck_skipped(steady_now());
     }
 }
 
 /// Returns an empty text if the requested cluster may still appear.
-std::string MemberWatcher::why_missing(const StatusReport& report) const {
+std::string MemberWatcher::why_missing(const ObservedClusters& report) const {
     std::vector<std::string> scopes = roster_.scopes();
-    if (scopes.empty() || std::ranges::any_of(report.problems, topology::hides_container)) {
+    if (scopes.empty() || report.lacks_container) {
         return {};
     }
     const auto choice = clusters_.choices.find(name_of(seeds_.scope, seeds_));
@@ -450,17 +450,17 @@ void MemberWatcher::report_without_list(const Name& name, WatchedCluster& cluste
                                  .registrator = {}});
     }
     const auto observations = observations_of(known.members, dispatcher_.contacts());
-    const StatusReport report = topology::assemble_report(known, observations, {});
+    const ObservedClusters report = topology::observe_clusters(known, observations);
     topology::Namesakes namesakes;
-    for (const ClusterStatus& status : report.clusters) {
-        namesakes.push_back(&status);
+    for (const ObservedCluster& observed : report.clusters) {
+        namesakes.push_back(&observed);
     }
     if (namesakes.empty()) {
         return;
     }
     topology::ClusterChoice& choice = clusters_.choices.try_emplace(name).first->second;
-    if (const ClusterStatus* status = choice.choose(namesakes)) {
-        cluster.live.on_status(*status, {}, dispatcher_.contacts(), steady_now());
+    if (const ObservedCluster* observed = choice.choose(namesakes)) {
+        cluster.live.on_observed(*observed, {}, dispatcher_.contacts(), steady_now());
     }
     cluster.live.set_outlived(choice.is_outlived());
 }

@@ -61,15 +61,15 @@ private:
     void update();
     void state_needs();
     void make_report();
-    void on_report(const StatusReport& report);
+    void on_report(const topology::ObservedClusters& report);
     void report_without_list(const Name& name, WatchedCluster& cluster);
     bool is_wanted(const std::string& scope, const std::string& system_identifier) const;
-    bool is_followed(const ClusterStatus& status) const;
+    bool is_followed(const topology::ObservedCluster& observed) const;
     bool has_other_scope(const std::string& scope) const;
     bool awaits_overview(WatchedCluster& cluster, const topology::Namesakes& namesakes);
     bool on_namesakes(const Name& name, const topology::Namesakes& namesakes);
-    void check_unlisted_members(const ClusterStatus& status);
-    std::string why_missing(const StatusReport& report) const;
+    void check_unlisted_members(const topology::ObservedCluster& observed);
+    std::string why_missing(const topology::ObservedClusters& report) const;
 
     std::weak_ptr<Host> host_;
     Seeds& seeds_;

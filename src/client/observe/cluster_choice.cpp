@@ -5,8 +5,6 @@
 #include "observe/member_health.hpp"
 #include "observe/member_identity.hpp"
 
-#include <patroni/problem_kind.hpp>
-
 #include <algorithm>
 
 namespace patroni::topology {
@@ -20,18 +18,18 @@ std::string member_key(const MemberHealth& member) {
     return member.name + " " + member.discovered.api.value_or(Origin()).text();
 }
 
-bool has_running_member(const ClusterStatus& cluster) {
+bool has_running_member(const ClusterRef& cluster) {
     return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
         return member.observed_at && member.state == "running";
     });
 }
 
-bool has_no_data(const ClusterStatus& cluster) {
+bool has_no_data(const ClusterRef& cluster) {
     return !cluster.system_identifier;
 }
 
 /// A listed container that is only slow or unreachable may be running.
-bool has_stopped(const ClusterStatus& cluster) {
+bool has_stopped(const ClusterRef& cluster) {
     return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
         const bool is_refused = member.error && member.error->kind == ErrorKind::connect_refused;
         return is_container(member.discovered) && member.postgres_listens != true &&
@@ -40,20 +38,20 @@ bool has_stopped(const ClusterStatus& cluster) {
 }
 
 /// A DCS or a member URL lists one cluster of a scope. Another one is a member with the wrong data.
-bool is_stray(const ClusterStatus& cluster) {
+bool is_stray(const ClusterRef& cluster) {
     return !cluster.lock_holder &&
            std::ranges::none_of(cluster.members, is_found_by_address, &MemberHealth::discovered);
 }
 
-std::string removal_advice(const ClusterStatus& cluster) {
+std::string removal_advice(const ClusterRef& cluster) {
     return "If " + shown_word(cluster.system_identifier.value_or("it")) +
            " was removed, run patctl status with --forget " +
            escape_untrusted(shell_word(cluster.scope));
 }
 
-std::string namesake_text(const ClusterStatus* cluster) {
-    const std::string identifier = shown_word(cluster->system_identifier.value_or("unknown"));
-    const MemberHealth* leader = cluster->leader();
+std::string namesake_text(const ClusterRef& cluster) {
+    const std::string identifier = shown_word(cluster.system_identifier.value_or("unknown"));
+    const MemberHealth* leader = cluster.leader;
     if (leader == nullptr || !leader->discovered.api) {
         return identifier + " (no leader)";
     }
@@ -61,17 +59,19 @@ std::string namesake_text(const ClusterStatus* cluster) {
            leader->discovered.api->address.text() + ")";
 }
 
-Error several_of_one_scope(const Namesakes& clusters) {
+template <class Described>
+Error several_of_one_scope(const std::vector<const Described*>& clusters) {
+    const auto text_of = [](const Described* cluster) { return namesake_text(*cluster); };
     std::string message = "several clusters are named " + in_quotes(clusters.front()->scope) +
-                          ", with the system identifiers " +
-                          joined(clusters, " and ", namesake_text) + ". ";
+                          ", with the system identifiers " + joined(clusters, " and ", text_of) +
+                          ". ";
     const auto& members = clusters.front()->members;
     const bool has_containers =
         std::ranges::any_of(members, is_container, &MemberHealth::discovered);
     message += has_containers
                    ? "To choose one, append ?system_identifier=NUMBER to registrator's URL"
                    : "Use a source that has the members of only one";
-    for (const ClusterStatus* cluster : clusters) {
+    for (const Described* cluster : clusters) {
         if (has_containers && has_no_response(*cluster)) {
             message += ". " + removal_advice(*cluster);
         }
@@ -80,8 +80,10 @@ Error several_of_one_scope(const Namesakes& clusters) {
 }
 
 /// Erases the clusters with this property, unless all have it.
-void prefer_others(Namesakes& clusters, bool (*has_property)(const ClusterStatus&)) {
-    const auto has_it = [&](const ClusterStatus* cluster) { return has_property(*cluster); };
+template <class Described>
+void prefer_others(std::vector<const Described*>& clusters,
+                   bool (*has_property)(const ClusterRef&)) {
+    const auto has_it = [&](const Described* cluster) { return has_property(*cluster); };
     if (!std::ranges::all_of(clusters, has_it)) {
         std::erase_if(clusters, has_it);
     }
@@ -89,14 +91,14 @@ void prefer_others(Namesakes& clusters, bool (*has_property)(const ClusterStatus
 
 }  // namespace
 
-bool has_no_response(const ClusterStatus& cluster) {
+bool has_no_response(const ClusterRef& cluster) {
     return std::ranges::none_of(
         cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
 }
 
 Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
                                      const std::string& name) {
-    Namesakes selected;
+    std::vector<const ClusterStatus*> selected;
     for (const ClusterStatus& cluster : clusters) {
         if (selects_cluster(name, cluster.scope)) {
             selected.push_back(&cluster);
@@ -137,12 +139,12 @@ Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
     return none;
 }
 
-std::string namesake_warning(const ClusterStatus& chosen, const ClusterStatus& other) {
+std::string namesake_warning(const ClusterRef& chosen, const ClusterRef& other) {
     if (other.scope != chosen.scope || other.system_identifier == chosen.system_identifier ||
         !has_no_response(other) || is_stray(other)) {
         return {};
     }
-    return in_quotes(chosen.scope) + " now means the cluster " + namesake_text(&chosen) +
+    return in_quotes(chosen.scope) + " now means the cluster " + namesake_text(chosen) +
            ", because another one of that name does not respond. " + removal_advice(other);
 }
 
@@ -156,9 +158,9 @@ std::string some_scopes(std::vector<std::string> scopes) {
     return joined(scopes, ", ", in_quotes) + " and " + std::to_string(more) + " more";
 }
 
-const ClusterStatus* ClusterChoice::choose(const Namesakes& clusters) {
+const ObservedCluster* ClusterChoice::choose(const Namesakes& clusters) {
     is_outlived_ = false;
-    const ClusterStatus* chosen =
+    const ObservedCluster* chosen =
         identifier_.empty() ? choose_first(clusters) : choose_again(clusters);
     may_be_upgraded_ =
         chosen == nullptr &&
@@ -175,7 +177,7 @@ const ClusterStatus* ClusterChoice::choose(const Namesakes& clusters) {
 }
 
 /// After a refusal, the failure of one cluster must not decide for the other one.
-const ClusterStatus* ClusterChoice::choose_first(const Namesakes& clusters) {
+const ObservedCluster* ClusterChoice::choose_first(const Namesakes& clusters) {
     Namesakes candidates = clusters;
     prefer_others(candidates, has_no_data);
     prefer_others(candidates, is_stray);
@@ -187,7 +189,7 @@ const ClusterStatus* ClusterChoice::choose_first(const Namesakes& clusters) {
         return nullptr;
     }
     warning_.clear();
-    for (const ClusterStatus* other : clusters) {
+    for (const ObservedCluster* other : clusters) {
         if (warning_.empty()) {
             warning_ = namesake_warning(*candidates.front(), *other);
         }
@@ -195,13 +197,14 @@ const ClusterStatus* ClusterChoice::choose_first(const Namesakes& clusters) {
     return candidates.front();
 }
 
-const ClusterStatus* ClusterChoice::choose_again(const Namesakes& clusters) {
+const ObservedCluster* ClusterChoice::choose_again(const Namesakes& clusters) {
     if (clusters.size() == 1 && !clusters.front()->system_identifier) {
         return clusters.front();  // No member with data responds.
     }
-    const auto found = std::ranges::find(clusters, identifier_, &ClusterStatus::system_identifier);
-    const ClusterStatus* own = found != clusters.end() ? *found : nullptr;
-    for (const ClusterStatus* other : clusters) {
+    const auto found =
+        std::ranges::find(clusters, identifier_, &ObservedCluster::system_identifier);
+    const ObservedCluster* own = found != clusters.end() ? *found : nullptr;
+    for (const ObservedCluster* other : clusters) {
         if (other == own || !other->system_identifier || other->leader() == nullptr) {
             continue;
         }
@@ -222,25 +225,24 @@ bool ClusterChoice::is_own(const MemberHealth& member) const {
     return members_.contains(member_key(member));
 }
 
-bool ClusterChoice::may_be_own(const ClusterStatus& cluster) const {
+bool ClusterChoice::may_be_own(const ObservedCluster& cluster) const {
     return !is_excluded(cluster.system_identifier.value_or("")) &&
            std::ranges::any_of(cluster.members,
                                [this](const MemberHealth& member) { return is_own(member); });
 }
 
 /// A stale key can lead to one member of another cluster, which then names its siblings.
-bool ClusterChoice::has_only_own_members(const ClusterStatus& cluster) const {
-    return !cluster.has_problem(problem_kind::unlisted_member) &&
-           !cluster.has_problem(problem_kind::cluster_unread) &&
+bool ClusterChoice::has_only_own_members(const ObservedCluster& cluster) const {
+    return cluster.unlisted_members.empty() && !cluster.lacks_overview &&
            std::ranges::all_of(cluster.members, [this](const MemberHealth& member) {
                return !member.observed_at || is_own(member);
            });
 }
 
 /// During an upgrade, some of its members already report the new identifier.
-void ClusterChoice::note_members(const ClusterStatus& chosen, const Namesakes& clusters) {
+void ClusterChoice::note_members(const ObservedCluster& chosen, const Namesakes& clusters) {
     std::set<std::string> members;
-    for (const ClusterStatus* cluster : clusters) {
+    for (const ObservedCluster* cluster : clusters) {
         for (const MemberHealth& member : cluster->members) {
             // An address without an identifier is in the cluster only by a guess.
             const bool is_placed = !is_found_by_address(member.discovered) ||

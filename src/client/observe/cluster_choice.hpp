@@ -1,5 +1,7 @@
 #pragma once
 
+#include "observe/observed_cluster.hpp"
+
 #include <patroni/result.hpp>
 #include <patroni/status.hpp>
 
@@ -11,15 +13,15 @@
 
 namespace patroni::topology {
 
-/// The clusters of one report that have the same scope.
-using Namesakes = std::vector<const ClusterStatus*>;
+/// The clusters of one source that have the same scope.
+using Namesakes = std::vector<const ObservedCluster*>;
 
 /// For a Monitor whose cluster was deleted and created again.
 inline constexpr const char* k_replaced_cluster_remedy =
     "restart this program. Or create a new pool after Monitor::forget (forget_cluster in Python, "
     "ForgetCluster in Go)";
 
-bool has_no_response(const ClusterStatus& cluster);
+bool has_no_response(const ClusterRef& cluster);
 
 /// Returns the cluster that a user has named; see `selects_cluster`. The Error is `not_found`
 /// without such a cluster, and `config` with several.
@@ -31,7 +33,7 @@ Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
                      std::optional<int> group);
 
 /// Returns a text if `other` has the same name, and was passed over because it does not respond.
-std::string namesake_warning(const ClusterStatus& chosen, const ClusterStatus& other);
+std::string namesake_warning(const ClusterRef& chosen, const ClusterRef& other);
 
 /// Lists scopes for a message. A source can have thousands.
 std::string some_scopes(std::vector<std::string> scopes);
@@ -41,12 +43,12 @@ std::string some_scopes(std::vector<std::string> scopes);
 /// `pg_upgrade`.
 class ClusterChoice {
 public:
-    /// Without an identifier, the first report must have only one cluster of the scope.
+    /// Without an identifier, the source must at first have only one cluster of the scope.
     explicit ClusterChoice(std::string system_identifier = {})
         : identifier_(std::move(system_identifier)) {}
 
     /// Returns nullptr if none of them is the chosen cluster.
-    const ClusterStatus* choose(const Namesakes& clusters);
+    const ObservedCluster* choose(const Namesakes& clusters);
 
     /// Empty before the choice.
     const std::string& system_identifier() const noexcept { return identifier_; }
@@ -64,12 +66,12 @@ public:
     }
 
 private:
-    const ClusterStatus* choose_first(const Namesakes& clusters);
-    const ClusterStatus* choose_again(const Namesakes& clusters);
+    const ObservedCluster* choose_first(const Namesakes& clusters);
+    const ObservedCluster* choose_again(const Namesakes& clusters);
     bool is_own(const MemberHealth& member) const;
-    bool may_be_own(const ClusterStatus& cluster) const;
-    bool has_only_own_members(const ClusterStatus& cluster) const;
-    void note_members(const ClusterStatus& chosen, const Namesakes& clusters);
+    bool may_be_own(const ObservedCluster& cluster) const;
+    bool has_only_own_members(const ObservedCluster& cluster) const;
+    void note_members(const ObservedCluster& chosen, const Namesakes& clusters);
 
     std::string identifier_;
     std::optional<Error> refusal_;

@@ -98,7 +98,7 @@ void ReplicaWatch::on_replica_key(const PublishedMember& key, const Cluster& clu
     }
 }
 
-void ReplicaWatch::on_status(const ClusterStatus& status, const Contacts& contacts) {
+void ReplicaWatch::on_status(const ObservedCluster& status, const Contacts& contacts) {
     for (const MemberHealth* row : one_row_for_each_name(status)) {
         if (row->holds_lock == true && row->role == Role::primary) {
             leader_.on_listed(row->name, row->timeline);

@@ -3,6 +3,7 @@
 #include "observe/confirmed_lag.hpp"
 #include "observe/contacts.hpp"
 #include "observe/leader_history.hpp"
+#include "observe/observed_cluster.hpp"
 #include "observe/replica_judgement.hpp"
 
 #include <patroni/cluster.hpp>
@@ -38,7 +39,7 @@ public:
 
     void on_cluster_replaced();
     void on_keys(const Cluster& cluster, Time now);
-    void on_status(const ClusterStatus& status, const Contacts& contacts);
+    void on_status(const ObservedCluster& status, const Contacts& contacts);
     /// The contacts must have a response.
     void on_leader_response(const std::string& name, const Contact& contact);
     void on_replica_response(const std::string& name, const Contact& contact);

@@ -180,13 +180,28 @@ void Roster::on_report(const StatusReport& report, const std::string& scope) {
         if (cluster.promotion_due_since) {
             facts_.promotions_due.emplace(cluster.scope, *cluster.promotion_due_since);
         }
-        for (const MemberHealth& row : cluster.members) {
-            if (!row.observed_at && row.discovered.name &&
-                !topology::is_found_by_address(row.discovered)) {
-                RosterEntry& absent = absent_.emplace_back(to_entry(row.discovered));
-                absent.memory.patroni_name = *std::exchange(absent.name, row.name);
-                absent.scope = cluster.scope;
-            }
+        add_absent(cluster);
+    }
+}
+
+void Roster::on_observed(const std::vector<topology::ObservedCluster>& clusters) {
+    const std::lock_guard lock(mutex_);
+    absent_.clear();
+    for (const topology::ObservedCluster& cluster : clusters) {
+        if (cluster.leader() != nullptr) {
+            facts_.promotions_due.erase(cluster.scope);
+        }
+        add_absent(cluster);
+    }
+}
+
+void Roster::add_absent(const topology::ClusterRef& cluster) {
+    for (const MemberHealth& row : cluster.members) {
+        if (!row.observed_at && row.discovered.name &&
+            !topology::is_found_by_address(row.discovered)) {
+            RosterEntry& absent = absent_.emplace_back(to_entry(row.discovered));
+            absent.memory.patroni_name = *std::exchange(absent.name, row.name);
+            absent.scope = cluster.scope;
         }
     }
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "codec/roster_types.hpp"
+#include "observe/observed_cluster.hpp"
 #include "roster/merge.hpp"
 
 #include <patroni/result.hpp>
@@ -42,6 +43,8 @@ public:
     /// Notes which members can be forgotten, and which promotions are due. With a scope, the report
     /// is only about that cluster.
     void on_report(const StatusReport& report, const std::string& scope = {});
+    /// The same for a Monitor, which makes no report.
+    void on_observed(const std::vector<topology::ObservedCluster>& clusters);
     void on_cluster(const Cluster& cluster, WallTime now);
     void on_cluster_removed(const std::string& scope);
 
@@ -51,6 +54,7 @@ public:
     void forget_in_dcs(const std::string& name, const std::string& scope, WallTime now);
 
 private:
+    void add_absent(const topology::ClusterRef& cluster);
     void set(RosterState known);
     RosterState copy_of_cluster(const std::string& scope) const;
     std::size_t size() const;

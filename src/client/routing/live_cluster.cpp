@@ -63,11 +63,11 @@ std::optional<RouteRules::Lock> lock_of(const Cluster& cluster) {
                             leader != nullptr ? leader->timeline : std::nullopt};
 }
 
-Successor unlisted_successor(const ClusterStatus& status, const OverviewFacts& overview) {
+Successor unlisted_successor(const ObservedCluster& observed, const OverviewFacts& overview) {
     if (overview.lacks_standby) {
         return Successor::presumed;
     }
-    return status.has_problem(problem_kind::unlisted_member) ? Successor::unknown : Successor::none;
+    return observed.unlisted_members.empty() ? Successor::none : Successor::unknown;
 }
 
 }  // namespace
@@ -188,8 +188,8 @@ void LiveCluster::update_system_identifier(const std::string& identifier) {
     system_identifier_ = identifier;
 }
 
-void LiveCluster::on_status(const ClusterStatus& status, OverviewFacts overview,
-                            const Contacts& contacts, Time now) {
+void LiveCluster::on_observed(const ObservedCluster& observed, OverviewFacts overview,
+                              const Contacts& contacts, Time now) {
     if (source_ == RouteRules::Source::store) {
         return;
     }
@@ -198,28 +198,29 @@ void LiveCluster::on_status(const ClusterStatus& status, OverviewFacts overview,
     }
     set_config(overview.config);
     exists_ = true;
-    update_system_identifier(status.system_identifier.value_or(""));
-    scheduled_switchover_ = status.scheduled_switchover;
-    set_members(status);
-    replicas_.on_status(status, contacts);
-    unlisted_successor_ = unlisted_successor(status, overview);
+    update_system_identifier(observed.system_identifier.value_or(""));
+    scheduled_switchover_ = observed.scheduled_switchover;
+    set_members(observed);
+    replicas_.on_status(observed, contacts);
+    unlisted_successor_ = unlisted_successor(observed, overview);
     update_pause(contacts, now);
     update_succession(contacts);
 
-    LockReport report = reported_lock_.judge(status, overview, rules_.last_leader(), contacts, now);
+    LockReport report =
+        reported_lock_.judge(observed, overview, rules_.last_leader(), contacts, now);
     if (is_premature(report, contacts, now)) {
         report = {};
     }
     const auto& [state, lock, split] = report;
     if (lock && lock->holder != rules_.last_leader()) {
         applied_.erase(lock->holder);  // Its last result now tells when the lock can expire.
-    } else if (lock && overview.read_at && status.lock_holder) {
+    } else if (lock && overview.read_at && observed.lock_holder) {
         rules_.lock_expiry().on_lock_read(*overview.read_at);
     }
     if (source_ == RouteRules::Source::members) {
         // Between two standby leaders, it is still a standby cluster.
         is_standby_cluster_ =
-            status.standby_leader || (is_standby_cluster_ && status.primaries_seen.empty());
+            observed.standby_leader || (is_standby_cluster_ && observed.primaries_seen.empty());
         const auto leader = lock ? std::optional(lock->holder) : std::nullopt;
         rules_.on_config_changed(
             {.standby_cluster = is_standby_cluster_,
@@ -234,7 +235,7 @@ void LiveCluster::on_status(const ClusterStatus& status, OverviewFacts overview,
         rules_.on_lock_changed(lock, now);
     }
     rules_.on_split(split, now);
-    set_announced_stops(status.members, {}, now);
+    set_announced_stops(observed.members, {}, now);
     update(now);
 }
 
@@ -403,10 +404,10 @@ void LiveCluster::set_members(std::vector<TopologyMember> members) {
     members_ = std::move(members);
 }
 
-void LiveCluster::set_members(const ClusterStatus& status) {
+void LiveCluster::set_members(const ObservedCluster& observed) {
     std::vector<TopologyMember> members;
     missing_.clear();
-    for (const MemberHealth* row : one_row_for_each_name(status)) {
+    for (const MemberHealth* row : one_row_for_each_name(observed)) {
         TopologyMember member = make_member(*row, find(row->name));
         // Another server can get its address. The leader's probes would notice that.
         const bool is_leader = row->name == rules_.last_leader() || row->holds_lock == true;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "observe/observed_cluster.hpp"
 #include "observe/replica_watch.hpp"
 #include "routing/announced_stops.hpp"
 #include "routing/key_grace.hpp"
@@ -9,7 +10,6 @@
 #include <patroni/cluster.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/result.hpp>
-#include <patroni/status.hpp>
 #include <patroni/topology.hpp>
 
 #include <chrono>
@@ -58,10 +58,10 @@ public:
     void on_forgotten(Time now);
     void on_watch_gap() { rules_.on_watch_gap(); }
 
-    /// A report made from the members' own responses. Ignored while the DCS responds. A member
-    /// becomes writable only in the `on_contacts` that follows.
-    void on_status(const ClusterStatus& status, OverviewFacts overview, const Contacts& contacts,
-                   Time now);
+    /// What the members' own responses show. Ignored while the DCS responds. A member becomes
+    /// writable only in the `on_contacts` that follows.
+    void on_observed(const ObservedCluster& observed, OverviewFacts overview,
+                     const Contacts& contacts, Time now);
     /// Applies the results of its members that are new since the last call.
     void on_contacts(const Contacts& contacts, Time now);
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time started_at,
@@ -88,7 +88,7 @@ private:
     void set_config(Value config);
     void find_failsafe_leader(const Cluster& cluster);
     void update_system_identifier(const std::string& identifier);
-    void set_members(const ClusterStatus& status);
+    void set_members(const ObservedCluster& observed);
     bool is_premature(const LockReport& report, const Contacts& contacts, Time now);
     void update_pause(const Contacts& contacts, Time now);
     void update_succession(const Contacts& contacts);

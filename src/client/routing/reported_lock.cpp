@@ -9,11 +9,11 @@
 namespace patroni::topology {
 namespace {
 
-const MemberHealth* newest_primary(const ClusterStatus& status) {
+const MemberHealth* newest_primary(const ObservedCluster& observed) {
     const MemberHealth* newest = nullptr;
     bool is_unique = true;
-    for (const std::string& name : status.primaries_seen) {
-        const MemberHealth* member = status.find(name);
+    for (const std::string& name : observed.primaries_seen) {
+        const MemberHealth* member = observed.find(name);
         if (member != nullptr && (newest == nullptr || member->timeline >= newest->timeline)) {
             is_unique = newest == nullptr || member->timeline > newest->timeline;
             newest = member;
@@ -22,10 +22,10 @@ const MemberHealth* newest_primary(const ClusterStatus& status) {
     return is_unique ? newest : nullptr;
 }
 
-std::optional<RouteRules::Lock> lock_in(const ClusterStatus& status) {
-    const MemberHealth* primary = newest_primary(status);
-    const auto& holder = status.lock_holder ? status.lock_holder : status.standby_leader;
-    const MemberHealth* leader = holder ? find_by_own_name(status, *holder) : nullptr;
+std::optional<RouteRules::Lock> lock_in(const ObservedCluster& observed) {
+    const MemberHealth* primary = newest_primary(observed);
+    const auto& holder = observed.lock_holder ? observed.lock_holder : observed.standby_leader;
+    const MemberHealth* leader = holder ? find_by_own_name(observed, *holder) : nullptr;
     // A member that has lost the DCS still names the last leader in `GET /cluster`.
     const bool is_outdated = primary != nullptr && leader != nullptr && leader->timeline &&
                              primary->timeline > leader->timeline;
@@ -38,10 +38,10 @@ std::optional<RouteRules::Lock> lock_in(const ClusterStatus& status) {
 
 /// Patroni also reports `cluster_unlocked` when it cannot read the DCS, so only the newest response
 /// of a member with the DCS counts.
-bool has_seen_free_lock(const ClusterStatus& status, const Value& config,
+bool has_seen_free_lock(const ObservedCluster& observed, const Value& config,
                         const Contacts& contacts) {
     const Contact* newest = nullptr;
-    for (const MemberHealth& member : status.members) {
+    for (const MemberHealth& member : observed.members) {
         const Contact& contact = contacts.at(member.discovered.api);
         if (contact.last_response &&
             (newest == nullptr || contact.responded_at > newest->responded_at)) {
@@ -92,10 +92,10 @@ bool defends_lock(const Contact& contact, const Value& config) {
 
 /// Returns the member that may hold the lock although `rival` has a higher timeline, or nullptr.
 /// A replica that was promoted by hand looks just like the successor of that member.
-const MemberHealth* find_defender(const ClusterStatus& status, const MemberHealth& rival,
+const MemberHealth* find_defender(const ObservedCluster& observed, const MemberHealth& rival,
                                   const std::string& last_holder, const Value& config,
                                   const Contacts& contacts) {
-    for (const MemberHealth& member : status.members) {
+    for (const MemberHealth& member : observed.members) {
         if (member.name == rival.name || !member.discovered.api) {
             continue;
         }
@@ -118,11 +118,11 @@ bool is_leader_of_overview(const MemberHealth& member, const PublishedMember& le
 
 }  // namespace
 
-LockReport ReportedLock::judge(ClusterStatus status, const OverviewFacts& overview,
+LockReport ReportedLock::judge(ObservedCluster observed, const OverviewFacts& overview,
                                const std::string& last_holder, const Contacts& contacts,
                                Contact::Time now) {
     const auto claim_of = [&](const std::string& name) -> const Contact* {
-        const MemberHealth* member = find_by_own_name(status, name);
+        const MemberHealth* member = find_by_own_name(observed, name);
         if (member == nullptr || !member->observed_at) {
             return nullptr;
         }
@@ -130,15 +130,15 @@ LockReport ReportedLock::judge(ClusterStatus status, const OverviewFacts& overvi
         const bool is_claim = contact.response() != nullptr && runs_as_leader(*contact.response());
         return is_claim && !contact.is_late(now) ? &contact : nullptr;
     };
-    std::erase_if(status.primaries_seen,
+    std::erase_if(observed.primaries_seen,
                   [&](const std::string& name) { return claim_of(name) == nullptr; });
-    const MemberHealth* rival = newest_primary(status);
+    const MemberHealth* rival = newest_primary(observed);
     const MemberHealth* defender =
-        rival != nullptr ? find_defender(status, *rival, last_holder, overview.config, contacts)
+        rival != nullptr ? find_defender(observed, *rival, last_holder, overview.config, contacts)
                          : nullptr;
     if (rival != nullptr && defence_ && defence_->rival == rival->name &&
         defence_->timeline == rival->timeline) {
-        defender = find_by_own_name(status, defence_->holder);
+        defender = find_by_own_name(observed, defence_->holder);
     }
     if (defender != nullptr && !overview.read_at) {
         return contest(contacts.at(defender->discovered.api), contacts.at(rival->discovered.api));
@@ -153,15 +153,15 @@ LockReport ReportedLock::judge(ClusterStatus status, const OverviewFacts& overvi
         if (contacts.at(defender->discovered.api).has_result()) {
             defence_ = {defender->name, rival->name, rival->timeline};
         }
-        std::erase_if(status.primaries_seen,
+        std::erase_if(observed.primaries_seen,
                       [&](const std::string& name) { return name != defender->name; });
     }
-    auto lock = find(status, overview.leader);
+    auto lock = find(observed, overview.leader);
     if (!lock) {
-        const bool is_free = status.lock_source != FactSource::none ||
-                             has_seen_free_lock(status, overview.config, contacts);
+        const bool is_free = observed.lock_source != FactSource::none ||
+                             has_seen_free_lock(observed, overview.config, contacts);
         return {.state = is_free ? LockReport::State::free : LockReport::State::unknown,
-                .split = status.primaries_seen.size() > 1 ? Split::seen : Split::none};
+                .split = observed.primaries_seen.size() > 1 ? Split::seen : Split::none};
     }
     lock->is_defended = is_defended;
     if (const Contact* claim = claim_of(lock->holder)) {
@@ -186,18 +186,18 @@ LockReport ReportedLock::contest(const Contact& defender, const Contact& rival) 
     return {.split = split_};
 }
 
-std::optional<RouteRules::Lock> ReportedLock::find(const ClusterStatus& status,
+std::optional<RouteRules::Lock> ReportedLock::find(const ObservedCluster& observed,
                                                    const PublishedMember* leader) {
-    auto lock = lock_in(status);
-    if (!lock || lock->holder != status.lock_holder || leader == nullptr) {
+    auto lock = lock_in(observed);
+    if (!lock || lock->holder != observed.lock_holder || leader == nullptr) {
         return lock;
     }
-    const MemberHealth* holder = find_by_own_name(status, lock->holder);
+    const MemberHealth* holder = find_by_own_name(observed, lock->holder);
     if (holder != nullptr && holder->holds_lock == true) {
         on_leader_named(leader->name, lock->holder);
         return lock;
     }
-    if (const MemberHealth* primary = newest_primary(status); primary && !primary->holds_lock) {
+    if (const MemberHealth* primary = newest_primary(observed); primary && !primary->holds_lock) {
         if (primary->timeline > leader->timeline) {  // See `lock_in`.
             return RouteRules::Lock{primary->name, 0, primary->timeline};
         }

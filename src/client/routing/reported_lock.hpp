@@ -1,10 +1,9 @@
 #pragma once
 
 #include "observe/contacts.hpp"
+#include "observe/observed_cluster.hpp"
 #include "observe/overview_facts.hpp"
 #include "routing/route_rules.hpp"
-
-#include <patroni/status.hpp>
 
 #include <cstdint>
 #include <optional>
@@ -25,17 +24,17 @@ struct LockReport {
 /// Of two primaries, the one with the higher timeline has the lock, unless the other one sees a
 /// lock and reaches the DCS. Then only a current `GET /cluster` decides.
 ///
-/// Registrator has the names of containers, and often other addresses than Patroni publishes. A
-/// status then matches the leader of `GET /cluster` with a container only if the member reports its
-/// name. So this class remembers both names: a leader that stops responding is no leader change.
+/// Registrator has the names of containers, and often other addresses than Patroni publishes. The
+/// leader of `GET /cluster` is then matched with a container only if the member reports its name.
+/// So this class remembers both names: a leader that stops responding is no leader change.
 class ReportedLock {
 public:
-    /// `contacts` have the times of the responses in `status`. `last_holder` can be empty.
-    LockReport judge(ClusterStatus status, const OverviewFacts& overview,
+    /// `contacts` have the times of the responses in `observed`. `last_holder` can be empty.
+    LockReport judge(ObservedCluster observed, const OverviewFacts& overview,
                      const std::string& last_holder, const Contacts& contacts, Contact::Time now);
     /// The holder has the name of the source. `leader` is that of `GET /cluster`, or nullptr.
     /// Returns nullopt if no member is named, or runs as the only newest primary.
-    std::optional<RouteRules::Lock> find(const ClusterStatus& status,
+    std::optional<RouteRules::Lock> find(const ObservedCluster& observed,
                                          const PublishedMember* leader);
     void on_leader_named(std::string in_patroni, std::string in_source);
 

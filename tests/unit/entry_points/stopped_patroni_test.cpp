@@ -166,13 +166,13 @@ TEST(MembersOfASeed, AreListedOnceBesideASeedWithAWrongScheme) {
 TEST(MembersOfASeed, KeepTheirPostgresAddressWithoutAMemberKey) {
     topology::LiveCluster live("demo", std::nullopt);
     live.set_source(topology::RouteRules::Source::members, {});
-    ClusterStatus status;
+    topology::ObservedCluster status;
     MemberHealth& row = status.members.emplace_back();
     row.name = "pg1";
     row.postgres = HostPort{"127.0.0.1", 5432};
-    live.on_status(status, {}, {}, {});
+    live.on_observed(status, {}, {}, {});
     row.postgres.reset();
-    live.on_status(status, {}, {}, {});
+    live.on_observed(status, {}, {}, {});
     EXPECT_TRUE(live.topology()->find("pg1")->postgres);
 }
 

@@ -82,9 +82,12 @@ TEST_F(MonitorOfContainers, WithoutAScopeChoosesNoneOfSeveral) {
                 ::testing::ThrowsMessage<Failure>(::testing::HasSubstr("several clusters")));
 }
 
+using topology::ObservedCluster;
+
 /// The first member is the primary. The keys of the members are their names.
-ClusterStatus running_cluster(const std::string& identifier, const std::vector<std::string>& keys) {
-    ClusterStatus cluster;
+ObservedCluster running_cluster(const std::string& identifier,
+                                const std::vector<std::string>& keys) {
+    ObservedCluster cluster;
     cluster.system_identifier = identifier;
     cluster.primary = keys.front();
     for (const std::string& key : keys) {
@@ -98,8 +101,8 @@ ClusterStatus running_cluster(const std::string& identifier, const std::vector<s
 }
 
 TEST(FirstChoice, IgnoresAMemberWithOtherDataThatASeedLists) {
-    ClusterStatus own = running_cluster("2", {"x"});
-    ClusterStatus stray = running_cluster("1", {"y"});
+    ObservedCluster own = running_cluster("2", {"x"});
+    ObservedCluster stray = running_cluster("1", {"y"});
     own.members[0].discovered.notes = stray.members[0].discovered.notes = {};
     own.lock_holder = "x";
     EXPECT_EQ(topology::ClusterChoice().choose({&stray, &own}), &own);
@@ -109,13 +112,13 @@ class ChosenCluster : public ::testing::Test {
 protected:
     ChosenCluster() { choice_.choose({&own_}); }
 
-    ClusterStatus own_ = running_cluster("1", {"x", "y"});
+    ObservedCluster own_ = running_cluster("1", {"x", "y"});
     topology::ClusterChoice choice_;
 };
 
 TEST_F(ChosenCluster, GetsANewIdentifierFromItsOwnMembers) {
-    const ClusterStatus upgraded = running_cluster("2", {"x"});
-    ClusterStatus old = running_cluster("1", {"y"});
+    const ObservedCluster upgraded = running_cluster("2", {"x"});
+    ObservedCluster old = running_cluster("1", {"y"});
     old.primary.reset();
     EXPECT_EQ(choice_.choose({&old, &upgraded}), &old) << "a replica can still be promoted";
     old.members[0].state = "stopped";
@@ -124,25 +127,25 @@ TEST_F(ChosenCluster, GetsANewIdentifierFromItsOwnMembers) {
 }
 
 TEST_F(ChosenCluster, IsAwaitedWhileItsOwnMembersStartWithANewIdentifier) {
-    ClusterStatus starting = running_cluster("2", {"x"});
+    ObservedCluster starting = running_cluster("2", {"x"});
     starting.primary.reset();
     EXPECT_EQ(choice_.choose({&starting}), nullptr);
     EXPECT_TRUE(choice_.may_be_upgraded());
-    const ClusterStatus other = running_cluster("3", {"z"});
+    const ObservedCluster other = running_cluster("3", {"z"});
     EXPECT_EQ(choice_.choose({&other}), nullptr);
     EXPECT_FALSE(choice_.may_be_upgraded());
 }
 
 TEST_F(ChosenCluster, IsNotReplacedByOtherMembers) {
-    for (const ClusterStatus& other :
+    for (const ObservedCluster& other :
          {running_cluster("2", {"z"}), running_cluster("3", {"x", "z"})}) {
         EXPECT_EQ(choice_.choose({&other}), nullptr);
     }
 }
 
 TEST_F(ChosenCluster, IsNotReplacedByOneThatHasRunBesideIt) {
-    const ClusterStatus own = running_cluster("1", {"x"});
-    const ClusterStatus at_old_port = running_cluster("2", {"y"});
+    const ObservedCluster own = running_cluster("1", {"x"});
+    const ObservedCluster at_old_port = running_cluster("2", {"y"});
     EXPECT_EQ(choice_.choose({&own, &at_old_port}), &own);
     EXPECT_EQ(choice_.choose({&at_old_port}), nullptr);
 }

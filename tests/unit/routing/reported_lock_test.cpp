@@ -18,7 +18,7 @@ protected:
 
     /// `primary` has no name if no container responds as primary.
     std::string holder(const Named& leader, const Named& primary) {
-        ClusterStatus status;
+        topology::ObservedCluster status;
         status.lock_holder = leader.name;
         if (!primary.name.empty()) {
             MemberHealth& row = status.members.emplace_back();
