@@ -7,6 +7,7 @@
 #include "report/analysis/cluster_problems.hpp"
 #include "report/analysis/failover_candidates.hpp"
 #include "report/analysis/health_rules.hpp"
+#include "report/analysis/partial_view.hpp"
 #include "report/analysis/severity.hpp"
 #include "report/analysis/verdict.hpp"
 #include "report/cluster_facts.hpp"
@@ -54,7 +55,8 @@ bool may_be_streaming(const MemberHealth& unnamed, const ClusterStatus& cluster)
 class ClusterReport {
 public:
     ClusterReport(const ObservedSource& source, const Group& group, bool is_contested)
-        : group_(group),
+        : source_(source),
+          group_(group),
           is_contested_(is_contested),
           discovery_(source.census()),
           observations_(source.observations()),
@@ -68,6 +70,10 @@ public:
         set_cluster_facts(status_, view_, responses(), is_store_silent());
         add_source_problems();
         const MemberHealth* leader = described_.leader;
+        const std::string why_partial =
+            leader == nullptr && status_.primaries_seen.empty()
+                ? why_view_is_partial(status_, described_.cluster.unlisted_members, source_, group_)
+                : "";
         if (leader == nullptr || (is_store_silent() && status_.failsafe != true)) {
             add_store_problem(status_, leader, is_store_silent());
         }
@@ -77,10 +83,13 @@ public:
             status_, view_,
             due == discovery_.promotions_due.end() ? std::nullopt : std::optional(due->second));
         add_cluster_problems();
-        set_verdict(status_, discovery_.source != "api" || discovery_.members.size() > 1);
+        set_verdict(status_, why_partial);
         // It does not affect the cluster yet, so it does not change the verdict.
         std::ranges::move(find_certificate_problems(status_), std::back_inserter(status_.problems));
-        status_.succession = forecast_failover(status_).text;
+        status_.succession =
+            why_partial.empty()
+                ? forecast_failover(status_).text
+                : "the next leader is unknown, because the other members are not listed";
         const bool has_hidden = has_hidden_primary(status_);
         for (auto& problem : status_.problems) {
             set_severity(problem, status_, has_hidden);
@@ -272,6 +281,7 @@ private:
                discovery_.source != "registrator";
     }
 
+    const ObservedSource& source_;
     const Group& group_;
     bool is_contested_;  ///< Another cluster of the report has the same scope.
     const Census& discovery_;

@@ -52,7 +52,8 @@ void add_store_problem(ClusterStatus& cluster, const MemberHealth* leader,
             {problem_kind::store_unseen, "",
              "Patroni on " + joined(names) + " has not reached the DCS for " +
                  std::to_string(longest.count()) + " s (by its own clock). Until it does, " +
-                 consequence(cluster, leader)});
+                 (leader == nullptr ? "it cannot take the leader lock"
+                                    : consequence(cluster, leader))});
     } else if (is_unreachable_here) {
         cluster.problems.push_back(
             {problem_kind::store_silent, "",

@@ -184,7 +184,7 @@ Verdict with_unresponsive_holder(ClusterStatus& cluster, const MemberHealth* hol
                                                                          : Verdict::unknown;
 }
 
-Verdict with_free_lock(ClusterStatus& cluster, bool is_complete) {
+Verdict with_free_lock(ClusterStatus& cluster, const std::string& why_partial) {
     if (has_hidden_primary(cluster)) {
         return add_leader_unseen(
             cluster, "",
@@ -203,11 +203,9 @@ Verdict with_free_lock(ClusterStatus& cluster, bool is_complete) {
                                      " accepts connections, and may be a primary. Start its "
                                      "Patroni before you restart, resume or fail over");
     }
-    if (cluster.lock_source == FactSource::none && !is_complete) {
-        return add_leader_unseen(
-            cluster, "",
-            "only this member was queried, and it is not the leader; the other members are "
-            "unknown");
+    if (!why_partial.empty()) {
+        return add_leader_unseen(cluster, "",
+                                 "no primary among the queried members, but " + why_partial);
     }
     const bool needs_lock = cluster.lock_source != FactSource::none && cluster.paused != true;
     if (!needs_lock && std::ranges::any_of(cluster.members, may_be_primary)) {
@@ -220,7 +218,7 @@ Verdict with_free_lock(ClusterStatus& cluster, bool is_complete) {
 
 /// The verdict is `no_leader` only if that is certain:
 /// docs/contributors/decisions/0004-unknown-or-no-leader.md.
-Verdict without_leader(ClusterStatus& cluster, bool is_complete) {
+Verdict without_leader(ClusterStatus& cluster, const std::string& why_partial) {
     if (const auto leader = std::ranges::find_if(cluster.members, is_hidden_by_tls);
         leader != cluster.members.end() && !may_have_other_problem(cluster)) {
         cluster.problems.push_back(
@@ -234,7 +232,7 @@ Verdict without_leader(ClusterStatus& cluster, bool is_complete) {
         return without_response(cluster);
     }
     if (!cluster.lock_holder) {
-        return with_free_lock(cluster, is_complete);
+        return with_free_lock(cluster, why_partial);
     }
     const auto holder = std::ranges::find(cluster.members, true, &MemberHealth::holds_lock);
     if (holder == cluster.members.end()) {
@@ -273,7 +271,7 @@ bool has_hidden_primary(const ClusterStatus& cluster) {
            });
 }
 
-void set_verdict(ClusterStatus& cluster, bool is_complete) {
+void set_verdict(ClusterStatus& cluster, const std::string& why_partial) {
     if (cluster.primaries_seen.size() > 1) {
         cluster.problems.insert(cluster.problems.begin(),
                                 {problem_kind::two_primaries, "",
@@ -281,7 +279,7 @@ void set_verdict(ClusterStatus& cluster, bool is_complete) {
                                      joined(cluster.primaries_seen)});
         cluster.verdict = Verdict::split;
     } else if (!cluster.primary && !cluster.standby_leader) {
-        cluster.verdict = without_leader(cluster, is_complete);
+        cluster.verdict = without_leader(cluster, why_partial);
     } else {
         cluster.verdict = cluster.problems.empty() ? Verdict::ok : Verdict::degraded;
     }
