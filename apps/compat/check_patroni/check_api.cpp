@@ -40,14 +40,12 @@ Value MemberApi::get_from_dcs(const std::string& path) {
     constexpr bool k_can_retry = false;
     std::vector<topology::StatusResult> results;
     while (results.size() < endpoints_.size()) {
-        const auto& status = results.emplace_back(get_status(results.size())).status;
-        if (status &&
-            topology::is_leader_with_dcs(*status, config, patroni::wall_now(), k_can_retry)) {
+        const auto& result = results.emplace_back(get_status(results.size()));
+        if (topology::is_leader_with_dcs(result, config, k_can_retry)) {
             break;
         }
     }
-    auto recipients =
-        topology::choose_recipients(results, config, patroni::wall_now(), k_can_retry);
+    auto recipients = topology::choose_recipients(results, config, k_can_retry);
     if (recipients.slow) {
         recipients.members.push_back(*recipients.slow);
     }
@@ -121,7 +119,7 @@ topology::StatusResult MemberApi::get_status(std::size_t endpoint) const {
     patroni::protocol::Response response;
     response.headers = reply->headers;
     patroni::rest::correct_clock(*status, patroni::protocol::date_of(response));
-    return {.status = *std::move(status)};
+    return topology::status_result(*status, patroni::wall_now());
 }
 
 bool MemberApi::has_detailed_states() {

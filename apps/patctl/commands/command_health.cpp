@@ -92,7 +92,8 @@ private:
             patroni::topology::has_lost_dcs(facts.status, {}, patroni::wall_now(), false);
         if (facts.dcs_lost) {
             answer_.not_known.push_back(to_line(patroni::topology::cluster_not_requested(
-                answer_.api, facts.status, patroni::wall_now())));
+                answer_.api,
+                patroni::topology::dcs_contact_of(facts.status, patroni::wall_now()))));
         } else {
             read_cluster(facts);
         }

@@ -2,30 +2,34 @@
 
 #include "base/redirect.hpp"
 #include "codec/member_decoder.hpp"
-#include "observe/contacts.hpp"
+#include "observe/cluster_request.hpp"
 #include "observe/dcs_contact.hpp"
 
 #include <algorithm>
-#include <set>
+#include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace patroni {
 namespace {
 
-bool can_list_others(const RosterEntry& member, const topology::Observation& seen,
-                     const Value& config) {
+topology::StatusResult result_at(const RosterEntry& member, const topology::Observation& seen) {
     if (!seen.answer) {
-        return false;
+        return topology::status_result(seen.answer.error(), seen.at, member.memory.silent_since);
     }
-    const MemberStatus& status = *seen.answer;
-    if (!codec::identity_mismatch(status, member.scope.value_or(""), member.name.value_or(""),
+    const bool is_other_member =
+        !codec::identity_mismatch(*seen.answer, member.scope.value_or(""), member.name.value_or(""),
                                   member.memory.system_identifier)
-             .empty()) {
-        return false;
-    }
-    return topology::has_cluster_route(status) && !topology::sees_no_lock(status) &&
-           !topology::has_lost_dcs(status, config, seen.at, true);
+             .empty();
+    return is_other_member ? topology::StatusResult()
+                           : topology::status_result(*seen.answer, seen.at);
+}
+
+/// Without the lock, the list would have no leader.
+bool can_name_leader(const topology::Observation& seen) {
+    return seen.answer && topology::has_cluster_route(*seen.answer) &&
+           !topology::sees_no_lock(*seen.answer);
 }
 
 /// A member from a configuration file has no address of PostgreSQL. A member that does not respond
@@ -39,21 +43,28 @@ bool may_be_listed_leader(const RosterEntry& member, const topology::Observation
 
 std::optional<std::size_t> member_to_list_others(const RosterState& known,
                                                  const roster::Observations& observations) {
-    std::set<std::optional<std::string>> scopes_with_leader;
+    std::map<std::string, std::vector<std::size_t>> clusters;
     for (std::size_t index = 0; index < observations.size(); ++index) {
-        if (may_be_listed_leader(known.members[index], observations[index])) {
-            scopes_with_leader.insert(known.members[index].scope);
-        }
+        clusters[known.members[index].scope.value_or("")].push_back(index);
     }
-    for (std::size_t index = 0; index < observations.size(); ++index) {
-        const RosterEntry& member = known.members[index];
-        if (scopes_with_leader.contains(member.scope)) {
+    const auto may_be_leader = [&](std::size_t index) {
+        return may_be_listed_leader(known.members[index], observations[index]);
+    };
+    for (const auto& [scope, members] : clusters) {
+        if (std::ranges::any_of(members, may_be_leader)) {
             continue;
         }
-        const auto config = known.configs.find(member.scope.value_or(""));
-        if (can_list_others(member, observations[index],
-                            config != known.configs.end() ? config->second : Value())) {
-            return index;
+        std::vector<topology::StatusResult> results;
+        for (const std::size_t index : members) {
+            results.push_back(result_at(known.members[index], observations[index]));
+        }
+        const auto config = known.configs.find(scope);
+        const topology::Recipients recipients = topology::choose_recipients(
+            results, config != known.configs.end() ? config->second : Value(), true);
+        for (const std::size_t recipient : recipients.members) {
+            if (can_name_leader(observations[members[recipient]])) {
+                return members[recipient];
+            }
         }
     }
     return std::nullopt;

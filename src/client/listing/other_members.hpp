@@ -18,7 +18,7 @@ namespace patroni {
 inline constexpr std::chrono::seconds k_other_members_interval{20};
 
 /// Returns the index of the member that should get `GET /cluster`. nullopt if the known members are
-/// enough, or if the request could block; see observe/dcs_contact.hpp.
+/// enough, or if the request could block; see observe/cluster_request.hpp.
 std::optional<std::size_t> member_to_list_others(const RosterState& known,
                                                  const roster::Observations& observations);
 

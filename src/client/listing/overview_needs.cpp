@@ -2,10 +2,12 @@
 
 #include "base/earlier.hpp"
 #include "base/random_engine.hpp"
+#include "observe/cluster_request.hpp"
 #include "observe/dcs_contact.hpp"
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace patroni::monitoring {
 namespace {
@@ -28,10 +30,6 @@ constexpr Duration k_time_between_probes{3500};
 /// The delay makes sure that a later response has to show a new contact with the DCS.
 Time after_change(Time now, Duration spread) {
     return now + k_late_response + random_part_of(spread);
-}
-
-bool is_slow(const Contact& contact) {
-    return contact.sign == topology::StopSign::no_response;
 }
 
 }  // namespace
@@ -156,24 +154,25 @@ std::optional<Need> OverviewNeeds::choose(const Contacts& contacts, const Facts&
         has_member(last_->member)) {  // The member has it in its cache now.
         return Need{.server = last_->member, .query = Query::config};
     }
-    auto api = responding_leader(contacts);
+    const auto api = recipient(contacts);
     if (!api) {
-        api = replica_instead(contacts);
-    }
-    if (!api) {
-        api = !last_ && now >= retry_at_ ? member_without_status(contacts) : std::nullopt;
-        return api ? std::optional(Need{.server = *api, .query = Query::overview}) : std::nullopt;
+        return std::nullopt;
     }
     const Contact& member = contacts.at(api);
-    if (!topology::has_cluster_route(*member.response()) ||
-        !has_dcs(member, Caution::reaches_dcs)) {
+    if (member.response() == nullptr) {  // Without a status, only the first read is worth the risk.
+        const bool is_due = !last_ && now >= retry_at_;
+        return is_due ? std::optional(Need{.server = *api, .query = Query::overview})
+                      : std::nullopt;
+    }
+    if (!topology::has_cluster_route(*member.response())) {
         return std::nullopt;
     }
     if (now - member.ended_at >= k_late_response) {
         // A cluster can be selected long after the source has found it.
         return is_starting_ && !error_ ? std::optional(Need{.server = *api}) : std::nullopt;
     }
-    if (const auto caution = wanted(member, facts, now); caution && has_dcs(member, *caution)) {
+    if (const auto caution = wanted(member, facts, now);
+        caution && is_recent_enough(member, *caution)) {
         return Need{.server = *api, .query = Query::overview};
     }
     // A member that sees the lock has the configuration in its cache, so this cannot block.
@@ -226,13 +225,9 @@ std::optional<OverviewNeeds::Caution> OverviewNeeds::wanted(const Contact& membe
     return has_come(*due + k_follow_up_time) ? Caution::has_advanced : Caution::just_now;
 }
 
-bool OverviewNeeds::has_dcs(const Contact& member, Caution caution) const {
-    const MemberStatus& status = *member.response();
-    if (topology::has_lost_dcs(status, config_, member.seen.at, true)) {
-        return false;
-    }
+bool OverviewNeeds::is_recent_enough(const Contact& member, Caution caution) {
     if (caution == Caution::just_now &&
-        topology::dcs_silence(status, member.seen.at) > k_late_response) {
+        topology::dcs_silence(*member.response(), member.seen.at) > k_late_response) {
         return false;
     }
     return caution == Caution::reaches_dcs || member.has_new_dcs_contact;
@@ -246,9 +241,23 @@ bool OverviewNeeds::needs_config(const Facts& facts, Time now) const {
     return now >= config_due_ || (facts.lock_read_due && leaderless_since_ > config_asked_at_);
 }
 
-// The member to ask
+// The members
 
-/// In failsafe mode, the leader needs the threads of the replicas, but not its own.
+/// Many clients start together, so a slow member gets the request only if there is no other way.
+std::optional<Origin> OverviewNeeds::recipient(const Contacts& contacts) const {
+    std::vector<Origin> apis;
+    apis.reserve(members_.size());
+    for (const auto& [api, postgres] : members_) {
+        apis.push_back(api);
+    }
+    const topology::Recipients recipients = topology::choose_recipients(contacts, apis, config_);
+    if (!recipients.members.empty()) {
+        return apis[recipients.members.front()];
+    }
+    const bool is_only_way = apis.size() == 1 && !contacts.at(apis.front()).last_response;
+    return recipients.slow && is_only_way ? std::optional(apis.front()) : std::nullopt;
+}
+
 std::optional<Origin> OverviewNeeds::responding_leader(const Contacts& contacts) const {
     const auto rank = [](const Contact& contact) {
         return std::pair(contact.response()->timeline, contact.number);
@@ -262,50 +271,6 @@ std::optional<Origin> OverviewNeeds::responding_leader(const Contacts& contacts)
         }
     }
     return best;
-}
-
-/// A slow member may be a leader whose threads wait for the DCS. So it counts as unreachable only
-/// if a replica has reached the DCS after its request has failed.
-std::optional<Origin> OverviewNeeds::replica_instead(const Contacts& contacts) const {
-    std::optional<Origin> newest;
-    std::optional<Time> slow_since;
-    for (const auto& [api, postgres] : members_) {
-        const Contact& contact = contacts.at(api);
-        if (!contact.has_result()) {
-            return std::nullopt;
-        }
-        if (is_slow(contact)) {
-            slow_since = std::max(slow_since, contact.failing_since);
-        }
-        if (contact.response() != nullptr && contact.number > contacts.at(newest).number &&
-            has_dcs(contact, Caution::reaches_dcs)) {
-            newest = api;
-        }
-    }
-    if (newest && slow_since) {
-        const Contact& replica = contacts.at(newest);
-        const auto silence = topology::dcs_silence(*replica.response(), replica.seen.at);
-        if (silence && replica.ended_at - *silence < *slow_since) {
-            return std::nullopt;
-        }
-    }
-    return newest;
-}
-
-/// `GET /cluster` does not wait for a hung PostgreSQL, and a proxy may forward only this path.
-std::optional<Origin> OverviewNeeds::member_without_status(const Contacts& contacts) const {
-    std::optional<Origin> found;
-    for (const auto& [api, postgres] : members_) {
-        const Contact& contact = contacts.at(api);
-        if (!contact.has_result() || contact.last_response) {
-            return std::nullopt;
-        }
-        const bool is_only_hung_member = is_slow(contact) && members_.size() == 1;
-        if (is_only_hung_member || contact.seen.answer.error().http_status != 0) {
-            found = api;
-        }
-    }
-    return found;
 }
 
 // Results

@@ -17,7 +17,7 @@ namespace patroni::monitoring {
 /// keeps their results. observe/dcs_contact.hpp says why `GET /cluster` is dangerous.
 ///
 /// Both follow directly on a `GET /patroni` in which a member has shown that it reaches the DCS.
-/// That member is the leader, unless no leader can be reached. No I/O and no clock.
+/// observe/cluster_request chooses that member. No I/O and no clock.
 class OverviewNeeds {
 public:
     struct Facts {
@@ -65,7 +65,7 @@ public:
 private:
     /// How recent the member's contact with the DCS must be.
     enum class Caution {
-        reaches_dcs,   ///< It has missed no HA loop.
+        reaches_dcs,   ///< It has missed no HA loop, like every recipient.
         has_advanced,  ///< It has reached the DCS since its response before.
         just_now,      ///< That, and within the last two seconds.
     };
@@ -77,11 +77,10 @@ private:
                                Time now) const;
     std::optional<Caution> wanted(const topology::Contact& member, const Facts& facts,
                                   Time now) const;
-    bool has_dcs(const topology::Contact& member, Caution caution) const;
+    static bool is_recent_enough(const topology::Contact& member, Caution caution);
     bool needs_config(const Facts& facts, Time now) const;
     std::optional<Origin> responding_leader(const topology::Contacts& contacts) const;
-    std::optional<Origin> replica_instead(const topology::Contacts& contacts) const;
-    std::optional<Origin> member_without_status(const topology::Contacts& contacts) const;
+    std::optional<Origin> recipient(const topology::Contacts& contacts) const;
 
     Addresses members_;
     bool is_suspended_ = false;

@@ -56,9 +56,9 @@ bool has_overview(const Response& response) {
     return response.status != nullptr && topology::has_cluster_route(*response.status);
 }
 
-topology::StatusResult result_of(const Response& response) {
+topology::StatusResult result_of(const Response& response, WallTime clock) {
     if (has_overview(response)) {
-        return {.status = *response.status};
+        return topology::status_result(*response.status, clock);
     }
     return {.slowness = response.slowness};
 }
@@ -68,7 +68,8 @@ Error overview_not_requested(const OverviewSchedule::Responses& responses,
                              const topology::Recipients& recipients, WallTime clock) {
     if (recipients.without_dcs) {
         const Response& lost = responses[*recipients.without_dcs];
-        return topology::cluster_not_requested(lost.api, *lost.status, clock);
+        return topology::cluster_not_requested(lost.api,
+                                               topology::dcs_contact_of(*lost.status, clock));
     }
     const auto slow = std::ranges::find_if(
         responses, [](const Response& response) { return response.slowness.has_value(); });
@@ -90,8 +91,11 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
     }
     const bool is_current = last_ && interval_.count() > 0;
     std::vector<topology::StatusResult> results;
-    std::ranges::transform(responses, std::back_inserter(results), result_of);
-    const auto recipients = topology::choose_recipients(results, config_, clock, is_repeated);
+    results.reserve(responses.size());
+    for (const Response& response : responses) {
+        results.push_back(result_of(response, clock));
+    }
+    const auto recipients = topology::choose_recipients(results, config_, is_repeated);
     Responses usable;
     for (const std::size_t index : recipients.members) {
         usable.push_back(responses[index]);

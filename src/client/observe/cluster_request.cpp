@@ -1,38 +1,36 @@
 #include "observe/cluster_request.hpp"
 
 #include "cluster_settings/dynamic_config.hpp"
-#include "observe/contacts.hpp"
-#include "observe/dcs_contact.hpp"
 #include "observe/member_kind.hpp"
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
+#include <tuple>
 
 namespace patroni::topology {
 namespace {
 
 /// The DCS may be down for all members, unless this one has reached it after the other one had
 /// failed to. That attempt came at most `loop_wait` after its last contact.
-bool has_outlasted(const MemberStatus& status, const MemberStatus& without_dcs, const Value& config,
-                   WallTime now) {
-    const auto silence = dcs_silence(status, now);
-    return !silence || dcs_silence(without_dcs, now) > *silence + settings::loop_wait(config);
+bool has_outlasted(const DcsContact& contact, const DcsContact& without_dcs, const Value& config) {
+    const auto reached_at = contact.reached_at();
+    return !reached_at || *reached_at - settings::loop_wait(config) > without_dcs.reached_at();
 }
 
 /// A Patroni that does not report its contacts has no limit on its threads.
-bool has_reached_dcs_since(const MemberStatus& status, WallTime time) {
-    const auto second = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());
-    return !status.dcs_last_seen || *status.dcs_last_seen >= second.count();
+bool has_reached_dcs_since(const DcsContact& contact, WallTime time) {
+    const auto reached_at = contact.reached_at();
+    return !reached_at || *reached_at >= std::chrono::floor<std::chrono::seconds>(time);
 }
 
-std::optional<std::size_t> last_resort(std::span<const StatusResult> results, const Value& config,
-                                       WallTime now) {
+std::optional<std::size_t> last_resort(std::span<const StatusResult> results, const Value& config) {
     bool has_status = false;
     for (const StatusResult& result : results) {
-        if (result.status && has_lost_dcs(*result.status, config, now, true)) {
+        if (result.is_awaited || (result.contact && has_lost_dcs(*result.contact, config, true))) {
             return std::nullopt;
         }
-        has_status = has_status || result.status;
+        has_status = has_status || result.contact;
     }
     for (std::size_t index = 0; index < results.size(); ++index) {
         // An earlier run has tried it already, and another member will soon have reached the DCS.
@@ -43,14 +41,55 @@ std::optional<std::size_t> last_resort(std::span<const StatusResult> results, co
     return std::nullopt;
 }
 
+StatusResult result_of_contact(const Contact& contact) {
+    if (!contact.has_result()) {
+        return {.is_awaited = true};
+    }
+    if (const MemberStatus* status = contact.response()) {
+        return status_result(*status, contact.seen.at);
+    }
+    if (contact.sign == StopSign::no_response) {
+        const auto time = contact.ended_at - contact.failing_since.value_or(contact.ended_at);
+        const WallTime since =
+            contact.seen.at - std::chrono::duration_cast<WallTime::duration>(time);
+        return {.slowness = Slowness{.since = since, .is_new = false}};
+    }
+    // A proxy that has forwarded `GET /patroni` before reports that the member has failed.
+    return {.has_other_response =
+                contact.seen.answer.error().http_status != 0 && !contact.last_response};
+}
+
+/// Responses come before failures. Of several leaders, the one on the latest timeline comes first.
+auto preference_for(const Contact& contact) {
+    const MemberStatus* status = contact.response();
+    const bool is_leader = status != nullptr && runs_as_leader(*status);
+    return std::tuple(status != nullptr, is_leader, is_leader ? status->timeline : std::nullopt,
+                      contact.number);
+}
+
+/// A report has neither `loop_wait` nor each member's view of the lock. After `ttl`, the loss of
+/// the DCS is certain.
+StatusResult result_of_row(const MemberHealth& member, const ClusterStatus& cluster) {
+    if (!member.observed_at || !member.discovered.api) {
+        return {};
+    }
+    DcsContact contact{.seen_at = *member.observed_at};
+    if (member.store_seen_at) {
+        contact.silence =
+            std::chrono::floor<std::chrono::seconds>(contact.seen_at - *member.store_seen_at);
+    }
+    contact.may_have_noticed_loss = member.reports_failsafe || contact.silence > cluster.ttl;
+    return {.contact = contact, .is_leader = &member == cluster.leader()};
+}
+
 }  // namespace
 
-StatusResult status_result(const Result<MemberStatus>& result, WallTime started_at,
+StatusResult status_result(const MemberStatus& status, WallTime seen_at) {
+    return {.contact = dcs_contact_of(status, seen_at), .is_leader = runs_as_leader(status)};
+}
+
+StatusResult status_result(const Error& error, WallTime started_at,
                            std::optional<WallTime> silent_since) {
-    if (result) {
-        return {.status = *result};
-    }
-    const Error& error = result.error();
     if (stop_sign(error) == StopSign::no_response) {
         const WallTime since = std::min(started_at, silent_since.value_or(started_at));
         return {.slowness = Slowness{.since = since, .is_new = since == started_at}};
@@ -58,47 +97,78 @@ StatusResult status_result(const Result<MemberStatus>& result, WallTime started_
     return {.has_other_response = error.http_status != 0 && error.delivery == Delivery::answered};
 }
 
-bool is_leader_with_dcs(const MemberStatus& status, const Value& config, WallTime now,
-                        bool can_retry) {
-    return runs_as_leader(status) && !has_lost_dcs(status, config, now, can_retry);
+bool is_leader_with_dcs(const StatusResult& result, const Value& config, bool can_retry) {
+    return result.is_leader && result.contact && !has_lost_dcs(*result.contact, config, can_retry);
 }
 
 Recipients choose_recipients(std::span<const StatusResult> results, const Value& config,
-                             WallTime now, bool can_retry) {
-    Recipients recipients{.slow = last_resort(results, config, now)};
-    std::vector<const MemberStatus*> without_dcs;
+                             bool can_retry) {
+    Recipients recipients{.slow = last_resort(results, config)};
+    std::vector<DcsContact> without_dcs;
     std::optional<WallTime> slow_since;
+    bool is_any_awaited = false;
     for (std::size_t index = 0; index < results.size(); ++index) {
         const StatusResult& result = results[index];
-        if (result.status && has_lost_dcs(*result.status, config, now, can_retry)) {
-            without_dcs.push_back(&*result.status);
+        if (result.contact && has_lost_dcs(*result.contact, config, can_retry)) {
+            without_dcs.push_back(*result.contact);
             recipients.without_dcs = recipients.without_dcs.value_or(index);
-        } else if (result.status || result.has_other_response) {
+        } else if (result.contact || result.has_other_response) {
             recipients.members.push_back(index);
         } else if (result.slowness) {
             slow_since = std::max(slow_since, std::optional(result.slowness->since));
         }
+        is_any_awaited = is_any_awaited || result.is_awaited;
     }
 
-    const auto is_leader = [&](std::size_t index) {
-        return results[index].status && runs_as_leader(*results[index].status);
-    };
+    const auto is_leader = [&](std::size_t index) { return results[index].is_leader; };
     const auto may_block = [&](std::size_t index) {
-        const auto& status = results[index].status;
-        if (!status) {
+        if (is_any_awaited && !is_leader(index)) {
+            return true;
+        }
+        const auto& contact = results[index].contact;
+        if (!contact) {
             return !without_dcs.empty();
         }
-        for (const MemberStatus* other : without_dcs) {
-            if (!has_outlasted(*status, *other, config, now)) {
+        for (const DcsContact& other : without_dcs) {
+            if (!has_outlasted(*contact, other, config)) {
                 return true;
             }
         }
         // A slow member may be a leader whose threads wait for the DCS.
-        return slow_since && !is_leader(index) && !has_reached_dcs_since(*status, *slow_since);
+        return slow_since && !is_leader(index) && !has_reached_dcs_since(*contact, *slow_since);
     };
     std::erase_if(recipients.members, may_block);
     std::ranges::stable_partition(recipients.members, is_leader);
     return recipients;
+}
+
+Recipients choose_recipients(const Contacts& contacts, std::span<const Origin> members,
+                             const Value& config) {
+    std::vector<StatusResult> results;
+    results.reserve(members.size());
+    for (const Origin& api : members) {
+        results.push_back(result_of_contact(contacts.at(api)));
+    }
+    Recipients recipients = choose_recipients(results, config, true);
+    std::ranges::sort(recipients.members, std::greater(), [&](std::size_t index) {
+        return preference_for(contacts.at(members[index]));
+    });
+    return recipients;
+}
+
+Result<Origin> choose_recipient(const ClusterStatus& cluster) {
+    std::vector<StatusResult> results;
+    results.reserve(cluster.members.size());
+    for (const MemberHealth& member : cluster.members) {
+        results.push_back(result_of_row(member, cluster));
+    }
+    // The status has already judged its slow members: `may_lack_dcs` has the result.
+    const Recipients recipients = choose_recipients(results, Value(), false);
+    if (may_lack_dcs(cluster) || recipients.members.empty()) {
+        return Error{.kind = ErrorKind::unreachable,
+                     .message = "no member is known to reach the DCS. Run patctl status"};
+    }
+    return *cluster.members[recipients.members.front()].discovered.api;
 }
 
 bool may_try_next_member(const Error& error, std::chrono::steady_clock::duration elapsed) {

@@ -1,9 +1,14 @@
 #pragma once
 
+#include "observe/contacts.hpp"
+#include "observe/dcs_contact.hpp"
+
 #include <patroni/error.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/result.hpp>
+#include <patroni/status.hpp>
 #include <patroni/timestamp.hpp>
+#include <patroni/url.hpp>
 #include <patroni/value.hpp>
 
 #include <chrono>
@@ -15,8 +20,8 @@
 namespace patroni::topology {
 
 // Chooses the members that may get a request that needs the DCS, such as `GET /cluster`, after they
-// have been sent `GET /patroni`. dcs_contact.hpp says why such a request is dangerous. A Monitor
-// queries its members at different times, so listing/overview_needs applies this rule there.
+// have been sent `GET /patroni`. dcs_contact.hpp says why such a request is dangerous. The caller
+// decides when it needs one.
 
 /// A member accepts requests, but does not respond.
 struct Slowness {
@@ -26,15 +31,18 @@ struct Slowness {
 
 /// What `GET /patroni` has shown at one address. Without any field, the member is unreachable.
 struct StatusResult {
-    /// Its `dcs_last_seen` is by the local clock.
-    std::optional<MemberStatus> status = {};
+    std::optional<DcsContact> contact = {};  ///< It has responded with its status.
+    bool is_leader = false;                  ///< By that status.
     /// A server has responded, but without a status. A proxy may forward only other paths.
     bool has_other_response = false;
     std::optional<Slowness> slowness = {};
+    bool is_awaited = false;  ///< There is no result yet, so it may be the leader.
 };
 
+/// The `dcs_last_seen` of `status` must be by the local clock.
+StatusResult status_result(const MemberStatus& status, WallTime seen_at);
 /// `started_at` is the start of this run. `silent_since` is from the roster.
-StatusResult status_result(const Result<MemberStatus>& result, WallTime started_at,
+StatusResult status_result(const Error& error, WallTime started_at,
                            std::optional<WallTime> silent_since = std::nullopt);
 
 /// Indices of results.
@@ -49,14 +57,21 @@ struct Recipients {
 };
 
 /// True if this member would be the first recipient, so that the others need no `GET /patroni`.
-bool is_leader_with_dcs(const MemberStatus& status, const Value& config, WallTime now,
-                        bool can_retry);
+bool is_leader_with_dcs(const StatusResult& result, const Value& config, bool can_retry);
 
 /// The leader comes first: in failsafe mode it needs the threads of the replicas, but not its own.
 /// A member that has lost its DCS is no recipient. After that, or beside a slow member, another one
 /// must have reached the DCS since. See `has_lost_dcs` for `config` and `can_retry`.
 Recipients choose_recipients(std::span<const StatusResult> results, const Value& config,
-                             WallTime now, bool can_retry);
+                             bool can_retry);
+
+/// The same for a Monitor, with indices of `members`. Its results can be hours old, so the most
+/// recent one comes first. Send the request only directly after that member's response.
+Recipients choose_recipients(const Contacts& contacts, std::span<const Origin> members,
+                             const Value& config);
+
+/// The first recipient after a status that has just ended.
+Result<Origin> choose_recipient(const ClusterStatus& cluster);
 
 /// False if the request may have waited for the DCS. It would block the next member too.
 bool may_try_next_member(const Error& error, std::chrono::steady_clock::duration elapsed);

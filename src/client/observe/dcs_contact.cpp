@@ -43,16 +43,29 @@ bool may_lack_dcs(const ClusterStatus& cluster) {
            cluster.has_problem(problem_kind::failsafe);
 }
 
-bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now, bool can_retry) {
-    const auto silence = dcs_silence(status, now);
-    return silence && *silence - k_clock_margin > settings::loop_wait(config) &&
-           (can_retry || sees_no_lock(status));
+std::optional<WallTime> DcsContact::reached_at() const {
+    if (!silence) {
+        return std::nullopt;
+    }
+    return std::chrono::floor<std::chrono::seconds>(seen_at) - *silence;
 }
 
-Error cluster_not_requested(const Origin& member, const MemberStatus& status, WallTime now) {
-    const auto silence = dcs_silence(status, now).value_or(std::chrono::seconds(0));
-    const std::string since = status.dcs_last_seen.value_or(0) > 0
-                                  ? "for " + std::to_string(silence.count()) + " s"
+DcsContact dcs_contact_of(const MemberStatus& status, WallTime seen_at) {
+    return {seen_at, dcs_silence(status, seen_at), sees_no_lock(status)};
+}
+
+bool has_lost_dcs(const DcsContact& contact, const Value& config, bool can_retry) {
+    return contact.silence && *contact.silence - k_clock_margin > settings::loop_wait(config) &&
+           (can_retry || contact.may_have_noticed_loss);
+}
+
+bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now, bool can_retry) {
+    return has_lost_dcs(dcs_contact_of(status, now), config, can_retry);
+}
+
+Error cluster_not_requested(const Origin& member, const DcsContact& contact) {
+    const std::string since = contact.silence && contact.reached_at() > WallTime()
+                                  ? "for " + std::to_string(contact.silence->count()) + " s"
                                   : "yet";
     return {.kind = ErrorKind::timeout,
             .message = "GET /cluster was not sent, because Patroni has not reached its DCS " +

@@ -35,14 +35,26 @@ bool has_new_dcs_contact(const MemberStatus& status, std::optional<std::int64_t>
 /// True if a status gives any reason to send none of these requests to the members.
 bool may_lack_dcs(const ClusterStatus& cluster);
 
+/// What one response shows about the member's contact with its DCS.
+struct DcsContact {
+    WallTime seen_at{};                                ///< The time of the response.
+    std::optional<std::chrono::seconds> silence = {};  ///< See `dcs_silence`.
+    bool may_have_noticed_loss = false;                ///< See `sees_no_lock`.
+
+    /// In whole seconds. nullopt if the member does not report it.
+    std::optional<WallTime> reached_at() const;
+};
+DcsContact dcs_contact_of(const MemberStatus& status, WallTime seen_at);
+
 /// True if the member has missed an HA loop. `config` is the dynamic configuration, or null.
 ///
 /// A caller that `can_retry` acts on that alone. Any other one also needs the member to have
 /// noticed the loss. That takes up to `retry_timeout` longer, but is certain even if `loop_wait` is
 /// unknown.
+bool has_lost_dcs(const DcsContact& contact, const Value& config, bool can_retry);
 bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now, bool can_retry);
 
 /// The reason why `GET /cluster` was not sent to this member.
-Error cluster_not_requested(const Origin& member, const MemberStatus& status, WallTime now);
+Error cluster_not_requested(const Origin& member, const DcsContact& contact);
 
 }  // namespace patroni::topology

@@ -67,6 +67,11 @@ public:
     void cancel() { call_.cancel(); }
 
 private:
+    struct FirstResponse {
+        std::size_t seed = 0;
+        MemberStatus status;
+    };
+
     const std::vector<Origin>& seeds() const { return request_.seeds.endpoints; }
 
     std::chrono::steady_clock::duration share_of_time(std::size_t shares) const {
@@ -90,10 +95,10 @@ private:
 
     /// The first seed that responds chooses the cluster. An address can have been reused.
     bool is_of_other_cluster(const MemberStatus& status) const {
-        if (!first_responding_) {
+        if (!first_response_) {
             return false;
         }
-        const MemberStatus& first = *results_[*first_responding_].status;
+        const MemberStatus& first = first_response_->status;
         return !codec::identity_mismatch(status, first.scope, "",
                                          first.system_identifier.value_or(""))
                     .empty();
@@ -107,19 +112,21 @@ private:
             }
             errors_.emplace(seed, status.error());
             results_.push_back(
-                topology::status_result(status, started_at_, silent_since(seeds()[seed])));
+                topology::status_result(status.error(), started_at_, silent_since(seeds()[seed])));
         } else if (is_of_other_cluster(*status)) {
             results_.emplace_back();
         } else if (status->version && !topology::has_cluster_route(*status)) {
-            if (!first_responding_) {
+            if (!first_response_) {
                 return finish(seed, from_status(seeds()[seed], *status));
             }
             results_.emplace_back();
         } else {
-            results_.push_back({.status = *status});
-            first_responding_ = first_responding_.value_or(seed);
+            results_.push_back(topology::status_result(*status, wall_now()));
+            if (!first_response_) {
+                first_response_ = FirstResponse{seed, *status};
+            }
             config_ = request_.roster->config_of(status->scope);
-            if (topology::is_leader_with_dcs(*status, config_, wall_now(), request_.is_repeated)) {
+            if (topology::is_leader_with_dcs(results_.back(), config_, request_.is_repeated)) {
                 return get_next_cluster();
             }
         }
@@ -145,7 +152,7 @@ private:
 
     void get_next_cluster() {
         const auto recipients =
-            topology::choose_recipients(results_, config_, wall_now(), request_.is_repeated);
+            topology::choose_recipients(results_, config_, request_.is_repeated);
         if (const auto seed = next_recipient(recipients)) {
             asked_.insert(*seed);
             asked_at_ = steady_now();
@@ -158,8 +165,7 @@ private:
         }
         if (const auto seed = recipients.without_dcs) {
             errors_.insert_or_assign(
-                *seed, topology::cluster_not_requested(seeds()[*seed], *results_[*seed].status,
-                                                       wall_now()));
+                *seed, topology::cluster_not_requested(seeds()[*seed], *results_[*seed].contact));
         }
         if (results_.size() < seeds().size()) {
             return get_next_status();
@@ -205,7 +211,7 @@ private:
     void finish(std::size_t sender, Discovery discovery) {
         std::vector<Problem> problems;
         for (const auto& [seed, error] : errors_) {
-            const bool was_needed = seed < first_responding_.value_or(sender);
+            const bool was_needed = seed < (first_response_ ? first_response_->seed : sender);
             if (seed != sender && (was_needed || asked_.contains(seed))) {
                 problems.push_back({"seed_failed", seeds()[seed].text(), error.message});
             }
@@ -222,7 +228,7 @@ private:
     bool has_short_deadline_ =
         request_.is_repeated && request_.deadline - steady_now() < k_min_hang_time;
     std::vector<topology::StatusResult> results_;  ///< Of the first seeds.
-    std::optional<std::size_t> first_responding_;
+    std::optional<FirstResponse> first_response_;
     Value config_;                         ///< Of its cluster, as far as it is known.
     std::set<std::size_t> asked_;          ///< The seeds that got `GET /cluster`.
     transport::SteadyTime asked_at_{};     ///< The last of them.

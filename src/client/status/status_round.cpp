@@ -137,7 +137,7 @@ std::optional<topology::Slowness> StatusRound::slowness_of(std::size_t member) c
     }
     const WallTime start = wall_now() - duration_cast<microseconds>(steady_now() - started_at_);
     const auto& silent_since = members_.discovery().members[member].memory.silent_since;
-    return topology::status_result(seen.answer, start, silent_since).slowness;
+    return topology::status_result(seen.answer.error(), start, silent_since).slowness;
 }
 
 StatusRound::Indices StatusRound::all_members() const {
