@@ -6,8 +6,8 @@
 #include "codec/member_decoder.hpp"
 #include "codec/public_members.hpp"
 #include "discovery/discover.hpp"
-#include "discovery/registrator.hpp"
 #include "listing/other_members.hpp"
+#include "listing/source_failure.hpp"
 #include "observe/dcs_contact.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
@@ -185,21 +185,11 @@ Result<Census> MemberList::list_members() {
 }
 
 Result<Census> MemberList::list_addresses() const {
-    RosterState known = roster_.known();
-    Result<Discovery> listed = *listing_;
-    if (!listed && known.expects_members()) {
-        const ErrorKind kind = listed.error().kind;
-        if (seeds_->kind == Seeds::Kind::registrator && kind == ErrorKind::not_found) {
-            // In Consul, a directory ends with its last key.
-            listed = discovery::members_of_registrator(seeds_->directory, {}, {});
-        } else if (discovery::is_temporary(kind) || has_reported_) {
-            return roster::recall(std::move(known));
-        }
+    if (*listing_) {
+        return roster::make_census(**listing_, roster_.known(), seeds_->kind, wall_now());
     }
-    if (!listed) {
-        return std::move(listed).error();
-    }
-    return roster::make_census(*std::move(listed), std::move(known), seeds_->kind, wall_now());
+    auto known = members_after_failure(*seeds_, listing_->error(), roster_.known(), has_reported_);
+    return known ? Result<Census>(*std::move(known)) : listing_->error();
 }
 
 /// Only its own response proves that a container is in another cluster.

@@ -6,9 +6,9 @@
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
 #include "dcs/find_endpoints.hpp"
-#include "discovery/registrator.hpp"
 #include "listing/findings.hpp"
 #include "listing/seed_responses.hpp"
+#include "listing/source_failure.hpp"
 #include "requests/port_probe.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
@@ -230,19 +230,15 @@ Error MemberPoll::source_too_slow(steady_clock::duration elapsed) const {
 /// Returns the members that the source listed last. If none are known, the seeds themselves are
 /// queried; otherwise returns `error`.
 Result<Census> MemberPoll::fall_back_to(const RosterState& known, Error error) {
-    const bool is_known = known.expects_members();
-    const bool knows_containers = is_known && request_.seeds.kind == Seeds::Kind::registrator;
-    if (knows_containers && error.kind == ErrorKind::not_found) {
-        // In Consul, a directory ends with its last key.
-        Discovery empty = discovery::members_of_registrator(request_.seeds.directory, {}, {});
-        empty.source = to_string(request_.seeds.kind);
-        return roster::make_census(std::move(empty), known, request_.seeds.kind, wall_now());
+    auto members = members_after_failure(request_.seeds, error, known, false);
+    const bool is_known = members.has_value();
+    if (is_known && !members->is_remembered) {
+        return *std::move(members);
     }
-    if (!discovery::is_temporary(error.kind) ||
-        (!is_known && !may_report_itself(request_.seeds, error))) {
+    if (!is_known && !may_report_itself(request_.seeds, error)) {
         return error;
     }
-    Census discovery = roster::recall(is_known ? known : RosterState());
+    Census discovery = is_known ? *std::move(members) : roster::recall({});
     discovery.source = to_string(request_.seeds.kind);
     const auto age =
         std::chrono::duration_cast<std::chrono::seconds>(wall_now() - discovery.found_at);
