@@ -208,6 +208,7 @@ int follow_source(const Options& options, Terminal& terminal) {
     source->client.sql = patctl::sql_options(options, *source);
     try {
         source->client.known = known_members(options, source->seeds, terminal);
+        patctl::add_own_member(*source);
         return follow(options, *source, terminal);
     } catch (const patroni::Failure& failure) {
         return patctl::report_failure(failure.error(), terminal, source->advice());

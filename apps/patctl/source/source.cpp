@@ -273,16 +273,6 @@ Result<void> apply_tls_to_api_server(const ConnectionOptions& options, Seeds& se
     return {};
 }
 
-/// The configuration on a host of the cluster has at least its own member.
-void add_own_member(ResolvedSource& source) {
-    if (!source.configured) {
-        return;
-    }
-    if (auto own = patroni::config::own_member(source.configured->configuration)) {
-        source.client.known.members.push_back(*std::move(own));
-    }
-}
-
 /// Returns the connection options for the command lines in hints. Standard input cannot be read
 /// again.
 std::string connection_words(const ConnectionOptions& options, bool has_token) {
@@ -417,10 +407,7 @@ Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal
         select_by_pod(*source);
     }
     source->client.known = load_known_members(source->seeds, terminal.environment);
-    const auto is_forgotten = [](const auto& member) { return memory_of(member).is_forgotten; };
-    if (std::ranges::all_of(source->client.known.members, is_forgotten)) {
-        add_own_member(*source);
-    }
+    add_own_member(*source);
     if (options.verbosity > 1) {
         source->client.trace = [&terminal](std::string_view line) {
             terminal.err("trace: " + std::string(line) + "\n");
@@ -464,6 +451,17 @@ Options without_source(Options options) {
         return find_option(option_rows(), word.substr(0, word.find('=')))->heading == k_source;
     });
     return options;
+}
+
+void add_own_member(ResolvedSource& source) {
+    auto& known = source.client.known.members;
+    const auto is_forgotten = [](const auto& member) { return memory_of(member).is_forgotten; };
+    if (!source.configured || !std::ranges::all_of(known, is_forgotten)) {
+        return;
+    }
+    if (auto own = patroni::config::own_member(source.configured->configuration)) {
+        known.push_back(*std::move(own));
+    }
 }
 
 }  // namespace patctl

@@ -38,6 +38,10 @@ patroni::Result<ResolvedSource> resolve_source(const Options& options, Terminal&
 patroni::Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
                                               const std::string& what);
 
+/// The configuration on a host of the cluster has at least its own member. Adds it to the known
+/// members if there are none. Call it again after replacing them.
+void add_own_member(ResolvedSource& source);
+
 /// For the commands with `--sql`: from the options and the configuration.
 patroni::SqlOptions sql_options(const Options& options, const ResolvedSource& source);
 /// The option that gives another command the same SQL check; empty without one.

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import socket
 
 import pytest
 from conftest import example
@@ -80,6 +81,19 @@ def test_an_async_monitor_saves_that_it_has_forgotten_a_member(simulator, source
             assert names(await monitor.status_report()) == ["pg1", "pg2"]
 
     asyncio.run(main())
+
+
+@pytest.mark.parametrize("own", ["pg1", "pg2"])
+def test_the_member_of_patronis_file_lists_the_others_while_its_etcd_node_is_down(simulator, tmp_path, own):
+    with Monitor(simulator.source, "demo") as monitor:
+        [api] = [member for member in monitor.status()["clusters"][0]["members"] if member["name"] == own]
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        file = tmp_path / "patroni.yml"
+        file.write_text(f"scope: demo\nname: {own}\netcd3:\n  host: 127.0.0.1:{closed.getsockname()[1]}\n"
+                        f"restapi:\n  connect_address: {api['host']}:{api['port']}\n")
+        with Monitor(str(file)) as monitor:
+            assert monitor.select().member.name == "pg1"
 
 
 def test_a_text_for_3000_members_is_saved_unchanged(fake, tmp_path):
