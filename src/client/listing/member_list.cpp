@@ -42,13 +42,14 @@ void add_answer(const Findings& found, const OverviewNeeds& overview,
         return response && topology::has_cluster_route(*response);
     };
     auto sender = std::ranges::find_if(members, [&](std::size_t index) {
-        return overview.last() && found.discovery.members[index].api == overview.last()->member;
+        return overview.last() && found.discovery.members[index].api == overview.last()->sender();
     });
     if (sender == members.end()) {
         sender = std::ranges::find_if(members, has_route);
     }
-    if (overview.is_current() && !members.empty()) {
-        ClusterOverview current = found.discovery.seed_overview.value_or(overview.last()->overview);
+    if (overview.last() && overview.last()->is_current() && !members.empty()) {
+        ClusterOverview current =
+            found.discovery.seed_overview.value_or(overview.last()->overview());
         current.config = overview.facts().config;
         found.overviews.push_back(
             {sender != members.end() ? *sender : members.front(), std::move(current)});
@@ -431,11 +432,11 @@ void MemberList::add_overviews(const Findings& found, Time now) {
 void MemberList::add_overview_of_seeds(const Findings& found) {
     note_addresses(found.discovery);
     Addresses own = members_;
-    if (const auto& read = overview_of_seeds_->last()) {  // Another cluster may get an address.
+    if (const auto* read = overview_of_seeds_->last()) {  // Another cluster may get an address.
         std::erase_if(own, [&](const auto& member) {
             const MemberStatus* response = contacts_.at(member.first).response();
             return response != nullptr &&
-                   !codec::identity_mismatch(*response, read->overview.scope.value_or(""), "", "")
+                   !codec::identity_mismatch(*response, read->overview().scope.value_or(""), "", "")
                         .empty();
         });
     }

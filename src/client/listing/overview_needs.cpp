@@ -1,6 +1,5 @@
 #include "listing/overview_needs.hpp"
 
-#include "base/earlier.hpp"
 #include "base/random_engine.hpp"
 #include "observe/cluster_request.hpp"
 #include "observe/dcs_contact.hpp"
@@ -16,21 +15,10 @@ using topology::Contact;
 using topology::Contacts;
 using topology::k_late_response;
 
-/// `GET /patroni` shows neither a scheduled switchover nor the dynamic configuration.
-constexpr Duration k_refresh_time = std::chrono::minutes(5);
-/// After a change, keys can still expire or appear without a sign in `GET /patroni`.
-constexpr Duration k_follow_up_time{45'000};
-/// All clients see a change at about the same time.
-constexpr Duration k_change_spread{10'000};
 /// Within this time, a search usually finds the new primary without an overview.
 constexpr Duration k_promotion_time{4000};
 /// A running client must have the member free for its next probe.
 constexpr Duration k_time_between_probes{3500};
-
-/// The delay makes sure that a later response has to show a new contact with the DCS.
-Time after_change(Time now, Duration spread) {
-    return now + k_late_response + random_part_of(spread);
-}
 
 }  // namespace
 
@@ -42,85 +30,25 @@ void OverviewNeeds::on_contacts(const Contacts& contacts, Time now) {
         const Contact& contact = contacts.at(api);
         last_contact_ = std::max(last_contact_, contact.number);
         if (contact.number > before && last_) {
-            on_contact(contact, now);
+            last_->on_contact(contact, now);
         }
-    }
-}
-
-void OverviewNeeds::on_contact(const Contact& contact, Time now) {
-    const MemberStatus* response = contact.response();
-    const bool is_outdated = response != nullptr && contradicts_overview(contact);
-    if (is_outdated) {
-        outdated_at_ = now;
-    }
-    const bool has_failed = response == nullptr && contact.change == Contact::Change::availability;
-    if (!change_due_ && (is_outdated || has_failed || contact.change == Contact::Change::details)) {
-        change_due_ = after_change(now, k_change_spread);
-    }
-    if (response != nullptr && topology::runs_as_leader(*response)) {
-        note_standbys(*response, now);
-    }
-}
-
-bool OverviewNeeds::contradicts_overview(const Contact& contact) const {
-    const MemberStatus& status = *contact.response();
-    const PublishedMember* leader = last_->overview.leader();
-    if (contact.change == Contact::Change::leadership) {
-        return true;
-    }
-    if (leader == nullptr) {
-        return !status.cluster_unlocked && is_current();
-    }
-    if (contact.change != Contact::Change::first_response) {
-        return false;
-    }
-    const bool is_other_leader = topology::runs_as_leader(status) && status.name &&
-                                 *status.name != leader->name &&
-                                 status.timeline >= leader->timeline;
-    return status.cluster_unlocked || is_other_leader ||
-           (leader->timeline && status.timeline > leader->timeline);
-}
-
-/// A client must know a member before the primary fails. That can wait while it knows another one,
-/// which would name the new leader.
-void OverviewNeeds::note_standbys(const MemberStatus& leader, Time now) {
-    using topology::Standby;
-    const auto is_unlisted = [this](const Standby& standby) {
-        return std::ranges::count(last_->overview.members, standby.name, &PublishedMember::name) ==
-               0;
-    };
-    const std::set<Standby> standbys = topology::standbys_of(leader);
-    if (!standbys_) {  // A replica has sent the overview.
-        standbys_ = standbys;
-        std::erase_if(*standbys_, is_unlisted);
-    }
-    const auto is_known = [this](const Standby& standby) { return standbys_->contains(standby); };
-    lacks_standby_ = std::ranges::any_of(standbys, [&](const Standby& standby) {
-        return !is_known(standby) && is_unlisted(standby);
-    });
-    if (std::ranges::all_of(standbys, is_known)) {
-        return;
-    }
-    if (std::ranges::none_of(standbys, is_known)) {
-        standby_due_ = earlier(standby_due_, std::optional(after_change(now, k_follow_up_time)));
-    } else if (!standby_due_) {
-        standby_due_ = after_change(now, k_refresh_time);
     }
 }
 
 void OverviewNeeds::on_new_container(Time now) {
     if (last_) {
-        outdated_at_ = now;
-        change_due_ = change_due_.value_or(after_change(now, k_change_spread));
+        last_->on_new_container(now);
     }
 }
 
 // Needs
 
 std::optional<Need> OverviewNeeds::update(const Contacts& contacts, const Facts& facts, Time now) {
-    first_update_at_ = first_update_at_.value_or(now);
+    if (std::holds_alternative<Unused>(phase_)) {
+        phase_ = Starting{now};
+    }
     on_contacts(contacts, now);
-    if (facts.lacks_leader || !responding_leader(contacts)) {
+    if (facts.lacks_leader || responding_leader(contacts) == nullptr) {
         leaderless_since_ = leaderless_since_.value_or(now);
     } else {
         leaderless_since_.reset();
@@ -129,11 +57,9 @@ std::optional<Need> OverviewNeeds::update(const Contacts& contacts, const Facts&
         return std::nullopt;
     }
     auto need = choose(contacts, facts, now);
-    const bool may_find_leader = !last_ && !responding_leader(contacts) &&
-                                 std::ranges::any_of(members_, [&](const auto& member) {
-                                     return !contacts.at(member.first).has_result();
-                                 });
-    is_starting_ = is_starting_ && !config_asked_at_ && (need || may_find_leader);
+    if (config_read_ || (!need && !may_find_leader(contacts))) {
+        phase_ = Running{};
+    }
     if (!need) {
         return std::nullopt;
     }
@@ -150,9 +76,8 @@ std::optional<Need> OverviewNeeds::choose(const Contacts& contacts, const Facts&
     if (is_suspended_) {
         return std::nullopt;
     }
-    if (last_ && !config_asked_at_ &&
-        has_member(last_->member)) {  // The member has it in its cache now.
-        return Need{.server = last_->member, .query = Query::config};
+    if (last_ && !config_read_ && has_member(last_->sender())) {
+        return Need{.server = last_->sender(), .query = Query::config};  // It is in the cache now.
     }
     const auto api = recipient(contacts);
     if (!api) {
@@ -160,7 +85,7 @@ std::optional<Need> OverviewNeeds::choose(const Contacts& contacts, const Facts&
     }
     const Contact& member = contacts.at(api);
     if (member.response() == nullptr) {  // Without a status, only the first read is worth the risk.
-        const bool is_due = !last_ && now >= retry_at_;
+        const bool is_due = !last_ && (!failure_ || now >= failure_->retry_at);
         return is_due ? std::optional(Need{.server = *api, .query = Query::overview})
                       : std::nullopt;
     }
@@ -169,7 +94,8 @@ std::optional<Need> OverviewNeeds::choose(const Contacts& contacts, const Facts&
     }
     if (now - member.ended_at >= k_late_response) {
         // A cluster can be selected long after the source has found it.
-        return is_starting_ && !error_ ? std::optional(Need{.server = *api}) : std::nullopt;
+        const bool is_first_try = std::holds_alternative<Starting>(phase_) && !failure_;
+        return is_first_try ? std::optional(Need{.server = *api}) : std::nullopt;
     }
     if (const auto caution = wanted(member, facts, now);
         caution && is_recent_enough(member, *caution)) {
@@ -186,39 +112,39 @@ std::optional<Need> OverviewNeeds::choose(const Contacts& contacts, const Facts&
 std::optional<OverviewNeeds::Caution> OverviewNeeds::wanted(const Contact& member,
                                                             const Facts& facts, Time now) const {
     const auto has_come = [now](std::optional<Time> time) { return time && *time <= now; };
-    const bool may_block_thread = error_ && error_->kind == ErrorKind::timeout;
-    if (now < retry_at_ || (may_block_thread && !member.has_new_dcs_contact)) {
-        return std::nullopt;
+    if (failure_) {
+        const bool may_block_thread = failure_->error.kind == ErrorKind::timeout;
+        if (now < failure_->retry_at || (may_block_thread && !member.has_new_dcs_contact)) {
+            return std::nullopt;
+        }
     }
-    if (!last_ || (facts.is_split && !is_current())) {
+    if (!last_ || (facts.is_split && !last_->is_current())) {
         return Caution::reaches_dcs;
     }
-    if (lacks_standby_ && facts.lock_read_due) {  // It decides whether writes must wait.
+    if (last_->lacks_standby() && facts.lock_read_due) {  // It decides whether writes must wait.
         return Caution::reaches_dcs;
     }
     if (topology::sees_no_lock(*member.response()) && leaderless_since_) {
         return std::nullopt;  // It could name no leader.
     }
-    if (has_come(facts.lock_read_due) && last_->at < *facts.lock_read_due) {
+    if (has_come(facts.lock_read_due) && last_->read_at() < *facts.lock_read_due) {
         return Caution::reaches_dcs;
     }
     if (leaderless_since_) {
-        const bool has_changed = outdated_at_ >= *leaderless_since_ - k_late_response;
-        if (has_changed && has_come(*outdated_at_ + k_promotion_time)) {
+        const auto changed_at = last_->contradicted_at();
+        const bool has_leader_changed = changed_at >= *leaderless_since_ - k_late_response;
+        if (has_leader_changed && has_come(*changed_at + k_promotion_time)) {
             return Caution::reaches_dcs;
         }
         if (facts.lacks_leader &&
-            has_come(std::max(*leaderless_since_, last_->at) + k_follow_up_time)) {
+            has_come(std::max(*leaderless_since_, last_->read_at()) + k_follow_up_time)) {
             return Caution::has_advanced;
         }
     }
-    if (facts.is_observed && has_come(change_due_)) {
+    if (facts.is_observed && has_come(last_->change_due())) {
         return Caution::has_advanced;
     }
-    auto due = standby_due_;
-    if (facts.is_observed || last_->overview.scheduled_switchover) {  // It may be cancelled.
-        due = earlier(due, std::optional(refresh_due_));
-    }
+    const auto due = last_->refresh_due(facts.is_observed);
     if (!has_come(due)) {
         return std::nullopt;
     }
@@ -238,7 +164,8 @@ bool OverviewNeeds::needs_config(const Facts& facts, Time now) const {
     if (!last_) {
         return false;
     }
-    return now >= config_due_ || (facts.lock_read_due && leaderless_since_ > config_asked_at_);
+    return !config_read_ || now >= config_read_->next_due ||
+           (facts.lock_read_due && leaderless_since_ > config_read_->at);
 }
 
 // The members
@@ -258,19 +185,29 @@ std::optional<Origin> OverviewNeeds::recipient(const Contacts& contacts) const {
     return recipients.slow && is_only_way ? std::optional(apis.front()) : std::nullopt;
 }
 
-std::optional<Origin> OverviewNeeds::responding_leader(const Contacts& contacts) const {
+/// Of several, the one on the latest timeline. nullptr if there is none.
+const MemberStatus* OverviewNeeds::responding_leader(const Contacts& contacts) const {
     const auto rank = [](const Contact& contact) {
         return std::pair(contact.response()->timeline, contact.number);
     };
-    std::optional<Origin> best;
+    const Contact* best = nullptr;
     for (const auto& [api, postgres] : members_) {
         const Contact& contact = contacts.at(api);
         if (contact.response() != nullptr && topology::runs_as_leader(*contact.response()) &&
-            (!best || rank(contact) > rank(contacts.at(best)))) {
-            best = api;
+            (best == nullptr || rank(contact) > rank(*best))) {
+            best = &contact;
         }
     }
-    return best;
+    return best != nullptr ? best->response() : nullptr;
+}
+
+/// True if the first read waits for a member that has no result yet.
+bool OverviewNeeds::may_find_leader(const Contacts& contacts) const {
+    const auto is_awaited = [&](const auto& member) {
+        return !contacts.at(member.first).has_result();
+    };
+    return !last_ && responding_leader(contacts) == nullptr &&
+           std::ranges::any_of(members_, is_awaited);
 }
 
 // Results
@@ -279,45 +216,43 @@ void OverviewNeeds::on_overview(const Origin& member, Result<ClusterOverview> ov
                                 const Contacts& contacts, Time now) {
     open_until_ = now;
     if (!overview) {
-        error_ = std::move(overview).error();
-        retry_delay_ = std::clamp(2 * retry_delay_, k_search_interval, k_follow_up_time);
-        retry_at_ = now + with_jitter(retry_delay_);
+        const Duration delay =
+            failure_ ? std::min(2 * failure_->retry_delay, k_follow_up_time) : k_search_interval;
+        failure_ = FailedRead{std::move(overview).error(), delay, now + with_jitter(delay)};
         return;
     }
     on_contacts(contacts, now);
-    error_.reset();
-    retry_delay_ = Duration(0);
-    last_ = Read{member, *std::move(overview), now};
-    refresh_due_ = now + with_jitter(change_due_ ? k_follow_up_time : k_refresh_time);
-    outdated_at_ = change_due_ = standby_due_ = std::nullopt;
-    standbys_.reset();
-    lacks_standby_ = false;
-    if (const auto leader = responding_leader(contacts)) {
-        standbys_ = topology::standbys_of(*contacts.at(leader).response());
-    }
+    failure_.reset();
+    const bool follows_change = last_ && last_->change_due();
+    last_.emplace(member, *std::move(overview), responding_leader(contacts), follows_change, now);
 }
 
 void OverviewNeeds::on_config(const Result<Value>& config, Time now) {
     const bool is_final = config || config.error().kind == ErrorKind::not_found;
-    config_asked_at_ = open_until_ = now;
-    config_due_ = now + with_jitter(is_final ? k_refresh_time : k_change_spread);
+    open_until_ = now;
+    config_read_ = ConfigRead{now, now + with_jitter(is_final ? k_refresh_time : k_change_spread)};
     if (config) {
         config_ = *config;
     }
 }
 
 std::optional<Time> OverviewNeeds::awaited_until(Time now) const {
-    if (is_starting_ && first_update_at_ && now < *first_update_at_ + k_late_response) {
-        return *first_update_at_ + k_late_response;
+    const auto* starting = std::get_if<Starting>(&phase_);
+    if (starting != nullptr && now < starting->since + k_late_response) {
+        return starting->since + k_late_response;
     }
     return std::nullopt;
 }
 
+std::optional<Error> OverviewNeeds::error() const {
+    return failure_ ? std::optional(failure_->error) : std::nullopt;
+}
+
 topology::OverviewFacts OverviewNeeds::facts() const {
-    topology::OverviewFacts facts{config_, std::nullopt, nullptr, lacks_standby_};
-    if (is_current()) {
-        facts.read_at = last_->at;
-        facts.leader = last_->overview.leader();
+    topology::OverviewFacts facts{config_, std::nullopt, nullptr, last_ && last_->lacks_standby()};
+    if (last_ && last_->is_current()) {
+        facts.read_at = last_->read_at();
+        facts.leader = last_->overview().leader();
     }
     return facts;
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "listing/known_overview.hpp"
 #include "observe/contacts.hpp"
 #include "observe/overview_facts.hpp"
 #include "requests/need.hpp"
@@ -9,7 +10,7 @@
 
 #include <cstdint>
 #include <optional>
-#include <set>
+#include <variant>
 
 namespace patroni::monitoring {
 
@@ -34,7 +35,7 @@ public:
     void set_members(Addresses members) { members_ = std::move(members); }
     /// While it is suspended, it needs nothing.
     void set_suspended(bool is_suspended) { is_suspended_ = is_suspended; }
-    /// Notes what has changed since the last read. Call it before `is_current` or `facts`.
+    /// Notes what has changed since the last read. Call it before `last` or `facts`.
     void on_contacts(const topology::Contacts& contacts, Time now);
     /// The cluster has a new container, which may have other addresses than the overview has.
     void on_new_container(Time now);
@@ -50,16 +51,10 @@ public:
     /// The first read is in progress, and a selection should wait for it until then.
     std::optional<Time> awaited_until(Time now) const;
 
-    struct Read {
-        Origin member;
-        ClusterOverview overview;
-        Time at{};
-    };
-    /// Its addresses stay useful when it is no longer current.
-    const std::optional<Read>& last() const noexcept { return last_; }
-    /// True if no member has reported another leadership since the last read.
-    bool is_current() const noexcept { return last_ && !outdated_at_; }
-    const std::optional<Error>& error() const noexcept { return error_; }
+    /// nullptr until a read has succeeded.
+    const KnownOverview* last() const noexcept { return last_ ? &*last_ : nullptr; }
+    /// Why the last read has failed.
+    std::optional<Error> error() const;
     topology::OverviewFacts facts() const;
 
 private:
@@ -70,41 +65,46 @@ private:
         just_now,      ///< That, and within the last two seconds.
     };
 
-    void on_contact(const topology::Contact& contact, Time now);
-    bool contradicts_overview(const topology::Contact& contact) const;
-    void note_standbys(const MemberStatus& leader, Time now);
+    /// The program has not used the cluster yet.
+    struct Unused {};
+    /// The first reads are in progress, or may begin in a moment. Selections wait for them.
+    struct Starting {
+        Time since;
+    };
+    /// The first reads have ended, or are not possible.
+    struct Running {};
+
+    struct FailedRead {
+        Error error;
+        Duration retry_delay;  ///< It doubles with each failure.
+        Time retry_at;
+    };
+    struct ConfigRead {
+        Time at;
+        Time next_due;
+    };
+
     std::optional<Need> choose(const topology::Contacts& contacts, const Facts& facts,
                                Time now) const;
     std::optional<Caution> wanted(const topology::Contact& member, const Facts& facts,
                                   Time now) const;
     static bool is_recent_enough(const topology::Contact& member, Caution caution);
     bool needs_config(const Facts& facts, Time now) const;
-    std::optional<Origin> responding_leader(const topology::Contacts& contacts) const;
+    const MemberStatus* responding_leader(const topology::Contacts& contacts) const;
+    bool may_find_leader(const topology::Contacts& contacts) const;
     std::optional<Origin> recipient(const topology::Contacts& contacts) const;
 
     Addresses members_;
     bool is_suspended_ = false;
     std::uint64_t last_contact_ = 0;  ///< `Contact::number`.
-    Time open_until_{};
-    std::optional<Time> first_update_at_;
-    bool is_starting_ = true;  ///< The first reads are in progress, or may begin in a moment.
-
-    std::optional<Read> last_;
-    std::optional<std::set<topology::Standby>> standbys_;  ///< That the last read covers.
-    bool lacks_standby_ = false;                           ///< See OverviewFacts.
-    std::optional<Time> outdated_at_;                      ///< The last change of the leadership.
     std::optional<Time> leaderless_since_;
-    std::optional<Time> standby_due_;  ///< To list a new standby.
-    std::optional<Time> change_due_;   ///< To show a change to an observer.
-    Time refresh_due_{};               ///< For an observer.
+    std::variant<Unused, Starting, Running> phase_ = Unused{};
+    Time open_until_{};  ///< The deadline of the request in progress.
 
-    std::optional<Error> error_;  ///< Of the last read.
-    Duration retry_delay_{0};
-    Time retry_at_{};
-
+    std::optional<KnownOverview> last_;
+    std::optional<FailedRead> failure_;  ///< Since `last_`.
     Value config_;
-    std::optional<Time> config_asked_at_;
-    Time config_due_{};
+    std::optional<ConfigRead> config_read_;  ///< The last one, even if it has failed.
 };
 
 }  // namespace patroni::monitoring

@@ -29,14 +29,14 @@ void drop_overview(Census& listed) {
 }
 
 Census published_members(const OverviewNeeds& overview, RosterState known) {
-    if (!overview.last()) {
+    const KnownOverview* last = overview.last();
+    if (last == nullptr) {
         return roster::recall(std::move(known));
     }
-    Discovery found =
-        discovery::members_of_overview(overview.last()->member, overview.last()->overview);
+    Discovery found = discovery::members_of_overview(last->sender(), last->overview());
     Census listed =
         roster::make_census(std::move(found), std::move(known), Seeds::Kind::api, wall_now());
-    if (!overview.is_current()) {
+    if (!last->is_current()) {
         drop_overview(listed);
     }
     return listed;
