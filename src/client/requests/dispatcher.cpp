@@ -95,7 +95,7 @@ Callback<void(Outcome)> Dispatcher::ending_call(const Origin& server,
 
 Operation Dispatcher::observe(const std::optional<Origin>& api,
                               const std::optional<HostPort>& postgres, rest::MemberAccess access,
-                              PortChecks checks, Callback<void(topology::Observation)> done) {
+                              PortChecks checks, OnObservation done) {
     if (!api) {  // Only its port is checked.
         return observe_member(http_, api, postgres, std::move(access), checks, std::move(done));
     }
@@ -107,8 +107,7 @@ Operation Dispatcher::observe(const std::optional<Origin>& api,
 }
 
 void Dispatcher::observe_by_address(const std::optional<HostPort>& postgres,
-                                    rest::MemberAccess access,
-                                    Callback<void(topology::Observation)> done) {
+                                    rest::MemberAccess access, OnObservation done) {
     if (!by_address_) {
         by_address_ = http_.another();
     }
@@ -125,16 +124,16 @@ void Dispatcher::observe_by_address(const std::optional<HostPort>& postgres,
 Operation Dispatcher::start_observing(transport::HttpClient& http, const std::optional<Origin>& api,
                                       const std::optional<HostPort>& postgres,
                                       rest::MemberAccess access, PortChecks checks,
-                                      Callback<void(topology::Observation)> done) {
+                                      OnObservation done) {
     checks.for_hang = checks.for_hang && !unchecked_.contains(api);
-    return observe_member(
-        http, api, postgres, std::move(access), checks,
-        [weak = weak_from_this(), api, done = std::move(done)](topology::Observation seen) mutable {
-            if (const auto self = weak.lock()) {
-                self->unchecked_.note(api, seen.answer);
-            }
-            done(std::move(seen));
-        });
+    return observe_member(http, api, postgres, std::move(access), checks,
+                          [weak = weak_from_this(), api,
+                           done = std::move(done)](topology::Observation&& seen) mutable {
+                              if (const auto self = weak.lock()) {
+                                  self->unchecked_.note(api, seen.answer);
+                              }
+                              done(std::move(seen));
+                          });
 }
 
 Operation Dispatcher::get_status(rest::MemberAccess access,

@@ -53,12 +53,11 @@ public:
 
     /// See `observe_member`. Omits the check for a hang where the member's version needs none.
     Operation observe(const std::optional<Origin>& api, const std::optional<HostPort>& postgres,
-                      rest::MemberAccess access, PortChecks checks,
-                      Callback<void(topology::Observation)> done);
+                      rest::MemberAccess access, PortChecks checks, OnObservation done);
     /// The same for an origin with an `ip`. It waits for no other request, because those may be
     /// waiting for the host's name. `stop` drops `done`.
     void observe_by_address(const std::optional<HostPort>& postgres, rest::MemberAccess access,
-                            Callback<void(topology::Observation)> done);
+                            OnObservation done);
     /// `GET /patroni` without any check of PostgreSQL.
     Operation get_status(rest::MemberAccess access, Callback<void(Result<MemberStatus>)> done);
     /// These three can block a thread of the member; see observe/dcs_contact.hpp.
@@ -99,7 +98,7 @@ private:
     Operation read(rest::MemberAccess access, Callback<void(Result<typename Read::Data>)> done);
     Operation start_observing(transport::HttpClient& http, const std::optional<Origin>& api,
                               const std::optional<HostPort>& postgres, rest::MemberAccess access,
-                              PortChecks checks, Callback<void(topology::Observation)> done);
+                              PortChecks checks, OnObservation done);
 
     void set_timer();
     void send(const Request& request);

@@ -39,7 +39,7 @@ bool must_check_port(const Result<MemberStatus>& response) {
 /// `step` has the running operation.
 void query(transport::HttpClient& http, const std::optional<Origin>& api,
            const std::optional<HostPort>& port, PortDepth depth, rest::MemberAccess access,
-           const std::shared_ptr<Operation>& step, Callback<void(topology::Observation)> done) {
+           const std::shared_ptr<Operation>& step, OnObservation done) {
     auto on_response = [&http, api, port, depth, step, started_at = steady_now(),
                         timeout = port_timeout(access.deadlines.total),
                         done = std::move(done)](Result<MemberStatus>&& response) mutable {
@@ -74,9 +74,8 @@ void query(transport::HttpClient& http, const std::optional<Origin>& api,
 
 /// A connection needs less time than the request to Patroni has taken. So a firewall that drops it
 /// costs little more than that request.
-void probe_primary(transport::HttpClient& http, const HostPort& port, topology::Observation seen,
-                   transport::SteadyTime deadline, Operation& step,
-                   Callback<void(topology::Observation)> done) {
+void probe_primary(transport::HttpClient& http, const HostPort& port, topology::Observation&& seen,
+                   transport::SteadyTime deadline, Operation& step, OnObservation done) {
     constexpr milliseconds k_min_connect_time{20};
     constexpr milliseconds k_min_hang_time{1000};
     const bool is_primary =
@@ -112,7 +111,7 @@ void UncheckedMembers::note(const std::optional<Origin>& api,
 
 Operation observe_member(transport::HttpClient& http, const std::optional<Origin>& api,
                          const std::optional<HostPort>& postgres, rest::MemberAccess access,
-                         PortChecks checks, Callback<void(topology::Observation)> done) {
+                         PortChecks checks, OnObservation done) {
     const auto step = std::make_shared<Operation>();
     auto port = is_behind_proxy(api) ? std::nullopt : postgres;
     if (const std::string ip = port ? ip_of(api, *port) : ""; !ip.empty()) {
@@ -123,7 +122,7 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
     const bool can_probe = api && port && !is_local_to_other_host(*port, *api);
     if (can_probe && checks.of_primary && !checks.for_hang) {
         done = [&http, port, deadline, step,
-                then = std::move(done)](topology::Observation seen) mutable {
+                then = std::move(done)](topology::Observation&& seen) mutable {
             probe_primary(http, *port, std::move(seen), deadline, *step, std::move(then));
         };
     }

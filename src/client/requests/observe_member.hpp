@@ -15,6 +15,9 @@
 
 namespace patroni {
 
+/// By reference, because an Observation is large and passes through several callbacks.
+using OnObservation = Callback<void(topology::Observation&&)>;
+
 /// When `observe_member` connects to PostgreSQL.
 struct PortChecks {
     /// Before the request, which is not sent if PostgreSQL is hung. It would block one of the five
@@ -45,6 +48,6 @@ private:
 /// (config).
 Operation observe_member(transport::HttpClient& http, const std::optional<Origin>& api,
                          const std::optional<HostPort>& postgres, rest::MemberAccess access,
-                         PortChecks checks, Callback<void(topology::Observation)> done);
+                         PortChecks checks, OnObservation done);
 
 }  // namespace patroni

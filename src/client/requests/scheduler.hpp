@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/by_address.hpp"
 #include "requests/need.hpp"
 #include "requests/request_budget.hpp"
 
@@ -9,6 +10,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -73,6 +75,9 @@ public:
     void on_call_result(const Origin& server);
 
 private:
+    struct OriginHash {
+        std::size_t operator()(const Origin& server) const { return AddressHash()(server.address); }
+    };
     struct WaitingCall {
         CallId id = 0;
         Origin server;
@@ -118,8 +123,8 @@ private:
     std::size_t open_requests_ = 0;
     Time background_from_{};
     Time cleaned_at_{};
-    std::list<WaitingCall> waiting_calls_;  ///< The oldest one first.
-    std::multiset<Origin> open_calls_;      ///< Their servers.
+    std::list<WaitingCall> waiting_calls_;                    ///< The oldest one first.
+    std::unordered_multiset<Origin, OriginHash> open_calls_;  ///< Their servers.
 };
 
 }  // namespace patroni::monitoring
