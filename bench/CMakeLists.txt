@@ -33,6 +33,7 @@ patroni_bench(status patroni::client)
 patroni_bench(by_hand CURL::libcurl simdjson::simdjson)
 patroni_bench(directory patroni::simulator)
 patroni_bench(directory_by_hand CURL::libcurl simdjson::simdjson)
+patroni_bench(scope patroni::client)
 patroni_bench(decode patroni_whole patroni_boost benchmark::benchmark)
 patroni_bench(count patroni_whole patroni_boost)
 
