@@ -150,6 +150,7 @@ bool MemberHealth::replays_late() const noexcept {
 
 std::vector<const MemberHealth*> ClusterStatus::successors() const {
     std::vector<const MemberHealth*> found;
+    found.reserve(members.size());
     for (const MemberHealth& member : members) {
         if (member.can_take_over) {
             found.push_back(&member);

@@ -1,12 +1,12 @@
 #include "listing/overview_schedule.hpp"
 
 #include "base/random_engine.hpp"
-#include "base/text.hpp"
 #include "observe/dcs_contact.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <set>
+#include <string_view>
 #include <utility>
 
 namespace patroni {
@@ -25,31 +25,48 @@ constexpr milliseconds k_max_overview_interval{30'000};
 constexpr seconds k_recent_dcs_contact{3};
 constexpr seconds k_max_overview_retry{64};
 
+void append_words(std::string& text, std::initializer_list<std::string_view> words) {
+    for (const std::string_view word : words) {
+        text.append(word).append(" ");
+    }
+}
+
 std::string state_of(const Response& response) {
+    constexpr std::size_t k_usual_size = 128;
+    std::string text;
+    text.reserve(k_usual_size);
+    const Origin& api = response.api;
+    append_words(text,
+                 {api.tls ? "https" : "http", api.address.host, std::to_string(api.address.port)});
     const MemberStatus* status = response.status;
     if (status == nullptr) {
-        return response.api.text();
+        return text;
     }
-    std::string text = response.api.text() + " " + status->role_reported + " " + status->state +
-                       " " + std::to_string(status->timeline.value_or(0)) + " " +
-                       status->system_identifier.value_or("") + " ";
+    append_words(
+        text, {status->role_reported, status->state, std::to_string(status->timeline.value_or(0))});
+    if (status->system_identifier) {
+        append_words(text, {*status->system_identifier});
+    }
     for (const bool flag : {status->cluster_unlocked, status->paused, status->sync_standby,
                             status->quorum_standby, status->pending_restart}) {
         text += flag ? '1' : '0';
     }
-    std::set<std::string> standbys;  // A new member shows here.
+    std::set<std::pair<std::string_view, std::string_view>> standbys;  // A new member shows here.
     for (const ReplicationConnection& standby : status->replication) {
-        standbys.insert(standby.application_name + " " + standby.sync_state);
+        standbys.emplace(standby.application_name, standby.sync_state);
     }
-    return text + joined(standbys);
+    for (const auto& [name, sync_state] : standbys) {
+        append_words(text, {name, sync_state});
+    }
+    return text;
 }
 
-std::string state_of(const OverviewSchedule::Responses& responses) {
+std::set<std::string> state_of(const OverviewSchedule::Responses& responses) {
     std::set<std::string> states;
     for (const Response& response : responses) {
         states.insert(state_of(response));
     }
-    return joined(states, "\n");
+    return states;
 }
 
 bool has_overview(const Response& response) {
@@ -97,6 +114,7 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
     }
     const auto recipients = topology::choose_recipients(results, config_, is_repeated);
     Responses usable;
+    usable.reserve(recipients.members.size());
     for (const std::size_t index : recipients.members) {
         usable.push_back(responses[index]);
     }
@@ -171,6 +189,7 @@ std::vector<std::size_t> OverviewSchedule::choose_candidates(Responses responses
     constexpr std::size_t k_max_candidates = 3;
     responses.resize(std::min(responses.size(), k_max_candidates));
     std::vector<std::size_t> candidates;
+    candidates.reserve(responses.size());
     std::ranges::transform(responses, std::back_inserter(candidates), &Response::member);
     return candidates;
 }

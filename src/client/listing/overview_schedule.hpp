@@ -10,6 +10,7 @@
 #include <chrono>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -60,8 +61,8 @@ private:
     std::vector<std::size_t> choose_candidates(Responses responses) const;
 
     std::optional<OverviewRead> last_;
-    Value config_;       ///< Kept while `last_` is out of date.
-    std::string state_;  ///< What the members reported at the last read.
+    Value config_;                 ///< Kept while `last_` is out of date.
+    std::set<std::string> state_;  ///< What the members reported at the last read.
     std::chrono::milliseconds interval_{0};
     Time due_at_{};
     std::optional<Error> error_;  ///< Of the last read.

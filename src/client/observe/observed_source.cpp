@@ -17,8 +17,14 @@
 namespace patroni::topology {
 namespace {
 
-std::map<Origin, std::string> names_by_address(const std::vector<OverviewAnswer>& overviews) {
+/// Empty if no member needs a name.
+std::map<Origin, std::string> names_by_address(const Census& census,
+                                               const std::vector<OverviewAnswer>& overviews) {
     std::map<Origin, std::string> names;
+    const auto has_name = [](const RosterEntry& member) { return member.name.has_value(); };
+    if (std::ranges::all_of(census.members, has_name)) {
+        return names;
+    }
     for (const auto& answer : overviews) {
         if (!answer.overview) {
             continue;
@@ -232,7 +238,7 @@ ObservedSource::ObservedSource(const Census& census, const std::vector<Observati
                                bool has_other_clusters)
     : census_(census),
       observations_(observations),
-      named_(set_names_by_address(census, observations, names_by_address(overviews))),
+      named_(set_names_by_address(census, observations, names_by_address(census, overviews))),
       assigned_(assign_responses(this->census(), observations)),
       groups_(group_members(this->census(), this->observations(), has_other_clusters)) {
     for (const OverviewAnswer& answer : overviews) {

@@ -155,6 +155,7 @@ private:
 
     std::vector<const MemberStatus*> responses() const {
         std::vector<const MemberStatus*> responses;
+        responses.reserve(group_.members.size());
         for (const std::size_t index : group_.members) {
             if (const auto& answer = observations_[index].answer) {
                 responses.push_back(&*answer);
@@ -302,6 +303,7 @@ StatusReport assemble_report(const Census& discovery, const std::vector<Observat
     report.is_remembered = discovery.is_remembered;
     report.problems = discovery.problems;
     const ObservedSource source(discovery, observations, overviews, options.has_other_clusters);
+    report.clusters.reserve(source.groups().size());
     std::string contested;
     for (const Group& group : source.groups()) {
         if (source.is_unplaced(group)) {

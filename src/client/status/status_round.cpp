@@ -116,6 +116,7 @@ OverviewSchedule& StatusRound::schedule(const std::string& key) {
 /// A member of another cluster may respond at an address.
 OverviewSchedule::Responses StatusRound::responses_of(const Indices& members) const {
     OverviewSchedule::Responses responses;
+    responses.reserve(members.size());
     for (const std::size_t index : members) {
         const RosterEntry& member = members_.discovery().members[index];
         const auto& answer = members_.observations()[index].answer;
@@ -297,6 +298,7 @@ std::shared_ptr<OverviewQuery> StatusRound::make_query(const std::string& key,
                                                        const Indices& candidates,
                                                        const Indices& members) {
     std::vector<OverviewQuery::Candidate> chosen;
+    chosen.reserve(candidates.size());
     for (const std::size_t index : candidates) {
         chosen.push_back(
             {members_.access(index, deadline_), members_.observations()[index].round_trip});
