@@ -3,13 +3,13 @@
 #include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "client_config/known_members.hpp"
+#include "entry_points/member_reads.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/cluster_access.hpp"
 
-#include <patroni/member.hpp>
 #include <patroni/monitor.hpp>
 
 #include <algorithm>
@@ -130,9 +130,7 @@ void warn_of_hung_patroni(const patroni::TopologyMember& member, const ResolvedS
     }
     constexpr milliseconds k_limit{500};
     try {
-        patroni::Member(*member.api,
-                        {.tls = source.client.member_tls, .trace = source.client.trace})
-            .call(patroni::GetStatus{}, {.timeout = k_limit});
+        patroni::read_member_status(*member.api, source.client, k_limit);
     } catch (const patroni::Failure& failure) {
         print_warning(terminal, "Patroni on " + render::safe(member.name) +
                                     " does not respond, but its PostgreSQL accepts connections: " +

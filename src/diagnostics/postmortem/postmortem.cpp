@@ -5,13 +5,12 @@
 #include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "doctor/cluster_reader.hpp"
-#include "entry_points/record_reader.hpp"
+#include "entry_points/member_reads.hpp"
 #include "observe/cluster_choice.hpp"
 #include "postmortem/incidents.hpp"
 #include "postmortem/log_sources.hpp"
 
 #include <patroni/client.hpp>
-#include <patroni/member.hpp>
 #include <patroni/store.hpp>
 
 #include <algorithm>
@@ -27,12 +26,6 @@ struct Source {
     std::optional<Error> failure = {};
 };
 
-History history_from_member(const ClusterStatus& status, const doctor::Request& request) {
-    return Member(member_with_dcs(status).value(), {.tls = request.options.client.member_tls})
-        .call(GetHistory(), {.timeout = request.options.timeout})
-        .data;
-}
-
 Source read_source(const doctor::Request& request) {
     Source source;
     source.status.scope = doctor::own_scope(request).value_or(request.seeds.scope);
@@ -43,7 +36,9 @@ Source read_source(const doctor::Request& request) {
         source.past.ttl = source.status.ttl;
         source.past.has_synchronous_mode = source.status.sync.has_value();
         if (!is_store(request.seeds.kind)) {
-            source.past.history = history_from_member(source.status, request).entries;
+            source.past.history =
+                read_member_history(source.status, request.options.client, request.options.timeout)
+                    .entries;
             return source;
         }
         const auto clusters =
