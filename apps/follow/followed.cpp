@@ -26,7 +26,7 @@ Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
       seeds(source.seeds),
       environment(std::move(of_cache)),
       monitor(loop, source.seeds, with_access(std::move(options), source.client)),
-      reader(loop, source.seeds, source.client),
+      reader(loop, monitor, source.seeds, source.client),
       commands(loop, program, environment) {}
 
 void Followed::update_reader() {

@@ -1,12 +1,16 @@
 #include "follow/record_queue.hpp"
 
 #include "codec/documents.hpp"
+#include "monitor/monitor_impl.hpp"
 
 #include <algorithm>
 #include <ranges>
 #include <utility>
 
 namespace follow {
+
+RecordQueue::RecordQueue(patroni::Monitor& monitor, const patroni::ClientOptions& options)
+    : runtime_(monitor.impl()->runtime()), reader_(*monitor.impl(), {.trace = options.trace}) {}
 
 void RecordQueue::add(Record record, Done done) {
     auto waiting = reads_ | std::views::drop(1);

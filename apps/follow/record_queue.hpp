@@ -1,7 +1,9 @@
 #pragma once
 
-#include "entry_points/record_reader.hpp"
 #include "follow/client_request.hpp"
+#include "monitor/record_reader.hpp"
+
+#include <patroni/client.hpp>
 
 #include <deque>
 #include <functional>
@@ -15,9 +17,8 @@ class RecordQueue {
 public:
     using Done = std::function<void(const patroni::Result<patroni::Value>&)>;
 
-    RecordQueue(patroni::Runtime& runtime, const patroni::Seeds& seeds,
-                const patroni::ClientOptions& options)
-        : runtime_(runtime), reader_(runtime, seeds, options) {}
+    /// `monitor` must outlive this object.
+    RecordQueue(patroni::Monitor& monitor, const patroni::ClientOptions& options);
 
     void add(Record record, Done done);
 

@@ -1,13 +1,15 @@
 #include "follow/source_reader.hpp"
 
+#include "entry_points/cluster_reader.hpp"
+
 #include <utility>
 
 namespace follow {
 
-SourceReader::SourceReader(patroni::Runtime& runtime, patroni::Seeds seeds,
-                           patroni::ClientOptions options)
-    : runtime_(runtime), seeds_(std::move(seeds)), options_(std::move(options)) {
-    sessions_.emplace_back(runtime_, seeds_, options_);
+SourceReader::SourceReader(patroni::Runtime& runtime, patroni::Monitor& monitor,
+                           patroni::Seeds seeds, patroni::ClientOptions options)
+    : runtime_(runtime), monitor_(monitor), seeds_(std::move(seeds)), options_(std::move(options)) {
+    sessions_.emplace_back(runtime_, monitor_, seeds_, options_);
 }
 
 void SourceReader::start_status(OnStatus done) {
@@ -30,7 +32,7 @@ void SourceReader::start_record(Record record, RecordQueue::Done done) {
 
 void SourceReader::start_over(patroni::Discovery known) {
     options_.known = std::move(known);
-    sessions_.emplace_back(runtime_, seeds_, options_);
+    sessions_.emplace_back(runtime_, monitor_, seeds_, options_);
     drop_finished_sessions();
 }
 

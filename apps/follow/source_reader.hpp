@@ -16,7 +16,8 @@ public:
     using OnStatus = std::function<void(const patroni::Result<patroni::StatusReport>&)>;
 
     /// Throws Failure.
-    SourceReader(patroni::Runtime& runtime, patroni::Seeds seeds, patroni::ClientOptions options);
+    SourceReader(patroni::Runtime& runtime, patroni::Monitor& monitor, patroni::Seeds seeds,
+                 patroni::ClientOptions options);
 
     /// Valid until `start_over`.
     patroni::Client& client() { return sessions_.back().client; }
@@ -27,9 +28,9 @@ public:
 
 private:
     struct Session {
-        Session(patroni::Runtime& runtime, const patroni::Seeds& seeds,
+        Session(patroni::Runtime& runtime, patroni::Monitor& monitor, const patroni::Seeds& seeds,
                 const patroni::ClientOptions& options)
-            : client(runtime, seeds, options), records(runtime, seeds, options) {}
+            : client(runtime, seeds, options), records(monitor, options) {}
 
         patroni::Client client;
         RecordQueue records;
@@ -40,6 +41,7 @@ private:
     void drop_finished_sessions();
 
     patroni::Runtime& runtime_;
+    patroni::Monitor& monitor_;
     patroni::Seeds seeds_;
     patroni::ClientOptions options_;
     std::list<Session> sessions_;  ///< New reads use the last one.

@@ -48,7 +48,7 @@ public:
          SessionFunctions session)
         : options_(checked_pool_options(std::move(options))),
           supply_(monitor, options_, std::move(connect), std::move(sqlstate), std::move(session)),
-          history_(monitor.impl()->source().seeds, monitor.impl()->source().member_tls),
+          history_(*monitor.impl()),
           reads_(*monitor.impl(), options_.selector, supply_, history_) {}
 
     const OwningProcess& owner() const noexcept { return owner_; }

@@ -2,18 +2,22 @@
 
 #include "base/clock.hpp"
 #include "base/random_engine.hpp"
+#include "monitor/monitor_impl.hpp"
+#include "monitor/record_reader.hpp"
 #include "pool/pool_position.hpp"
 
 #include <algorithm>
-#include <optional>
+#include <chrono>
+#include <condition_variable>
+#include <mutex>
 #include <string>
 #include <utility>
 
 namespace patroni {
 namespace {
 
-/// The delay between reads doubles. Without a DCS, a read queries all members, which must stay
-/// within the request budget.
+/// Without a DCS, a read queries all members, which must stay within the request budget. So the
+/// delay between such reads doubles.
 constexpr std::chrono::milliseconds k_first_history_delay{2500};
 constexpr std::chrono::milliseconds k_max_history_delay{20'000};
 
@@ -24,81 +28,103 @@ Error history_missing(std::int64_t timeline, const std::string& why) {
                        ". Look for its changes on the primary"};
 }
 
+Error history_unreadable(std::int64_t timeline, const Error& cause) {
+    Error error =
+        history_missing(timeline, "Patroni's history cannot be read (" + cause.message + ")");
+    error.endpoint = cause.endpoint;
+    if (cause.kind == ErrorKind::unsupported) {
+        error.kind = ErrorKind::conflict;
+    }
+    return error;
+}
+
 }  // namespace
+
+/// The calls share one read at a time.
+struct PoolHistory::Reads {
+    std::shared_ptr<const History> history_of(std::int64_t timeline) const {
+        return last && is_history_of(*last, timeline) ? last : nullptr;
+    }
+
+    void on_result(Result<History> history) {
+        const std::lock_guard lock(mutex);
+        if (history) {
+            last = std::make_shared<const History>(*std::move(history));
+            error.reset();
+        } else {
+            error = std::move(history).error();
+        }
+        is_running = false;
+        due = steady_now() + with_jitter(delay);
+        delay = std::min(2 * delay, k_max_history_delay);
+        ended.notify_all();
+    }
+
+    std::mutex mutex;
+    std::condition_variable_any ended;
+    bool is_running = false;
+    std::shared_ptr<const History> last;
+    std::optional<Error> error;  ///< Of the last read.
+
+    std::int64_t wanted_timeline = 0;  ///< The highest one. The delay restarts with each.
+    std::chrono::milliseconds delay{0};
+    std::chrono::steady_clock::time_point due;
+};
+
+PoolHistory::PoolHistory(Monitor::Impl& monitor)
+    : monitor_(monitor), reads_(std::make_shared<Reads>()) {}
 
 std::shared_ptr<const History> PoolHistory::find(PoolCall& call, const Topology& cluster,
                                                  std::int64_t timeline) {
-    if (auto history = known(timeline)) {
+    std::unique_lock lock(reads_->mutex);
+    if (auto history = reads_->history_of(timeline)) {
         return history;
     }
-    const PoolQueue::Turn turn = reader_.enter(call.wait_deadline(), call.cancellation());
-    if (auto history = known(timeline)) {
+    if (monitor_.runtime().running_in_this_thread()) {
+        throw Failure(Error{.kind = ErrorKind::config,
+                            .message = "a pool cannot wait for Patroni's history in a callback of "
+                                       "its Monitor. Use the pool on another thread"});
+    }
+    start_read_if_due(cluster, timeline);
+    const bool has_ended = reads_->ended.wait_until(lock, call.cancellation(), call.wait_deadline(),
+                                                    [this] { return !reads_->is_running; });
+    if (auto history = reads_->history_of(timeline)) {
         return history;
     }
-    if (!turn) {
+    if (reads_->error) {
+        call.last_error = history_unreadable(timeline, *reads_->error);
+    } else if (has_ended || reads_->last) {
+        call.last_error = history_missing(timeline, "Patroni's history lacks this promotion");
+    } else {
         call.last_error = history_missing(timeline, "Patroni's history was not read in time");
-        return nullptr;
     }
-    if (std::exchange(wanted_timeline_, timeline) != timeline) {
-        delay_ = k_first_history_delay;
-        next_read_ = {};
+    if (call.last_error->kind == ErrorKind::conflict) {  // Waiting cannot help.
+        throw Failure(*call.last_error);
     }
-    if (steady_now() >= next_read_) {
-        Result<History> history = read(call, cluster);
-        if (history && is_history_of(*history, timeline)) {
-            source_.reset();
-            const std::lock_guard lock(mutex_);
-            known_ = std::make_shared<const History>(*std::move(history));
-            return known_;
-        }
-        if (history) {
-            last_error_ = history_missing(timeline, "Patroni's history lacks this promotion");
-        } else {
-            last_error_ = history_missing(
-                timeline, "Patroni's history cannot be read (" + history.error().message + ")");
-            last_error_.endpoint = history.error().endpoint;
-            if (history.error().kind == ErrorKind::unsupported) {
-                last_error_.kind = ErrorKind::conflict;
-            }
-        }
-        next_read_ = steady_now() + with_jitter(delay_);
-        delay_ = std::min(2 * delay_, k_max_history_delay);
-    }
-    if (last_error_.kind == ErrorKind::conflict) {  // Waiting cannot help.
-        throw Failure(last_error_);
-    }
-    call.last_error = last_error_;
     return nullptr;
 }
 
 std::shared_ptr<const History> PoolHistory::known(std::int64_t timeline) {
-    const std::lock_guard lock(mutex_);
-    return known_ && is_history_of(*known_, timeline) ? known_ : nullptr;
+    const std::lock_guard lock(reads_->mutex);
+    return reads_->history_of(timeline);
 }
 
-Result<History> PoolHistory::read(PoolCall& call, const Topology& cluster) {
-    if (!source_) {
-        source_.emplace(seeds_, member_tls_);
+/// The caller holds the mutex.
+void PoolHistory::start_read_if_due(const Topology& cluster, std::int64_t timeline) {
+    if (timeline > reads_->wanted_timeline) {
+        reads_->wanted_timeline = timeline;
+        reads_->delay = k_first_history_delay;
+        reads_->due = {};
     }
-    Runtime& runtime = source_->runtime;
-    std::optional<Result<History>> result;
-    source_->records.history({cluster.scope, cluster.group}, [&](Result<History> history) {
-        result = std::move(history);
-        runtime.stop();
-    });
-    try {
-        const std::stop_callback on_cancel(call.cancellation(), [&] { runtime.stop(); });
-        runtime.run_for(call.wait_left());
-    } catch (...) {
-        source_.reset();
-        throw;
+    const bool sends_requests = !is_store(monitor_.source().seeds.kind);
+    if ((reads_->is_running || sends_requests) && steady_now() < reads_->due) {
+        return;
     }
-    if (result) {
-        return *std::move(result);
-    }
-    source_.reset();  // A connection without its request would block a thread of Patroni.
-    call.throw_if_cancelled();
-    return Error{.kind = ErrorKind::timeout, .message = "no response in time"};
+    start_history(
+        monitor_, {cluster.scope, cluster.group},
+        [reads = reads_](Result<History> history) { reads->on_result(std::move(history)); });
+    reads_->is_running = true;
+    reads_->due = steady_now() + k_max_history_delay;  // In case an exception drops the read.
 }
 
 }  // namespace patroni

@@ -153,7 +153,8 @@ TEST_F(FollowerTest, AnswersManyQuestionsAboutRecords) {
 
 TEST_F(FollowerTest, FindsTheOnlyClusterBeforeTheFirstEvent) {
     std::optional<patroni::Result<Value>> config;
-    patroni::RecordReader reader(runtime_, patroni::Seeds::etcd3(sim_.etcd().text()).value(), {});
+    patroni::Monitor monitor(runtime_, patroni::Seeds::etcd3(sim_.etcd().text()).value());
+    patroni::RecordReader reader(*monitor.impl(), {});
     reader.config({}, [&](patroni::Result<Value> result) {
         config = std::move(result);
         runtime_.stop();

@@ -118,6 +118,34 @@ TEST_F(PoolTest, WaitsForALateHistoryWithinTheRequestBudget) {
     EXPECT_LE(static_cast<double>(requests() - before), 8 + 2 * elapsed.count());
 }
 
+class PoolAfterFailover : public PoolTest {
+protected:
+    /// Reads two writes of the old primary, from before and after the end of its timeline.
+    void fail_over_and_read(Monitor& monitor) {
+        Pool pool(monitor,
+                  QueryDriver{{&database_}, [](auto) { return "000000020000000000000003"; }});
+        wait_until([&] { return monitor.topology() && monitor.topology()->members.size() == 3; });
+        sim_.kill("pg1");
+        sim_.promote("pg2");
+        wait_until([&] { return monitor.topology()->writable == "pg2"; });
+        const auto read = [&](std::uint64_t lsn) {
+            pool.acquire({.timeout = std::chrono::seconds(60),
+                          .after = {.timeline = 1, .lower = Lsn(lsn), .upper = Lsn(lsn + 100)}});
+        };
+        EXPECT_NO_THROW(read(100));
+        EXPECT_THROW(read(std::uint64_t{1} << 50U), DiscardedWrite);
+    }
+};
+
+TEST_F(PoolAfterFailover, ReadsTheHistoryFromTheWatchedKeys) {
+    fail_over_and_read(*monitor_);
+}
+
+TEST_F(PoolAfterFailover, ReadsTheHistoryWithoutTheOnlyMemberOfTheSource) {
+    Monitor monitor{"http://" + sim_.api("pg1").text()};
+    fail_over_and_read(monitor);
+}
+
 TEST_F(PoolTest, RefusesAPositionThatItCannotHandle) {
     auto without_query = make_pool();
     EXPECT_EQ(error_of([&] { without_query.acquire({.after = {.timeline = 1}}); }).kind,
