@@ -1,56 +1,57 @@
 #pragma once
 
 #include "listing/findings.hpp"
+#include "listing/other_clusters.hpp"
 #include "listing/overview_needs.hpp"
-#include "listing/seed_list.hpp"
 #include "observe/contacts.hpp"
-#include "roster/container_names.hpp"
 #include "roster/roster.hpp"
 
 #include <patroni/seeds.hpp>
-#include <patroni/status.hpp>
 
-#include <deque>
-#include <functional>
-#include <map>
 #include <memory>
 #include <optional>
 #include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace patroni::monitoring {
 
-/// The members of a Monitor that has no keys from a DCS. They come from member URLs, a list,
-/// registrator, or an earlier run. It states what it needs to find their clusters, and makes a
-/// report from their last results. No I/O.
+/// The members of a Monitor that has no keys from a DCS. It states what it needs to find their
+/// clusters, and makes a report from their last results. No I/O.
+///
+/// Each kind of source has a subclass: MembersOfSeeds, MembersOfList, MembersOfRegistrator and
+/// MembersOfLostDcs.
 class MemberList {
 public:
-    /// Takes a scope and a system identifier. Containers of other clusters are not queried again.
-    using IsWanted = std::function<bool(const std::string&, const std::string&)>;
+    /// `roster` and `contacts` must outlive the list. Containers of a cluster are not queried again
+    /// unless it `is_wanted`.
+    static std::unique_ptr<MemberList> make(Seeds seeds, roster::Roster& roster,
+                                            topology::Contacts& contacts,
+                                            IsWantedCluster is_wanted);
+    virtual ~MemberList() = default;
+    MemberList(const MemberList&) = delete;
+    MemberList& operator=(const MemberList&) = delete;
 
-    /// `roster` and `contacts` must outlive this object.
-    MemberList(Seeds seeds, roster::Roster& roster, topology::Contacts& contacts,
-               IsWanted is_wanted);
+    // The results of its needs. A kind ignores those that it never states.
 
     /// For a DCS, pass its error.
-    void on_listing(Result<Discovery> listed, Time now);
-    void on_keys(Result<Discovery> stored);
-    /// For a DCS that does not respond; see listing/other_members.hpp.
-    void on_other_members(const Origin& sender, const Result<ClusterOverview>& overview, Time now);
+    virtual void on_listing(const Result<Discovery>& /*listed*/, Time /*now*/) {}
+    virtual void on_keys(const Result<Discovery>& /*stored*/) {}
+    virtual void on_other_members(const Origin& /*sender*/,
+                                  const Result<ClusterOverview>& /*overview*/, Time /*now*/) {}
+
     /// Queries the containers of other clusters once more, because one may have been replaced.
-    void recheck_skipped(Time now);
+    virtual void recheck_skipped(Time now) { query_from(now); }
     /// Drops all that it has read about the members that the roster has for this cluster.
-    void forget(const std::string& scope);
+    virtual void forget(const std::string& scope) { forget_contacts(scope); }
     /// Starts from the present roster, and reads the source without the usual wait.
-    void list_again(Time now);
+    virtual void list_again(Time /*now*/) { update_addresses(); }
 
     /// What the Monitor has found so far.
     enum class Progress { no_cluster, no_leader, leader };
     /// The Scheduler compares all needs of an owner for each request. Ask again for the next ones.
     static constexpr std::size_t k_max_first_needs = 200;
-    std::vector<Need> needs(Progress progress, Time now);
+    virtual std::vector<Need> needs(Progress progress, Time now) = 0;
 
     /// A report before this time would lack first responses that can still come.
     Time complete_at() const;
@@ -59,65 +60,81 @@ public:
     bool has_reported() const noexcept { return has_reported_; }
 
     /// nullptr if the cluster of the last report has none.
-    std::shared_ptr<OverviewNeeds> overview_of(const topology::ObservedCluster& cluster) const;
+    virtual std::shared_ptr<OverviewNeeds> overview_of(
+        const topology::ObservedCluster& /*cluster*/) const {
+        return nullptr;
+    }
     /// nullptr unless the source has member URLs.
-    OverviewNeeds* overview_of_seeds() const noexcept { return overview_of_seeds_.get(); }
+    virtual OverviewNeeds* overview_of_seeds() const noexcept { return nullptr; }
     /// See `SeedList::spare`.
-    const Addresses& spare_seeds() const noexcept { return spare_; }
+    virtual Addresses spare_seeds() const { return {}; }
     /// All addresses whose results are in use.
     std::set<Origin> addresses() const;
-    std::size_t size() const noexcept { return members_.size() + skipped_.size(); }
+    virtual std::size_t size() const noexcept { return members_.size(); }
     /// Why the members are those of an earlier time. Empty if they are not.
     std::string problem() const;
 
+protected:
+    using Overviews = std::vector<topology::OverviewAnswer>;
+
+    MemberList(Seeds seeds, roster::Roster& roster, topology::Contacts& contacts);
+
+    // What depends on the kind of source
+
+    /// The members, with the addresses at which this host reaches them.
+    virtual Result<Census> list_members() = 0;
+    virtual Result<Census> list_for_report(Time /*now*/) { return list_members(); }
+    /// Sets `members()`.
+    virtual void note_addresses(const Census& listed);
+    /// Fills `overviews` and updates the roster. Returns `Findings::has_other_clusters`.
+    virtual bool examine(Census& listed, roster::Observations& observations, Overviews& overviews,
+                         Time now) = 0;
+    virtual std::optional<Error> why_not_listed() const = 0;
+    /// True while no report is possible without a result from the source.
+    virtual bool awaits_source() const { return false; }
+    /// True if the cluster of this address is still open.
+    virtual bool needs_response(const Origin& api) const { return !contacts_.at(api).has_result(); }
+    /// How long a report waits for the other members once one has responded.
+    virtual Duration wait_for_others() const { return k_time_for_all_members; }
+    /// The interval for a member that `needs_response` no longer. nullopt: it gets no request.
+    virtual std::optional<Duration> search_interval(const Origin& api, Progress progress) const;
+
+    // For the subclasses
+
+    const Seeds& seeds() const noexcept { return *seeds_; }
+    const std::shared_ptr<const Seeds>& shared_seeds() const noexcept { return seeds_; }
+    roster::Roster& roster() const noexcept { return roster_; }
+    topology::Contacts& contacts() const noexcept { return contacts_; }
+    const Addresses& members() const noexcept { return members_; }
+    /// Returns false if it has this address already.
+    bool add_member(const Origin& api, const std::optional<HostPort>& postgres);
+    /// Lists the members again. After a failure, the earlier ones stay.
+    void update_addresses();
+    /// Earlier requests do not count as the first one of a member.
+    void query_from(Time time) { queried_from_ = time; }
+    /// Returns the members whose results were dropped.
+    roster::Members forget_contacts(const std::string& scope);
+    /// `checks_port`: see Need.
+    void add_member_needs(std::vector<Need>& needs, Progress progress, bool checks_port) const;
+
 private:
-    using ClusterKey = std::pair<std::string, std::string>;  ///< Scope and system identifier.
-
-    void forget_replaced_containers(const Discovery& listed);
-    Result<Census> list_members();
-    Result<Census> list_addresses() const;
-    void skip_other_clusters(Census& listed);
-    void note_addresses(const Census& listed);
-    std::optional<Error> why_not_listed() const;
-    bool needs_response(const Origin& api) const;
-    std::optional<Error> error_of_seeds() const;
-    void add_overviews(const Findings& found, Time now);
-    void add_overview_of_seeds(const Findings& found);
-    void search_keys(const Findings& found);
-
     std::shared_ptr<const Seeds> seeds_;
     roster::Roster& roster_;
     topology::Contacts& contacts_;
-    IsWanted is_wanted_;
-
-    std::optional<Result<Discovery>> listing_;
-    Time listed_at_{};
-    Time listing_needed_from_{};
-    std::set<std::pair<std::string, Origin>> containers_;  ///< Of the last listing, with their IDs.
     Addresses members_;
-    roster::Members skipped_;
-    Addresses spare_;
-    std::set<Origin> new_containers_;  ///< Since the last report.
-    std::set<Origin> unplaced_;        ///< They have never responded.
-    /// Containers that have just left the listing, with the `Contact::number` from before that.
-    std::map<Origin, std::uint64_t> unlisted_;
-    bool skips_other_clusters_;
+    Time queried_from_{};
     bool has_reported_ = false;
-
-    std::shared_ptr<OverviewNeeds> overview_of_seeds_;  ///< Only for member URLs.
-    std::map<ClusterKey, std::shared_ptr<OverviewNeeds>> overviews_;
-
-    std::optional<Origin> lister_;  ///< The member that should list the others in place of the DCS.
-    Time lists_others_at_{};
-
-    KeySearch keys_;
-    bool has_searched_keys_ = false;  ///< Since the last listing.
-    std::deque<std::shared_ptr<const Seeds>> unread_keys_;
-    std::vector<Discovery> stored_;
-    roster::ContainerNames names_{roster::ContainerNames::Lifetime::lasting};
 };
+
+/// For a contact without a response.
+Error error_of(const topology::Contact& contact);
 
 /// The last results of these members, as a report needs them.
 roster::Observations observations_of(roster::Members& members, const topology::Contacts& contacts);
+
+/// Adds the overview of the cluster with the indices `members`. Without one, the report must say
+/// so: a cluster whose members are not confirmed cannot replace the chosen one.
+void add_overview_answer(const Findings& found, const OverviewNeeds& overview,
+                         const std::vector<std::size_t>& members);
 
 }  // namespace patroni::monitoring

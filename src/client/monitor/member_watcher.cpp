@@ -83,8 +83,8 @@ MemberWatcher::MemberWatcher(std::weak_ptr<Host> host, Seeds& seeds, roster::Ros
 
 void MemberWatcher::start(std::optional<Error> store_error) {
     if (!list_) {
-        list_.emplace(seeds_, roster_, dispatcher_.contacts(),
-                      std::bind_front(&MemberWatcher::is_wanted, this));
+        list_ = MemberList::make(seeds_, roster_, dispatcher_.contacts(),
+                                 std::bind_front(&MemberWatcher::is_wanted, this));
         owner_ = dispatcher_.add_owner([this](const Request& request, const Answer& answer) {
             const auto host = host_.lock();  // A callback may destroy the Monitor.
             on_own_answer(request, answer);

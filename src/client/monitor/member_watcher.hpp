@@ -80,7 +80,7 @@ private:
 
     OwnerId owner_ = 0;
     std::size_t own_results_ = 0;
-    std::optional<MemberList> list_;  ///< nullopt while it is stopped.
+    std::unique_ptr<MemberList> list_;  ///< nullptr while it is stopped.
     std::optional<Time> report_due_;
     Time updated_at_{};
     bool has_cluster_ = false;  ///< In the last report.

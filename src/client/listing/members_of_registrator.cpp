@@ -1,0 +1,90 @@
+#include "listing/members_of_registrator.hpp"
+
+#include <utility>
+
+namespace patroni::monitoring {
+
+MembersOfRegistrator::MembersOfRegistrator(Seeds source, roster::Roster& known,
+                                           topology::Contacts& results, IsWantedCluster is_wanted)
+    : MembersOfList(std::move(source), known, results),
+      is_wanted_(std::move(is_wanted)),
+      skips_other_clusters_(!known.members_of(seeds().scope).empty()) {}
+
+void MembersOfRegistrator::on_listing(const Result<Discovery>& listed, Time now) {
+    has_searched_keys_ = false;
+    MembersOfList::on_listing(listed, now);
+}
+
+void MembersOfRegistrator::on_keys(const Result<Discovery>& stored) {
+    unread_keys_.pop_front();
+    keys_.on_read(stored);
+    if (stored) {
+        stored_.push_back(*stored);
+    }
+}
+
+void MembersOfRegistrator::recheck_skipped(Time now) {
+    query_from(now);
+    skips_other_clusters_ = false;
+    for (const RosterEntry& member : std::exchange(skipped_, {})) {
+        if (member.api && add_member(*member.api, member.postgres)) {
+            contacts().forget(*member.api);
+        }
+    }
+}
+
+Result<Census> MembersOfRegistrator::list_members() {
+    Result<Census> listed = MembersOfList::list_members();
+    if (listed) {
+        skipped_ =
+            skips_other_clusters_ ? take_other_containers(*listed, is_wanted_) : roster::Members();
+    }
+    return listed;
+}
+
+bool MembersOfRegistrator::awaits_source() const {
+    return MembersOfList::awaits_source() || !unread_keys_.empty();
+}
+
+std::vector<Need> MembersOfRegistrator::needs(Progress progress, Time /*now*/) {
+    std::vector<Need> needs{listing_need(progress)};
+    if (!unread_keys_.empty()) {
+        Need keys = needs.front();
+        keys.query = Query::keys;
+        keys.interval = k_while_stated;
+        keys.source = unread_keys_.front();
+        needs.push_back(std::move(keys));
+    }
+    add_member_needs(needs, progress, true);
+    return needs;
+}
+
+bool MembersOfRegistrator::examine(Census& listed, roster::Observations& observations,
+                                   Overviews& overviews, Time now) {
+    const std::vector<Discovery> stored = std::exchange(stored_, {});
+    const Findings found{seeds(), listed, observations, overviews, stored, keys_, skipped_};
+    find_clusters(found, now);
+    update_roster(found, names_, roster());
+    search_keys(found);
+    skips_other_clusters_ = true;
+    return found.has_other_clusters();
+}
+
+/// At most one search follows each listing, because a failed one would be repeated.
+void MembersOfRegistrator::search_keys(const Findings& found) {
+    if (found.discovery.is_remembered || std::exchange(has_searched_keys_, true)) {
+        return;
+    }
+    std::vector<std::size_t> wanted;
+    for (const topology::Group& group : found.clusters()) {
+        if (is_wanted_(group.scope, group.system_identifier.value_or(""))) {
+            wanted.insert(wanted.end(), group.members.begin(), group.members.end());
+        }
+    }
+    for (Seeds& source :
+         keys_.sources(seeds(), found.discovery, found.observations, wanted, false)) {
+        unread_keys_.push_back(std::make_shared<const Seeds>(std::move(source)));
+    }
+}
+
+}  // namespace patroni::monitoring
