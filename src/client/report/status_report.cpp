@@ -78,6 +78,11 @@ public:
             add_store_problem(status_, leader, is_store_silent());
         }
         check_members(leader);
+        if (!why_partial.empty()) {
+            for (MemberHealth& member : status_.members) {
+                member.takes_over = false;  // There may be a primary, or a better candidate.
+            }
+        }
         const auto due = discovery_.promotions_due.find(group_.scope);
         check_promotion(
             status_, view_,

@@ -211,7 +211,7 @@ TEST(FencingProblems, RememberedLeaderMayAcceptWritesWhileTheDcsIsDown) {
 
 TEST(CandidateProblems, NoTimeIsPromisedWhileTheDcsIsDown) {
     Picture picture;
-    picture.answers("r", replica_at(1000, 1000));
+    picture.answers("r", replica_at(1000, 1000)).silent("p", ErrorKind::connect_refused);
     picture.discovery.source = "etcd3";
     picture.discovery.is_remembered = true;
     EXPECT_THAT(picture.only().succession, HasSubstr("can promote r only if it reaches the DCS"));

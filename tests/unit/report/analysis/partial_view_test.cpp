@@ -64,7 +64,9 @@ TEST(PartialView, MemberOfPatronisFileDoesNotShowTheCluster) {
 
 TEST(PartialView, MemberUrlsAreNoListOfAllMembers) {
     EXPECT_EQ(two_replicas("api", true).only().verdict, Verdict::unknown);
-    EXPECT_EQ(two_replicas("api", false).only().verdict, Verdict::unknown);
+    const ClusterStatus cluster = two_replicas("api", false).only();
+    EXPECT_EQ(cluster.verdict, Verdict::unknown);
+    EXPECT_FALSE(row(cluster, "a").takes_over) << "no failover is announced";
 }
 
 TEST(PartialView, RememberedMembersAreAWholeView) {
