@@ -1,5 +1,5 @@
-// The one judgement of a replica. A status and a Monitor only collect its evidence in different
-// ways: status/progress_check and observe/replica_watch.
+// The one judgement of a replica. A status and a Monitor both derive its evidence from
+// ReplicaPositions.
 #pragma once
 
 #include "observe/member_kind.hpp"

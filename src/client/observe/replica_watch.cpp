@@ -31,22 +31,13 @@ Lsn beyond_by(Lsn position, std::uint64_t bytes) {
     return Lsn(position.bytes() + std::min(bytes, room));
 }
 
-void add_if_newer(SampledPosition& samples, std::optional<Lsn> position, SampleTime time) {
-    if (position && (!samples.lsn || time >= samples.seen_at)) {
-        samples.add(*position, time);
+void confirm(SampledPosition& position, SampleTime time) {
+    if (position.lsn && position.accepts(time)) {
+        position.add(*position.lsn, time);
     }
 }
 
 }  // namespace
-
-void ReplicaWatch::Replica::add_sample(std::optional<Lsn> received_lsn,
-                                       std::optional<Lsn> replayed_lsn, Time time) {
-    add_if_newer(received, received_lsn, time);
-    add_if_newer(replayed, replayed_lsn, time);
-    if (replayed_lsn && replayed.seen_at == time) {
-        received_beside_replayed = received_lsn;
-    }
-}
 
 bool ReplicaWatch::Replica::stays_diverged() const {
     if (!diverged) {
@@ -94,7 +85,7 @@ void ReplicaWatch::on_replica_key(const PublishedMember& key, const Cluster& clu
         replica.reported_at = now;
     }
     if (report.received != before.received || report.replayed != before.replayed) {
-        replica.add_sample(report.received, report.replayed, now);
+        replica.positions.add({report.received, report.replayed}, now);
     }
 }
 
@@ -123,11 +114,11 @@ void ReplicaWatch::on_leader_response(const std::string& name, const Contact& co
 void ReplicaWatch::on_replica_response(const std::string& name, const Contact& contact) {
     Replica& replica = replicas_[name];
     replica.has_responded = true;
-    const auto before = replica.received.lsn;
-    const MemberStatus& status = *contact.response();
-    replica.add_sample(status.standby_position(), status.replayed_location, contact.sent_at);
-    if (!watched_since_ && !replica.diverged && before && replica.received.lsn > before) {
-        leader_.on_replica_advanced(*replica.received.lsn, contact.ended_at);
+    const SampledPosition& received = replica.positions.received;
+    const auto before = received.lsn;
+    replica.positions.add(ReplicaSample::of(*contact.response()), contact.sent_at);
+    if (!watched_since_ && !replica.diverged && before && received.lsn > before) {
+        leader_.on_replica_advanced(*received.lsn, contact.ended_at);
     }
 }
 
@@ -156,15 +147,15 @@ void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, 
             continue;
         }
         const auto sample = lag_of(replica, now);
+        const ReplicaSample& last = replica.positions.last_replay;
         if (lag_limit_) {
             member.lag = replica.lag.update(sample, *lag_limit_, now);
             due_ = earlier(due_, replica.lag.due());
         } else if (sample) {
             member.lag = sample->bytes;
-        } else if (has_wal_to_replay(replica.received_beside_replayed, replica.replayed.lsn)) {
+        } else if (has_wal_to_replay(last.received, last.replayed)) {
             // The published lag stays, but it may not cover the replay.
-            member.lag = std::max(
-                member.lag, bytes_between(replica.replayed.lsn, replica.received_beside_replayed));
+            member.lag = std::max(member.lag, bytes_between(last.replayed, last.received));
         }
         if (replica.report.position() < leader_.trail().at(now) ||
             replica.report.timeline != leader_.timeline()) {
@@ -188,17 +179,18 @@ void ReplicaWatch::confirm_unchanged_key(Replica& replica, Time now) const {
         return;
     }
     replica.reported_at = std::max(replica.reported_at, confirmed_at);
-    add_if_newer(replica.received, replica.received.lsn, confirmed_at);
+    confirm(replica.positions.received, confirmed_at);
     if (publishes_replay(replica)) {
-        add_if_newer(replica.replayed, replica.replayed.lsn, confirmed_at);
+        confirm(replica.positions.replayed, confirmed_at);
     }
 }
 
 ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
     const Report& report = replica.report;
     const Time reported_at = replica.reported_at;
-    const SampledPosition& received = replica.received;
-    const SampledPosition& replayed = replica.replayed;
+    const ReplicaPositions& positions = replica.positions;
+    const SampledPosition& received = positions.received;
+    const SampledPosition& replayed = positions.replayed;
     const LeaderTrail& trail = leader_.trail();
     auto changed_at = leader_.changed_at();
     if (changed_at) {  // A DCS that responds again first repeats the keys from before that change.
@@ -215,13 +207,11 @@ ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
     const milliseconds receipt_time = watched_since_ ? loop_wait_ : 2 * loop_wait_;
     // Newer WAL can be in transit to a replica that keeps pace.
     evidence.receipt = {bytes_between(received.lsn, trail.at(received.seen_at - k_pace_time)),
-                        movement_of(received, trail, receipt_time)};
-    if (has_wal_to_replay(received.lsn, replayed.lsn)) {
+                        positions.receipt(trail, receipt_time)};
+    evidence.replay.movement = positions.replay(trail, 2 * loop_wait_);
+    if (positions.lacks_replay()) {
         const auto available = std::min(received.lsn, trail.at(replayed.seen_at - k_pace_time));
-        evidence.replay = {bytes_between(replayed.lsn, available),
-                           movement_of(replayed, trail, 2 * loop_wait_)};
-    } else if (replayed.lsn) {
-        evidence.replay.pending_bytes = 0;
+        evidence.replay.pending_bytes = bytes_between(replayed.lsn, available);
     }
     return evidence;
 }
@@ -271,8 +261,8 @@ std::optional<ReplicaWatch::Time> ReplicaWatch::limit_exceeded_at(Lsn position) 
 
 /// The larger of the replay lag and the receive lag.
 std::optional<ConfirmedLag::Sample> ReplicaWatch::lag_of(const Replica& replica, Time now) const {
-    const SampledPosition& received = replica.received;
-    const SampledPosition& replayed = replica.replayed;
+    const SampledPosition& received = replica.positions.received;
+    const SampledPosition& replayed = replica.positions.replayed;
     if (lag_limit_ && !replayed.lsn) {
         return std::nullopt;
     }
@@ -282,7 +272,7 @@ std::optional<ConfirmedLag::Sample> ReplicaWatch::lag_of(const Replica& replica,
     }
     std::optional<Lsn> end = leader_.trail().at(replayed_at);
     if (end) {  // The replica can have seen a newer position of the leader than this client.
-        end = std::max(end, replica.received_beside_replayed);
+        end = std::max(end, replica.positions.last_replay.received);
     }
     const auto replay = sample_of(replayed.lsn, end, replayed_at);
     const auto receipt =
@@ -318,7 +308,7 @@ std::optional<ReplicaWatch::Time> ReplicaWatch::sample_due(const TopologyMember&
     if (found == replicas_.end() || publishes_replay(found->second)) {
         return std::nullopt;
     }
-    const SampledPosition& replayed = found->second.replayed;
+    const SampledPosition& replayed = found->second.positions.replayed;
     if (!replayed.lsn) {
         return lag_limit_ ? std::optional(Time()) : std::nullopt;
     }

@@ -5,6 +5,7 @@
 #include "observe/leader_history.hpp"
 #include "observe/observed_cluster.hpp"
 #include "observe/replica_judgement.hpp"
+#include "observe/replica_positions.hpp"
 
 #include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
@@ -72,9 +73,7 @@ private:
     struct Replica {
         Report report;
         Time reported_at{};
-        SampledPosition received;
-        SampledPosition replayed;
-        std::optional<Lsn> received_beside_replayed;  ///< In the last sample of `replayed`.
+        ReplicaPositions positions;
         bool has_responded = false;
         ConfirmedLag lag;            ///< Used only with a lag limit.
         ReplicaJudgement judgement;  ///< Without regard to the replica that it streams from.
@@ -82,8 +81,6 @@ private:
         /// it. So the judgement stays until it has another position or timeline.
         std::optional<Report> diverged;
 
-        void add_sample(std::optional<Lsn> received_lsn, std::optional<Lsn> replayed_lsn,
-                        Time time);
         bool stays_diverged() const;
     };
 

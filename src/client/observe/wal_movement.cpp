@@ -11,14 +11,23 @@ namespace {
 
 /// Progress since an older sample does not show that the replica is advancing now.
 constexpr std::chrono::seconds k_recent_sample{5};
+/// After this time, a lower position is the new start: the replica may have been rewound.
+constexpr std::chrono::seconds k_setback_time{10};
 constexpr std::size_t k_max_leader_stops = 64;
 
 }  // namespace
 
 void SampledPosition::add(Lsn position, SampleTime now) {
-    has_just_advanced = lsn && position > *lsn && now - seen_at <= k_recent_sample;
-    if (!lsn || position > *lsn) {
+    if (now - highest_at > k_setback_time) {
+        highest = lsn;
+    }
+    has_just_advanced = lsn && position > highest && now - seen_at <= k_recent_sample;
+    if (position > highest) {
         advanced_at = now;
+    }
+    if (position >= highest) {
+        highest = position;
+        highest_at = now;
     }
     lsn = position;
     seen_at = now;

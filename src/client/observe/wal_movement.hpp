@@ -23,9 +23,15 @@ struct SampledPosition {
     SampleTime advanced_at{};
     SampleTime seen_at{};
     bool has_just_advanced = false;  ///< Between two samples within a few seconds.
+    /// The position that a sample must pass to count as progress, and when it was last seen.
+    std::optional<Lsn> highest;
+    SampleTime highest_at{};
 
-    /// A restart sets a position back, which is no progress.
+    /// A restart sets a position back. That is no progress, and neither is its return.
     void add(Lsn position, SampleTime now);
+    /// False for a sample that is older than the last one.
+    bool accepts(SampleTime taken_at) const { return !lsn || taken_at >= seen_at; }
+    bool has_advanced_since(SampleTime time) const { return advanced_at > time; }
 };
 
 /// The recent positions of a leader.

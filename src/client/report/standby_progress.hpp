@@ -3,10 +3,7 @@
 
 #include "observe/wal_movement.hpp"
 
-#include <patroni/lsn.hpp>
 #include <patroni/status.hpp>
-
-#include <optional>
 
 namespace patroni::topology {
 
@@ -19,11 +16,6 @@ bool has_lost_stream(const MemberHealth& member);
 /// True for a healthy or only stalled member that should stream, and is not known to have all WAL
 /// of the leader. It needs a second sample.
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster);
-
-/// A restart sets the positions back, which is no progress.
-inline bool has_advanced(std::optional<Lsn> before, std::optional<Lsn> after) {
-    return after > before;
-}
 
 /// Adds the problem `not_streaming` to a finished status.
 void mark_stalled(MemberHealth& member, ClusterStatus& cluster);

@@ -1,7 +1,6 @@
 #include "sql_check/stall_watch.hpp"
 
 #include "base/clock.hpp"
-#include "report/standby_progress.hpp"
 
 #include <algorithm>
 #include <thread>
@@ -21,11 +20,9 @@ StallWatch::Sample StallWatch::read_sample(postgres::RowReader& reader) {
         const Lsn replayed(postgres::size_of(row[2]));
         // After a reboot, the newer of two connections is the real one.
         sample.standbys[postgres::text_of(row[0])] = {
-            .received = received,
-            .replayed = replayed,
+            .positions = {received, replayed},
             .lacks_wal = postgres::is_true(row[3]),
-            .is_replay_overdue =
-                postgres::is_true(row[4]) && !topology::may_lack_end_of_record(received, replayed)};
+            .is_replay_overdue = postgres::is_true(row[4])};
     }
     return sample;
 }
@@ -39,10 +36,13 @@ Stalls StallWatch::without_progress(const Sample& before, const Sample& after,
         }
         const Standby& first = before.standbys.at(name);
         const Standby& second = after.standbys.at(name);
-        if (first.lacks_wal && !topology::has_advanced(first.received, second.received)) {
+        topology::ReplicaPositions positions;
+        positions.add(first.positions, before.at);
+        positions.add(second.positions, after.at);
+        if (first.lacks_wal && !positions.received.has_advanced_since(before.at)) {
             stalls.receive_nothing.push_back(name);
-        } else if (second.is_replay_overdue && !may_be_delayed &&
-                   !topology::has_advanced(first.replayed, second.replayed)) {
+        } else if (second.is_replay_overdue && !may_be_delayed && positions.lacks_replay() &&
+                   !positions.replayed.has_advanced_since(before.at)) {
             stalls.replay_nothing.push_back(name);
         }
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "observe/replica_positions.hpp"
 #include "postgres/row_reader.hpp"
 #include "sql_check/evidence.hpp"
 
@@ -23,8 +24,7 @@ public:
 
 private:
     struct Standby {
-        std::optional<Lsn> received;
-        std::optional<Lsn> replayed;
+        topology::ReplicaSample positions;
         bool lacks_wal = false;
         bool is_replay_overdue = false;
     };

@@ -81,13 +81,6 @@ bool seems_ahead(const Observation& replica, const MemberStatus& leader) {
            !replica.answer->replication_state && !has_fresh_commit(replica, leader);
 }
 
-bool lacks_replay(const MemberStatus& standby) {
-    if (standby.replay_paused == true && standby.replayed_location) {
-        return standby.replayed_location < standby.received_location;
-    }
-    return topology::has_wal_to_replay(standby.received_location, standby.replayed_location);
-}
-
 std::optional<bool> stands_still(Movement movement) {
     if (movement == Movement::unknown) {
         return std::nullopt;
@@ -108,7 +101,7 @@ void ReplicaSamples::start_round(const Observation& replica, const MemberStatus&
     const Lsn received = *status.standby_position();
     is_awaited_ = is_awaited;
     leader_.add(end, now);
-    add_positions(status, now);
+    positions_.add(topology::ReplicaSample::of(status), now);
     receipt_.is_far = lag_bytes(end, received) > k_far_bytes;
     replay_.is_far = lag_bytes(received, status.replayed_location.value_or(received)) >
                      topology::k_tolerated_replay_bytes;
@@ -116,37 +109,30 @@ void ReplicaSamples::start_round(const Observation& replica, const MemberStatus&
 
     const bool is_fresh = has_fresh_commit(replica, leader);
     if (is_awaited) {
-        receipt_.position.has_just_advanced = false;
-        replay_.position.has_just_advanced = is_fresh;
+        positions_.received.has_just_advanced = false;
+        positions_.replayed.has_just_advanced = is_fresh;
     } else if (is_fresh) {
-        receipt_.position.has_just_advanced = replay_.position.has_just_advanced = true;
+        positions_.received.has_just_advanced = positions_.replayed.has_just_advanced = true;
     }
     if (!is_awaited && settings::may_be_delayed(status.tags)) {
         replay_.movement = Movement::too_slow;  // As intended, so it is worth no request.
     }
-    decide(status);
+    decide();
 }
 
 void ReplicaSamples::add(const MemberStatus& replica, topology::SampleTime now) {
-    add_positions(replica, now);
-    decide(replica);
+    positions_.add(topology::ReplicaSample::of(replica), now);
+    decide();
 }
 
-void ReplicaSamples::add_positions(const MemberStatus& replica, topology::SampleTime now) {
-    receipt_.position.add(*replica.standby_position(), now);
-    if (replica.replayed_location) {
-        replay_.position.add(*replica.replayed_location, now);
+void ReplicaSamples::decide() {
+    if (receipt_.is_in_doubt()) {
+        receipt_.movement = positions_.receipt(leader_, topology::k_stall_time);
     }
-}
-
-void ReplicaSamples::decide(const MemberStatus& replica) {
-    if (!lacks_replay(replica)) {
+    if (!positions_.lacks_replay()) {
         replay_.movement = Movement::keeps_pace;
-    }
-    for (Step* step : {&receipt_, &replay_}) {
-        if (step->is_in_doubt()) {
-            step->movement = movement_of(step->position, leader_, topology::k_stall_time);
-        }
+    } else if (replay_.is_in_doubt()) {
+        replay_.movement = positions_.replay(leader_, topology::k_stall_time);
     }
 }
 

@@ -2,7 +2,7 @@
 
 #include "codec/roster_types.hpp"
 #include "observe/grouping.hpp"
-#include "observe/wal_movement.hpp"
+#include "observe/replica_positions.hpp"
 
 #include <cstddef>
 #include <map>
@@ -11,8 +11,8 @@
 
 namespace patroni {
 
-/// The positions that a client has seen of one replica, in this round and the earlier ones. Decides
-/// whether they leave a doubt. No I/O and no clock.
+/// Decides whether a status needs another sample of one replica. It keeps the positions of earlier
+/// rounds. No I/O and no clock.
 class ReplicaSamples {
 public:
     /// `is_awaited`: commits may wait for it, so only progress within this round counts.
@@ -26,16 +26,15 @@ public:
 
 private:
     struct Step {
-        topology::SampledPosition position;
         topology::Movement movement = topology::Movement::unknown;
         bool is_far = false;  ///< So much is pending that any progress is not enough.
 
         bool is_in_doubt() const;
     };
 
-    void add_positions(const MemberStatus& replica, topology::SampleTime now);
-    void decide(const MemberStatus& replica);
+    void decide();
 
+    topology::ReplicaPositions positions_;
     topology::LeaderTrail leader_;
     bool is_awaited_ = false;
     Step receipt_;

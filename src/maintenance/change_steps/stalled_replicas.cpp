@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "change_steps/catch_up_wait.hpp"
+#include "observe/replica_positions.hpp"
 #include "observe/wal_position.hpp"
 #include "report/standby_progress.hpp"
 #include "requests/request_budget.hpp"
@@ -22,19 +23,24 @@ using topology::last_position;
 Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& now,
                                      const advice::MemberFilter& filter) {
     PolledMembers behind{.system_identifier = now.system_identifier.value_or("")};
+    std::map<std::string, topology::ReplicaPositions> positions;
+    const auto began = steady_clock::now();
     for (const MemberHealth& member : now.members) {
         if (topology::lacks_wal(member, now) && member.discovered.api && filter(member)) {
             behind.apis.emplace(member.name, *member.discovered.api);
+            positions[member.name].add({.received = last_position(member)}, began);
         }
     }
     std::set<std::string> responsive;
     StepLoop& loop = requests.loop();
     // With a timeout, the changes need the other half.
-    const auto deadline = steady_clock::now() + std::min(k_catch_up_time, loop.time_left() / 2);
+    const auto deadline = began + std::min(k_catch_up_time, loop.time_left() / 2);
     while (!behind.apis.empty() && !loop.is_cancelled()) {
         for (const auto& [name, status] : requests.poll(behind, k_member_poll_timeout)) {
             responsive.insert(name);
-            if (topology::has_advanced(last_position(*now.find(name)), status.standby_position())) {
+            topology::ReplicaPositions& replica = positions[name];
+            replica.add(topology::ReplicaSample::of(status), steady_clock::now());
+            if (replica.received.has_advanced_since(began)) {
                 behind.apis.erase(name);
             }
         }
