@@ -465,8 +465,8 @@ void WatchedStore::on_response(Poll& poll, std::size_t index, Observation respon
 }
 
 void WatchedStore::check_replicas(const std::shared_ptr<Poll>& poll) {
-    auto questions = patroni::sample_replicas(poll->targets.members, poll->responses,
-                                              poll->replicas, steady_clock::now());
+    auto questions = patroni::sample_replicas(poll->targets, poll->responses, poll->replicas,
+                                              steady_clock::now());
     if (questions.empty()) {
         return finish_poll(*poll);
     }

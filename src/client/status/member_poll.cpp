@@ -427,19 +427,28 @@ void MemberPoll::check_replicas() {
     if (!memory_.checks_health || is_cancelled_ || !earlier_.empty()) {
         return end(std::nullopt);
     }
-    auto questions =
-        sample_replicas(discovery_.members, observations_, memory_.replicas, steady_now());
+    auto questions = sample_replicas(discovery_, observations_, memory_.replicas, steady_now());
     const IsWantedCluster is_wanted = wanted_clusters();
     std::erase_if(questions, [&](const ProgressQuestion& question) {
         return is_in_other_cluster(discovery_.members[question.replica], is_wanted);
     });
-    if (questions.empty()) {
-        return end(std::nullopt);
+    ask(std::move(questions), [this, owner = owner_.lock()] { end(std::nullopt); });
+}
+
+void MemberPoll::check_lag_limit(const Value& config, const std::vector<std::size_t>& cluster,
+                                 Callback<void()> done) {
+    ask(apply_lag_limit(config, cluster, discovery_.members, observations_, memory_.replicas),
+        std::move(done));
+}
+
+void MemberPoll::ask(std::vector<ProgressQuestion> questions, Callback<void()> done) {
+    if (questions.empty() || is_cancelled_) {
+        return done();
     }
     auto shared = access(questions.front().asked, part_of(request_.deadline, k_members_percent));
     operations_.push_back(check_progress(dispatcher_, std::move(shared), discovery_.members,
                                          observations_, memory_.replicas, std::move(questions),
-                                         [this, owner = owner_.lock()] { end(std::nullopt); }));
+                                         std::move(done)));
 }
 
 void MemberPoll::end(std::optional<Error> error) {

@@ -50,6 +50,10 @@ public:
     /// Repeats the poll with a newer list, or with the reason why there is none. Members that were
     /// already queried get no second request.
     void restart(Result<Discovery> listed, Callback<void(std::optional<Error>)> done);
+    /// After the poll: takes the further samples that the lag limit in `config` needs of these
+    /// members. `done` can be called before this function returns.
+    void check_lag_limit(const Value& config, const std::vector<std::size_t>& cluster,
+                         Callback<void()> done);
     /// `done` is still called.
     void cancel();
 
@@ -102,6 +106,7 @@ private:
     void merge_seeds();
     void check_gone_standbys();
     void check_replicas();
+    void ask(std::vector<ProgressQuestion> questions, Callback<void()> done);
     void end(std::optional<Error> error);
 
     monitoring::Dispatcher& dispatcher_;

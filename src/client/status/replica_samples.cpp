@@ -1,11 +1,11 @@
 #include "status/replica_samples.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "observe/lag.hpp"
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
-#include "observe/replica_judgement.hpp"
 #include "rest/member_api.hpp"
 
 #include <algorithm>
@@ -16,9 +16,6 @@ namespace {
 
 using topology::Movement;
 using topology::Observation;
-
-/// The default of `maximum_lag_on_failover`. Without a DCS, the setting is read only later.
-constexpr std::uint64_t k_far_bytes = 1'048'576;
 
 using ScopeAndIdentifier = std::pair<std::string_view, std::optional<std::string_view>>;
 
@@ -81,6 +78,19 @@ bool seems_ahead(const Observation& replica, const MemberStatus& leader) {
            !replica.answer->replication_state && !has_fresh_commit(replica, leader);
 }
 
+/// Patroni's default while the configuration is unknown.
+std::uint64_t lag_limit_of(const RosterEntry& member, const Census& census) {
+    if (member.scope) {
+        if (const auto read = census.clusters.find(*member.scope); read != census.clusters.end()) {
+            return settings::maximum_lag_on_failover(read->second.config);
+        }
+        if (const auto known = census.configs.find(*member.scope); known != census.configs.end()) {
+            return settings::maximum_lag_on_failover(known->second);
+        }
+    }
+    return settings::maximum_lag_on_failover(Value());
+}
+
 std::optional<bool> stands_still(Movement movement) {
     if (movement == Movement::unknown) {
         return std::nullopt;
@@ -91,7 +101,8 @@ std::optional<bool> stands_still(Movement movement) {
 }  // namespace
 
 bool ReplicaSamples::Step::is_in_doubt() const {
-    return movement == Movement::unknown || (movement == Movement::advances && is_far);
+    return movement == Movement::unknown ||
+           (movement == Movement::advances && pending_bytes > tolerated_bytes);
 }
 
 void ReplicaSamples::start_round(const Observation& replica, const MemberStatus& leader,
@@ -102,9 +113,8 @@ void ReplicaSamples::start_round(const Observation& replica, const MemberStatus&
     is_awaited_ = is_awaited;
     leader_.add(end, now);
     positions_.add(topology::ReplicaSample::of(status), now);
-    receipt_.is_far = lag_bytes(end, received) > k_far_bytes;
-    replay_.is_far = lag_bytes(received, status.replayed_location.value_or(received)) >
-                     topology::k_tolerated_replay_bytes;
+    receipt_.pending_bytes = lag_bytes(end, received);
+    replay_.pending_bytes = lag_bytes(received, status.replayed_location.value_or(received));
     receipt_.movement = replay_.movement = Movement::unknown;
 
     const bool is_fresh = has_fresh_commit(replica, leader);
@@ -146,9 +156,10 @@ void ReplicaSamples::write_to(topology::MemberNotes& notes) const {
     }
 }
 
-std::vector<ProgressQuestion> sample_replicas(const std::vector<RosterEntry>& members,
+std::vector<ProgressQuestion> sample_replicas(const Census& census,
                                               std::vector<Observation>& observations,
                                               SamplesByAddress& samples, topology::SampleTime now) {
+    const std::vector<RosterEntry>& members = census.members;
     const auto leaders = find_leaders(observations);
     SamplesByAddress earlier = std::exchange(samples, {});
     std::vector<ProgressQuestion> questions;
@@ -165,6 +176,7 @@ std::vector<ProgressQuestion> sample_replicas(const std::vector<RosterEntry>& me
         const Origin& api = *members[index].api;
         samples.insert(earlier.extract(api));
         ReplicaSamples& own = samples[api];
+        own.set_lag_limit(lag_limit_of(members[index], census));
         own.start_round(replica, leader, may_wait_for(leader, *replica.answer, members[index]),
                         now);
         own.write_to(replica.notes);
@@ -172,6 +184,30 @@ std::vector<ProgressQuestion> sample_replicas(const std::vector<RosterEntry>& me
             questions.push_back({.replica = index, .asked = index});
         } else if (seems_ahead(replica, leader)) {
             questions.push_back({.replica = index, .asked = found->second});
+        }
+    }
+    return questions;
+}
+
+std::vector<ProgressQuestion> apply_lag_limit(const Value& config,
+                                              const std::vector<std::size_t>& cluster,
+                                              const std::vector<RosterEntry>& members,
+                                              std::vector<Observation>& observations,
+                                              SamplesByAddress& samples) {
+    const std::uint64_t limit = settings::maximum_lag_on_failover(config);
+    std::vector<ProgressQuestion> questions;
+    for (const std::size_t index : cluster) {
+        const auto& api = members[index].api;
+        const auto found = api ? samples.find(*api) : samples.end();
+        if (found == samples.end() || !observations[index].answer) {
+            continue;
+        }
+        ReplicaSamples& own = found->second;
+        const bool was_in_doubt = own.is_in_doubt();
+        own.set_lag_limit(limit);
+        if (own.is_in_doubt() && !was_in_doubt) {
+            own.write_to(observations[index].notes);
+            questions.push_back({.replica = index, .asked = index});
         }
     }
     return questions;

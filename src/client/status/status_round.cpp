@@ -395,6 +395,9 @@ void StatusRound::add_overview(const OverviewRead& read, const Indices& members)
     if (!read.history.empty()) {
         check_former_leaders(overviews_.size() - 1);
     }
+    ++pending_;
+    members_.check_lag_limit(read.overview.config, members,
+                             [self = shared_from_this()] { self->end_step(); });
 }
 
 void StatusRound::check_former_leaders(std::size_t overview) {

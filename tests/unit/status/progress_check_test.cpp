@@ -123,11 +123,43 @@ TEST(ReplicaAhead, HasDivergedUnlessThePrimaryHasOnlyRespondedFirst) {
     EXPECT_FALSE(is_healthy_ahead_of_primary(5100));
 }
 
+/// Without a DCS, the limit is read after the first samples. The replica is 700 kB behind, and
+/// advances by `step` with each request.
+bool is_healthy_with_small_limit(int step) {
+    const ScriptedServer primary([](const SeenRequest& request) {
+        if (request.target == "/config") {
+            return python_answer(200, R"({"maximum_lag_on_failover": 262144})");
+        }
+        if (request.target == "/cluster") {
+            return python_answer(200,
+                                 R"({"members": [{"name": "pg1", "role": "leader"}, )"
+                                 R"({"name": "pg2", "role": "replica", "state": "streaming"}]})");
+        }
+        if (request.target == "/history") {
+            return python_answer(200, "[]");
+        }
+        return member_with(R"("state": "running", "role": "primary", "xlog": {"location": 800000})",
+                           "pg1");
+    });
+    std::atomic<int> position = 100'000;
+    const ScriptedServer replica([&](const SeenRequest&) {
+        return member_with(standby_at(position.fetch_add(step)), "pg2");
+    });
+    Client client(Seeds::members(primary.text() + "," + replica.text()).value());
+    const IdleClock clock;
+    return !client.status(60s).clusters.at(0).find("pg2")->has_reason(problem_kind::lagging);
+}
+
+TEST(SmallLagLimit, IsNoProblemForAReplicaThatKeepsPace) {
+    EXPECT_TRUE(is_healthy_with_small_limit(400'000));
+    EXPECT_FALSE(is_healthy_with_small_limit(1000));
+}
+
 /// The synchronous standby has received all WAL, which ends with a full page.
 class ReplayCheck : public ::testing::Test {
 protected:
     ReplayCheck() {
-        members_[1].api = Origin();
+        census_.members[1].api = Origin();
         primary().location = Lsn(k_primary_location);
         primary().replication.resize(1);
         primary().replication[0].application_name = "pg2";
@@ -148,11 +180,11 @@ protected:
     }
     bool is_needed() {
         SamplesByAddress samples;
-        return !sample_replicas(members_, observations_, samples, {}).empty();
+        return !sample_replicas(census_, observations_, samples, {}).empty();
     }
 
 private:
-    std::vector<RosterEntry> members_{2};
+    Census census_{{.members = std::vector<RosterEntry>(2)}};
     std::vector<topology::Observation> observations_{{.answer = MemberStatus()},
                                                      {.answer = MemberStatus()}};
 };

@@ -27,7 +27,7 @@ protected:
         replica.tags = tags_;
         Picture picture;
         picture.answers("p", primary_at(written)).answers("r", replica);
-        questions_ = sample_replicas(picture.discovery.members, picture.observations, samples_,
+        questions_ = sample_replicas(picture.discovery, picture.observations, samples_,
                                      topology::SampleTime(time))
                          .size();
         return problem_kinds(picture.only());
@@ -82,6 +82,23 @@ TEST_F(PolledReplica, MayStopItsReplayOnlyIfItIsDelayed) {
     EXPECT_EQ(questions_, 0U);
 }
 
+TEST(CloseReplica, MustProveItsPaceOnlyBeyondTheLimitOfItsCluster) {
+    const auto questions_with = [](std::int64_t limit) {
+        Cluster cluster =
+            stored({published("p", Role::primary), published("r", Role::replica)}, "p");
+        cluster.config = Value::object({{"maximum_lag_on_failover", limit}});
+        MemberStatus replica = replica_at(1000, 1000);
+        replica.replayed_timestamp.emplace().time = WallTime();
+        Picture picture;
+        picture.answers("p", primary_at(600'000)).answers("r", replica).store(cluster);
+        picture.observations[1].at = WallTime();  // So it has just replayed a commit.
+        SamplesByAddress samples;
+        return sample_replicas(picture.discovery, picture.observations, samples, {}).size();
+    };
+    EXPECT_EQ(questions_with(262'144), 1U);
+    EXPECT_EQ(questions_with(1'048'576), 0U);
+}
+
 MemberStatus standby_leader_at(std::uint64_t received, std::uint64_t replayed) {
     MemberStatus leader = replica_at(received, replayed);
     leader.role = Role::standby_leader;
@@ -97,7 +114,7 @@ protected:
         cluster.config = Value::object({{"standby_cluster", upstream_}});
         Picture picture;
         picture.answers("s", standby_leader_at(received, replayed)).store(cluster);
-        sample_replicas(picture.discovery.members, picture.observations, samples_,
+        sample_replicas(picture.discovery, picture.observations, samples_,
                         topology::SampleTime(time));
         return problem_kinds(picture.only());
     }
