@@ -1,6 +1,7 @@
 #include "console/watch/poll_pace.hpp"
 
 #include "base/random_engine.hpp"
+#include "requests/request_budget.hpp"
 
 #include <algorithm>
 
@@ -24,6 +25,8 @@ constexpr milliseconds k_max_busy_poll_interval{1800};
 /// For each cluster of the DCS, so that a large fleet costs no more if it is busy.
 constexpr milliseconds k_fleet_poll_interval{30};
 constexpr std::chrono::minutes k_max_measured_outage{10};
+/// While PostgreSQL is starting, Patroni repeats its query after a pause of up to two seconds.
+constexpr milliseconds k_response_timeout{3000};
 /// For a member that was silent before, and for the old leader. They must not delay the polls of a
 /// leader change.
 constexpr milliseconds k_silent_timeout{1000};
@@ -35,7 +38,8 @@ milliseconds poll_interval(const WatchedCluster& cluster, bool is_running, Store
     const bool is_calm = cluster.problems().empty() && is_running && !store.has_error;
     milliseconds interval =
         patroni::with_jitter(is_calm ? k_poll_interval : k_problem_poll_interval);
-    const auto members = std::max(static_cast<int>(cluster.members().size()), 1);
+    const std::size_t member_count = cluster.members().size();
+    const auto members = std::max(static_cast<int>(member_count), 1);
     const auto down_since = cluster.leadership().down_since();
     const auto fleet_interval = k_fleet_poll_interval * static_cast<int>(store.clusters);
     if (store.has_error) {
@@ -47,19 +51,28 @@ milliseconds poll_interval(const WatchedCluster& cluster, bool is_running, Store
             std::min(k_busy_poll_interval * members, k_max_busy_poll_interval);
         interval = std::min(interval, std::max(busy_interval, fleet_interval));
     }
+    // Patroni's threads matter most while a primary works without the DCS.
+    if (!store.is_watched && !(store.has_error && cluster.status().primary)) {
+        interval = std::min(
+            interval, std::max(k_unwatched_poll_interval, patroni::poll_interval(member_count)));
+    }
     const auto change = cluster.leadership().next_leader_change(cluster.published(), now);
     return change ? std::clamp(std::chrono::duration_cast<milliseconds>(*change - now),
                                k_leader_change_poll_interval, interval)
                   : interval;
 }
 
-milliseconds response_timeout(const WatchedCluster& cluster, const patroni::RosterEntry& member,
-                              patroni::WallTime now) {
-    const Leadership& leadership = cluster.leadership();
-    const bool is_urgent = leadership.next_leader_change(cluster.published(), now) == now;
-    const bool may_be_slow =
-        member.memory.silent_since || (member.name && member.name == leadership.replaced_leader());
-    return is_urgent && may_be_slow ? k_silent_timeout : k_response_timeout;
+patroni::ResponseTimeout response_timeout(const WatchedCluster* cluster, patroni::WallTime now) {
+    if (cluster == nullptr ||
+        cluster->leadership().next_leader_change(cluster->published(), now) != now) {
+        return [](const patroni::RosterEntry&) { return k_response_timeout; };
+    }
+    const auto old_leader = cluster->leadership().replaced_leader();
+    return [old_leader](const patroni::RosterEntry& member) {
+        const bool may_be_slow =
+            member.memory.silent_since || (member.name && member.name == old_leader);
+        return may_be_slow ? k_silent_timeout : k_response_timeout;
+    };
 }
 
 }  // namespace console

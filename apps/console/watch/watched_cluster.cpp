@@ -7,6 +7,7 @@
 #include "observe/assign_responses.hpp"
 #include "observe/member_health.hpp"
 #include "report/status_report.hpp"
+#include "roster/listing.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -148,6 +149,7 @@ void WatchedCluster::restore_vanished(const std::vector<patroni::RosterEntry>& m
 void WatchedCluster::restore(ClusterMemory memory) {
     published_ = std::move(memory.published);
     is_remembered_ = true;
+    roster_->on_cluster(*published_, memory.watched_until);
     leadership_.restore(std::move(memory.leadership), memory.watched_until);
     roles_ = RoleHistory(std::move(memory.roles));
     for (const TimedProblem& problem : memory.problems) {
@@ -222,13 +224,17 @@ std::string WatchedCluster::planned_work_for(const patroni::ClusterProblem& prob
 }
 
 bool WatchedCluster::on_published(std::shared_ptr<const Cluster> now, WallTime at) {
+    if (is_remembered_) {
+        roster_->on_cluster(*published_, at);  // A member that is missing now has just vanished.
+    }
+    roster_->on_cluster(*now, at);
+    return on_listed(std::move(now), at);
+}
+
+bool WatchedCluster::on_listed(std::shared_ptr<const Cluster> now, WallTime at) {
     const bool was_remembered = std::exchange(is_remembered_, false);
     has_read_keys_ = true;
     leadership_.on_published(was_remembered ? nullptr : published_.get(), *now, at);
-    if (was_remembered && published_) {
-        roster_->on_cluster(*published_, at);
-    }
-    roster_->on_cluster(*now, at);
     const auto before = std::exchange(published_, std::move(now));
     const bool had_keys = !std::exchange(keys_lost_at_, std::nullopt);
     return before == nullptr || was_remembered || !had_keys ||
@@ -263,33 +269,42 @@ bool WatchedCluster::is_removed(WallTime now) const {
            (now - running_until_ >= k_stopped_after || now - *keys_lost_at_ >= k_expected);
 }
 
-patroni::RosterEntry WatchedCluster::discovered(const PublishedMember& published) const {
-    patroni::RosterEntry member;
-    member.name = published.name;
-    member.scope = name();
-    member.api = published.api;
-    member.postgres = published.postgres;
-    member.memory.silent_since = lost_since(published.name);
-    return member;
+bool WatchedCluster::has_current_keys(bool is_store_down) const {
+    return !is_store_down && !is_remembered_ && !has_lost_keys();
 }
 
 std::vector<patroni::RosterEntry> WatchedCluster::members() const {
     std::vector<patroni::RosterEntry> members;
-    for (const PublishedMember& published : published_->members) {
-        members.push_back(discovered(published));
+    for (const PublishedMember& key : published_->members) {
+        members.push_back(
+            {.name = key.name, .scope = name(), .api = key.api, .postgres = key.postgres});
     }
     for (patroni::RosterEntry& member : vanished()) {
         if (!member.memory.is_forgotten) {
-            member.memory.silent_since = lost_since(*member.name);
             members.push_back(std::move(member));
         }
     }
     return members;
 }
 
-void WatchedCluster::update_status(patroni::Census polled,
-                                   const std::vector<patroni::topology::Observation>& responses,
-                                   bool has_keys) {
+patroni::Census WatchedCluster::census(bool is_store_down) const {
+    patroni::Census census;
+    if (has_current_keys(is_store_down)) {
+        census.members = members();
+    } else {
+        census = patroni::roster::recall({.members = roster_->members_of(name())});
+    }
+    census.configs.emplace(name(), published_->config);
+    for (patroni::RosterEntry& member : census.members) {
+        member.memory.silent_since = lost_since(member.display_name());
+    }
+    return census;
+}
+
+/// The keys can have changed during the poll, so the latest ones are used.
+ClusterStatus WatchedCluster::status_of(
+    patroni::Census polled, const std::vector<patroni::topology::Observation>& responses,
+    bool has_keys) const {
     polled.is_remembered = !has_keys;
     if (has_keys) {
         Cluster cluster = *published_;
@@ -297,8 +312,6 @@ void WatchedCluster::update_status(patroni::Census polled,
             patroni::codec::add_vanished(cluster.gone, member, cluster.leader);
         }
         polled.clusters.emplace(name(), std::move(cluster));
-    } else {
-        polled.configs.emplace(name(), published_->config);
     }
     auto clusters = patroni::topology::assemble_report(polled, responses, {}).clusters;
     // A member of another cluster may respond at one of the addresses.
@@ -307,17 +320,24 @@ void WatchedCluster::update_status(patroni::Census polled,
                (!published_->initialize || status.system_identifier == published_->initialize);
     });
     own = own == clusters.end() ? clusters.begin() : own;
-    if (own != clusters.end()) {
-        status_ = std::move(*own);
+    if (own == clusters.end()) {
+        return status_;
     }
+    return std::move(*own);
 }
 
 void WatchedCluster::on_poll(patroni::Census polled,
                              const std::vector<patroni::topology::Observation>& responses,
                              WallTime now, bool is_store_down, const Compare& compare) {
+    on_status(status_of(std::move(polled), responses, has_current_keys(is_store_down)), now,
+              is_store_down, compare);
+}
+
+void WatchedCluster::on_status(ClusterStatus status, WallTime now, bool is_store_down,
+                               const Compare& compare) {
+    const bool has_keys = has_current_keys(is_store_down);
     is_store_down = is_store_down || is_remembered_;
-    const bool has_keys = !is_store_down && !has_lost_keys();
-    update_status(std::move(polled), responses, has_keys);
+    status_ = std::move(status);
     if (awaits_first_login()) {
         status_before_login_ = std::exchange(status_, {});
         return;

@@ -81,8 +81,10 @@ struct ClusterMemory {
 /// no I/O and no clock.
 class WatchedCluster {
 public:
-    WatchedCluster(std::string scope, std::optional<int> group)
-        : scope_(std::move(scope)), group_(group) {}
+    WatchedCluster(std::string scope, std::optional<int> group,
+                   std::shared_ptr<patroni::roster::Roster> roster =
+                       std::make_shared<patroni::roster::Roster>())
+        : scope_(std::move(scope)), group_(group), roster_(std::move(roster)) {}
 
     const std::string& scope() const noexcept { return scope_; }
     const std::optional<int>& group() const noexcept { return group_; }
@@ -110,6 +112,8 @@ public:
 
     /// Returns true if the members should be polled immediately. New WAL positions are no reason.
     bool on_published(std::shared_ptr<const patroni::Cluster> now, patroni::WallTime at);
+    /// The same for the result of a status, which has already updated the roster.
+    bool on_listed(std::shared_ptr<const patroni::Cluster> now, patroni::WallTime at);
     /// `is_store_reset`: the DCS has lost its data, so the cluster is kept for a day.
     void on_keys_lost(patroni::WallTime at, bool is_store_reset = false);
     bool has_lost_keys() const noexcept { return keys_lost_at_.has_value(); }
@@ -121,6 +125,8 @@ public:
     bool is_removed(patroni::WallTime now) const;
     /// Also those whose keys have expired within a day.
     std::vector<patroni::RosterEntry> members() const;
+    /// The members to poll. Without current keys, they are those that a status would query.
+    patroni::Census census(bool is_store_down) const;
     /// Adds what only other clusters can show to a new status.
     using Compare = std::function<void(patroni::ClusterStatus&)>;
     /// While the DCS is down, only the responses count.
@@ -128,6 +134,9 @@ public:
                  const std::vector<patroni::topology::Observation>& responses,
                  patroni::WallTime now, bool is_store_down = false,
                  const Compare& compare = nullptr);
+    /// The same for a poll that has made its own status.
+    void on_status(patroni::ClusterStatus status, patroni::WallTime now, bool is_store_down,
+                   const Compare& compare);
     /// Polls that show a primary then do not count before the first `on_evidence`. They would end
     /// the problems of an earlier run that only a login finds.
     void expect_evidence() { expects_evidence_ = true; }
@@ -165,9 +174,10 @@ public:
     Leadership& leadership() noexcept { return leadership_; }
 
 private:
-    patroni::RosterEntry discovered(const patroni::PublishedMember& published) const;
-    void update_status(patroni::Census polled,
-                       const std::vector<patroni::topology::Observation>& responses, bool has_keys);
+    bool has_current_keys(bool is_store_down) const;
+    patroni::ClusterStatus status_of(patroni::Census polled,
+                                     const std::vector<patroni::topology::Observation>& responses,
+                                     bool has_keys) const;
     bool awaits_first_login() const;
     void add_write_sample(patroni::WallTime now);
     void add_lasting_problems(patroni::WallTime now);
@@ -189,7 +199,7 @@ private:
     std::optional<patroni::WallTime> keys_lost_at_;
     patroni::WallTime running_until_{};
     /// Members whose keys have expired. PostgreSQL may still run there if Patroni is hung.
-    std::unique_ptr<patroni::roster::Roster> roster_ = std::make_unique<patroni::roster::Roster>();
+    std::shared_ptr<patroni::roster::Roster> roster_;
     patroni::ClusterStatus status_;
     patroni::ClusterStatus status_before_login_;
     bool expects_evidence_ = false;

@@ -4,11 +4,9 @@
 #include "base/logging.hpp"
 #include "base/wall_now.hpp"
 #include "console/watch/poll_pace.hpp"
-#include "console/watch/rest_watcher.hpp"
 #include "dcs/backend.hpp"
 #include "entry_points/runtime_impl.hpp"
-#include "rest/address_map.hpp"
-#include "status/progress_check.hpp"
+#include "status/member_poll.hpp"
 
 #include <algorithm>
 
@@ -54,16 +52,16 @@ auto visible_state(const WatchedCluster& cluster) {
 
 constexpr auto is_polled = [](const auto& entry) { return entry.second->checked_at().has_value(); };
 
-}  // namespace
+/// Polls of one cluster can overlap, so each has its own memory.
+struct RunningPoll {
+    RunningPoll(patroni::monitoring::Dispatcher& dispatcher, patroni::discovery::Request request)
+        : members(dispatcher, std::move(request), memory) {}
 
-struct WatchedStore::Poll {
-    Name name;
-    patroni::Census targets;
-    std::vector<Observation> responses;
-    patroni::SamplesByAddress replicas;
-    std::size_t waiting = 0;
-    steady_clock::time_point began = steady_clock::now();
+    patroni::PollMemory memory{.checks_health = true};
+    patroni::MemberPoll members;
 };
+
+}  // namespace
 
 WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni::Seeds seeds,
                            patroni::ClientOptions client_options, Changed changed, Restore restore,
@@ -82,6 +80,7 @@ WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni:
       outage_timer_(runtime.impl().context),
       certificate_timer_(runtime.impl().context) {
     if (seeds_.kind == patroni::Seeds::Kind::api) {
+        status_source_ = std::make_shared<StatusSource>(seeds_, member_tls_);
         return;
     }
     backend_ = patroni::dcs::make_backend(loop_.http(), seeds_).value();
@@ -94,16 +93,13 @@ void WatchedStore::start() {
     if (backend_) {
         watch();
     } else {
-        rest_watch_ = std::make_shared<RestWatcher>(
-            loop_.runtime(), seeds_,
-            patroni::ClientOptions{.member_tls = *member_tls_, .log = loop_.log()},
-            std::bind_front(&WatchedStore::on_event, this));
+        read_status(nullptr);
     }
     poll_due_clusters();
 }
 
 void WatchedStore::stop() {
-    rest_watch_.reset();
+    status_source_.reset();
     poll_timer_.stop();
     retry_timer_.stop();
     outage_timer_.stop();
@@ -122,7 +118,10 @@ void WatchedStore::poll_soon(const WatchedCluster& cluster) {
 }
 
 std::unique_ptr<WatchedCluster> WatchedStore::make_cluster(const Name& name) const {
-    auto cluster = std::make_unique<WatchedCluster>(name.first, name.second);
+    auto cluster = std::make_unique<WatchedCluster>(
+        name.first, name.second,
+        status_source_ ? status_source_->roster() : std::make_shared<patroni::roster::Roster>());
+    cluster->leadership().set_sees_requests(backend_ != nullptr);
     if (sql_.is_enabled()) {
         cluster->expect_evidence();
     }
@@ -185,7 +184,7 @@ void WatchedStore::on_event(const StoreEvent& event) {
             return is_current_ ? set_error(std::nullopt) : void();
         case StoreEvent::Kind::lost:
             // Until it is listed, it is being read, which must not start again and again.
-            if (watch_ && is_listed_) {
+            if (is_listed_) {
                 retry_timer_.start(k_reread_delay, [this] { watch(); });
             }
             return set_error(event.error);
@@ -222,21 +221,25 @@ void WatchedStore::on_cluster(const StoreEvent& event) {
         listed_.erase(name);
         return on_keys_lost(name);
     }
-    listed_.insert(name);
-    auto& cluster = clusters_[name];
-    const bool is_new = cluster == nullptr || cluster->is_remembered();
-    if (cluster == nullptr) {
-        cluster = make_cluster(name);
-    }
-    cluster->leadership().set_sees_requests(backend_ != nullptr);
-    const bool is_relevant = cluster->on_published(event.cluster, patroni::wall_now());
+    const bool is_new = !clusters_.contains(name) || clusters_.at(name)->is_remembered();
+    WatchedCluster& cluster = list_cluster(name);
+    const bool is_relevant = cluster.on_published(event.cluster, patroni::wall_now());
     const auto now = steady_clock::now();
     if (is_new && !is_current_) {
         next_polls_[name] = now + k_spread * listed_.size();
     } else if (is_relevant) {
         next_polls_[name] = now;  // Also during a poll, which may have been too early.
     }
-    report_leader_changes(*cluster);
+    report_leader_changes(cluster);
+}
+
+WatchedCluster& WatchedStore::list_cluster(const Name& name) {
+    listed_.insert(name);
+    auto& cluster = clusters_[name];
+    if (cluster == nullptr) {
+        cluster = make_cluster(name);
+    }
+    return *cluster;
 }
 
 /// Only the members know whether the cluster was removed. A DCS can lose the keys of thousands of
@@ -404,81 +407,119 @@ void WatchedStore::poll_due_clusters() {
     // The longest waiting first, so that unresponsive members do not delay others for long.
     std::ranges::sort(due);
     for (const auto& [time, name] : due) {
-        if (active_polls_ == k_max_polls) {
+        if (active_polls_ == k_max_polls || (status_source_ && status_source_->is_reading())) {
             break;
         }
         next_polls_.erase(name);
         if (const auto cluster = clusters_.find(name); cluster != clusters_.end()) {
-            poll(name, *cluster->second);
+            if (status_source_ && !cluster->second->has_lost_keys()) {
+                read_status(cluster->second.get());
+            } else {
+                poll_members(name, *cluster->second);
+            }
         }
     }
     sql_.update(clusters_);
     poll_timer_.start(k_poll_tick, [this] { poll_due_clusters(); });
 }
 
-void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
-    const auto poll = std::make_shared<Poll>();
-    poll->name = name;
-    poll->targets.source = source();
-    poll->targets.members = cluster.members();
-    patroni::rest::map_addresses(seeds_, poll->targets.members);
-    const auto& members = poll->targets.members;
-    poll->responses.assign(members.size(), {Error{}, {}, {}});
-    poll->waiting = members.size();
-    poll->replicas = last_polls_[name].replicas;
+void WatchedStore::poll_members(const Name& name, const WatchedCluster& cluster) {
+    const auto began = steady_clock::now();
+    const auto poll = std::make_shared<RunningPoll>(
+        loop_.dispatcher(), patroni::discovery::Request{.seeds = seeds_,
+                                                        .member_tls = member_tls_,
+                                                        .deadline = began + k_poll_timeout,
+                                                        .is_repeated = true});
+    poll->memory.replicas = last_polls_[name].replicas;
+    poll->memory.response_timeout = response_timeout(&cluster, patroni::wall_now());
+    patroni::Census census = cluster.census(has_unreadable_keys());
+    census.source = source();
     ++active_polls_;
-    last_polls_[name].started = poll->began;
-    for (std::size_t i = 0; i < members.size(); ++i) {
-        const auto timeout = response_timeout(cluster, members[i], patroni::wall_now());
-        loop_.dispatcher().observe(
-            members[i].api, members[i].postgres,
-            {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + timeout}},
-            {.for_hang = true, .depth = patroni::port_depth_for(members[i]), .of_primary = true},
-            [weak = weak_from_this(), poll, i](Observation response) {
-                if (const auto self = weak.lock()) {
-                    self->on_response(*poll, i, std::move(response));
-                    if (--poll->waiting == 0) {
-                        self->check_replicas(poll);
-                    }
-                }
-            });
-    }
-    if (members.empty()) {
-        loop_.runtime().post([weak = weak_from_this(), poll] {
+    last_polls_[name].started = began;
+    // The requests of `poll` keep it alive.
+    poll->members.start(
+        poll, std::move(census),
+        [weak = weak_from_this(), name, began, &poll = *poll](const std::optional<Error>&) {
             if (const auto self = weak.lock()) {
-                self->finish_poll(*poll);
+                --self->active_polls_;
+                self->finish_poll({.name = name,
+                                   .began = began,
+                                   .targets = std::move(poll.members.discovery()),
+                                   .responses = std::move(poll.members.observations()),
+                                   .replicas = std::move(poll.memory.replicas)});
             }
         });
+}
+
+/// `cluster` is nullptr before it is known.
+void WatchedStore::read_status(const WatchedCluster* cluster) {
+    status_source_->read(loop_.dispatcher(), response_timeout(cluster, patroni::wall_now()),
+                         [weak = weak_from_this(), began = steady_clock::now()](
+                             patroni::Result<StatusSource::Reading> reading) {
+                             if (const auto self = weak.lock(); self && self->status_source_) {
+                                 self->on_reading(began, std::move(reading));
+                             }
+                         });
+}
+
+void WatchedStore::on_reading(steady_clock::time_point began,
+                              patroni::Result<StatusSource::Reading> reading) {
+    check_for_absence();
+    if (began < resumed_at_) {
+        return read_status(nullptr);
+    }
+    works_without_dcs_ = reading && reading->works_without_dcs;
+    if (!reading) {
+        set_error(reading.error());
+        return poll_without_status();
+    }
+    if (reading->published) {
+        on_listed(*std::move(reading->published));
+    } else {
+        set_error(reading->published.error());
+    }
+    const Name name{reading->status.scope, std::nullopt};
+    if (!clusters_.contains(name)) {
+        return poll_without_status();
+    }
+    next_polls_.erase(name);
+    finish_poll({.name = name,
+                 .began = began,
+                 .targets = std::move(reading->targets),
+                 .responses = std::move(reading->responses),
+                 .status = std::move(reading->status)});
+}
+
+void WatchedStore::on_listed(patroni::Cluster published) {
+    ++counts_.changes;
+    WatchedCluster& cluster = list_cluster({published.scope, std::nullopt});
+    cluster.on_listed(std::make_shared<const patroni::Cluster>(std::move(published)),
+                      patroni::wall_now());
+    on_current();
+}
+
+/// A status has no report after an error such as an expired certificate, but the pages must still
+/// show the state of each member.
+void WatchedStore::poll_without_status() {
+    if (clusters_.empty()) {
+        retry_timer_.start(k_unwatched_poll_interval, [this] { read_status(nullptr); });
+    }
+    for (const auto& [name, cluster] : clusters_) {
+        next_polls_.erase(name);
+        poll_members(name, *cluster);
     }
 }
 
-void WatchedStore::on_response(Poll& poll, std::size_t index, Observation response) {
-    if (poll.targets.members[index].api) {
-        counts_.response_times.add(std::chrono::duration<double>(response.round_trip).count());
-        ++counts_.responses[response.answer ? "ok"
-                                            : std::string(to_string(response.answer.error().kind))];
+void WatchedStore::count_responses(const Poll& poll) {
+    for (std::size_t index = 0; index < poll.responses.size(); ++index) {
+        const Observation& response = poll.responses[index];
+        if (poll.targets.members[index].api) {
+            counts_.response_times.add(std::chrono::duration<double>(response.round_trip).count());
+            ++counts_.responses[response.answer
+                                    ? "ok"
+                                    : std::string(to_string(response.answer.error().kind))];
+        }
     }
-    if (response.answer) {
-        response.answer->document = {};  // Saves memory: there can be thousands.
-    }
-    poll.responses[index] = std::move(response);
-}
-
-void WatchedStore::check_replicas(const std::shared_ptr<Poll>& poll) {
-    auto questions = patroni::sample_replicas(poll->targets, poll->responses, poll->replicas,
-                                              steady_clock::now());
-    if (questions.empty()) {
-        return finish_poll(*poll);
-    }
-    patroni::check_progress(
-        loop_.dispatcher(),
-        {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + k_response_timeout}},
-        poll->targets.members, poll->responses, poll->replicas, std::move(questions),
-        [weak = weak_from_this(), poll] {
-            if (const auto self = weak.lock()) {
-                self->finish_poll(*poll);
-            }
-        });
 }
 
 void WatchedStore::on_evidence(const Name& name, const patroni::sql::Evidence& evidence) {
@@ -488,8 +529,22 @@ void WatchedStore::on_evidence(const Name& name, const patroni::sql::Evidence& e
     }
 }
 
-void WatchedStore::finish_poll(Poll& poll) {
-    --active_polls_;
+void WatchedStore::apply(Poll& poll, WatchedCluster& cluster, patroni::WallTime now) {
+    const std::string before = visible_state(cluster);
+    const auto compare = [&](patroni::ClusterStatus& status) { compare_(*this, cluster, status); };
+    if (poll.status) {
+        cluster.on_status(*std::move(poll.status), now, has_unreadable_keys(), compare);
+    } else {
+        cluster.on_poll(std::move(poll.targets), poll.responses, now, has_unreadable_keys(),
+                        compare);
+    }
+    if (visible_state(cluster) != before) {
+        changed_(*this, &cluster, nullptr);
+    }
+}
+
+void WatchedStore::finish_poll(Poll poll) {
+    count_responses(poll);
     const auto found = clusters_.find(poll.name);
     if (found == clusters_.end() || poll.began < last_polls_[poll.name].ended) {
         return;
@@ -510,18 +565,15 @@ void WatchedStore::finish_poll(Poll& poll) {
         return remove_cluster(poll.name);
     }
     if (!detect_isolation(poll) && is_running) {
-        const std::string before = visible_state(cluster);
-        cluster.on_poll(std::move(poll.targets), poll.responses, now, error_ && outage_,
-                        [&](patroni::ClusterStatus& status) { compare_(*this, cluster, status); });
-        if (visible_state(cluster) != before) {
-            changed_(*this, &cluster, nullptr);
-        }
+        apply(poll, cluster, now);
     }
     report_leader_changes(cluster);
     if (poll.began < last_polls_[poll.name].started) {
         return;  // Only the latest poll has a successor. Otherwise each overlap would add load.
     }
-    const StoreCondition store{.has_error = error_.has_value(), .clusters = clusters_.size()};
+    const StoreCondition store{.has_error = error_ || works_without_dcs_,
+                               .clusters = clusters_.size(),
+                               .is_watched = backend_ != nullptr};
     // While writes are down, a member that does not respond must not reduce the precision.
     const auto from = cluster.leadership().down_since() ? poll.began : steady_clock::now();
     // An event of the DCS may have set an earlier time.

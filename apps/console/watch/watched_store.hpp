@@ -3,12 +3,12 @@
 #include "console/watch/absence_detector.hpp"
 #include "console/watch/quorum_watch.hpp"
 #include "console/watch/sql_watch.hpp"
+#include "console/watch/status_source.hpp"
 #include "console/watch/watched_cluster.hpp"
 #include "daemon_support/metrics_page.hpp"
 #include "dcs/backend.hpp"
 #include "entry_points/call_loop.hpp"
 #include "entry_points/store_watcher.hpp"
-#include "requests/dispatcher.hpp"
 #include "status/replica_samples.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -27,10 +27,9 @@
 
 namespace console {
 
-class RestWatcher;
-
 /// Watches all clusters of a DCS, and polls their members: every 30 seconds, every 5
-/// while there is a problem, and immediately after a relevant change in the DCS.
+/// while there is a problem, and immediately after a relevant change in the DCS. If the source
+/// is a member, a repeated status replaces both the watch and the polls.
 ///
 /// If the members of many clusters stop responding but keep their keys, this host is isolated, and
 /// the clusters keep their last state.
@@ -99,12 +98,21 @@ public:
     const Counts& counts() const noexcept { return counts_; }
 
 private:
-    struct Poll;
+    /// A poll that has ended.
+    struct Poll {
+        Name name;
+        std::chrono::steady_clock::time_point began;
+        patroni::Census targets;
+        std::vector<patroni::topology::Observation> responses;
+        patroni::SamplesByAddress replicas = {};
+        std::optional<patroni::ClusterStatus> status = {};  ///< From a StatusSource.
+    };
 
     std::unique_ptr<WatchedCluster> make_cluster(const Name& name) const;
     void watch();
     void on_event(const patroni::StoreEvent& event);
     void on_cluster(const patroni::StoreEvent& event);
+    WatchedCluster& list_cluster(const Name& name);
     void on_current();
     void on_keys_lost(const Name& name);
     void remove_cluster(const Name& name);
@@ -117,10 +125,16 @@ private:
     bool are_pods_unreachable() const;
     void check_certificate();
     void poll_due_clusters();
-    void poll(const Name& name, const WatchedCluster& cluster);
-    void on_response(Poll& poll, std::size_t index, patroni::topology::Observation response);
-    void check_replicas(const std::shared_ptr<Poll>& poll);
-    void finish_poll(Poll& poll);
+    void poll_members(const Name& name, const WatchedCluster& cluster);
+    void read_status(const WatchedCluster* cluster);
+    void on_reading(std::chrono::steady_clock::time_point began,
+                    patroni::Result<StatusSource::Reading> reading);
+    void on_listed(patroni::Cluster published);
+    void poll_without_status();
+    void count_responses(const Poll& poll);
+    void finish_poll(Poll poll);
+    void apply(Poll& poll, WatchedCluster& cluster, patroni::WallTime now);
+    bool has_unreadable_keys() const noexcept { return error_ && outage_; }
     void on_evidence(const Name& name, const patroni::sql::Evidence& evidence);
 
     std::string name_;
@@ -132,7 +146,8 @@ private:
     patroni::CallLoop loop_;
     SqlWatch sql_;
     std::shared_ptr<patroni::dcs::Backend> backend_;  ///< nullptr if the source is a member.
-    std::shared_ptr<RestWatcher> rest_watch_;
+    std::shared_ptr<StatusSource> status_source_;     ///< Only without `backend_`, until `stop`.
+    bool works_without_dcs_ = false;                  ///< By the last reading of `status_source_`.
     std::shared_ptr<patroni::StoreWatcher> watch_;
     /// Expires when the watch is replaced, so that late callbacks are ignored.
     std::shared_ptr<const char> watch_alive_;

@@ -22,6 +22,7 @@ constexpr std::chrono::seconds k_keys_return{30};
 void remove_store_problems(ClusterStatus& status, bool has_keys) {
     std::erase_if(status.problems, [&](const patroni::ClusterProblem& problem) {
         return problem.kind == problem_kind::store_silent ||
+               problem.kind == problem_kind::cluster_unread ||
                (!has_keys && problem.kind == problem_kind::lagging);
     });
     if (status.verdict == patroni::Verdict::degraded && status.problems.empty()) {

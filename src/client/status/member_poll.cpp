@@ -114,6 +114,16 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
         }));
 }
 
+void MemberPoll::start(std::weak_ptr<void> owner, Census members,
+                       Callback<void(std::optional<Error>)> done) {
+    owner_ = std::move(owner);
+    done_ = std::move(done);
+    discovery_ = std::move(members);
+    rest::map_addresses(request_.seeds, discovery_.members);
+    operations_.push_back(dispatcher_.http().wait(
+        std::chrono::milliseconds(0), [this, owner = owner_.lock()] { query_members(); }));
+}
+
 void MemberPoll::restart(Result<Discovery> listed, Callback<void(std::optional<Error>)> done) {
     done_ = std::move(done);
     for (std::size_t index = 0; index < observations_.size(); ++index) {
@@ -302,15 +312,15 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
                 }));
             continue;
         }
-        operations_.push_back(
-            dispatcher_.observe(member.api, postgres_of(member), access(index, deadline),
-                                {.for_hang = needs_hang_check(member),
-                                 .after_failure = member.postgres.has_value(),
-                                 .depth = port_depth_for(member),
-                                 .of_primary = memory_.checks_health},
-                                [this, owner = owner_.lock(), index](topology::Observation&& seen) {
-                                    on_observation(index, std::move(seen));
-                                }));
+        operations_.push_back(dispatcher_.observe(
+            member.api, postgres_of(member), access(index, deadline_for(member, deadline)),
+            {.for_hang = needs_hang_check(member),
+             .after_failure = member.postgres.has_value(),
+             .depth = port_depth_for(member),
+             .of_primary = memory_.checks_health},
+            [this, owner = owner_.lock(), index](topology::Observation&& seen) {
+                on_observation(index, std::move(seen));
+            }));
     }
     if (next < count) {
         operations_.push_back(dispatcher_.http().wait(
@@ -327,6 +337,14 @@ rest::MemberAccess MemberPoll::access(std::size_t index, transport::SteadyTime d
             .deadlines = deadlines,
             .budget = budget_,
             .is_polling = true};
+}
+
+transport::SteadyTime MemberPoll::deadline_for(const RosterEntry& member,
+                                               transport::SteadyTime of_all) const {
+    if (!memory_.response_timeout) {
+        return of_all;
+    }
+    return std::min(of_all, steady_now() + memory_.response_timeout(member));
 }
 
 std::optional<HostPort> MemberPoll::postgres_of(const RosterEntry& member) const {

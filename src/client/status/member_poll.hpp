@@ -11,7 +11,9 @@
 
 #include <patroni/callback.hpp>
 
+#include <chrono>
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -25,6 +27,8 @@ namespace patroni {
 /// dead server does not use up the time of the next step.
 transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);
 
+using ResponseTimeout = std::function<std::chrono::milliseconds(const RosterEntry&)>;
+
 /// What the polls of one client share.
 struct PollMemory {
     UnlistedSeeds seeds = {};
@@ -35,6 +39,8 @@ struct PollMemory {
     /// With `only_scope` and registrator, the containers of other clusters get no request. After a
     /// poll that has queried all of them, it is true again.
     bool skips_other_clusters = true;
+    /// Gives a member less time than the deadline would. It can be empty.
+    ResponseTimeout response_timeout = {};
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
@@ -47,6 +53,9 @@ public:
     /// `owner` is the object that holds this one; pending requests keep it alive. `done` is called
     /// once: with the error of the source, or without one after all members responded or failed.
     void start(std::weak_ptr<void> owner, Callback<void(std::optional<Error>)> done);
+    /// The same for a caller that watches the source, and so has the members already.
+    void start(std::weak_ptr<void> owner, Census members,
+               Callback<void(std::optional<Error>)> done);
     /// Repeats the poll with a newer list, or with the reason why there is none. Members that were
     /// already queried get no second request.
     void restart(Result<Discovery> listed, Callback<void(std::optional<Error>)> done);
@@ -98,6 +107,8 @@ private:
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);
+    transport::SteadyTime deadline_for(const RosterEntry& member,
+                                       transport::SteadyTime of_all) const;
     std::optional<HostPort> postgres_of(const RosterEntry& member) const;
     bool needs_hang_check(const RosterEntry& member) const;
     void on_observation(std::size_t index, topology::Observation&& seen);

@@ -68,6 +68,9 @@ public:
     void start();
     void cancel();
     std::vector<std::string> waiting_for() const { return members_.waiting_for(); }
+    /// The responses behind the report.
+    const MemberPoll& members() const noexcept { return members_; }
+    const std::vector<topology::OverviewAnswer>& overviews() const noexcept { return overviews_; }
 
 private:
     using Indices = std::vector<std::size_t>;  ///< Of members.

@@ -66,9 +66,8 @@ public:
                     patroni::codec::RawKeys::kept)),
                 now_);
         }
-        patroni::Census polled;
+        patroni::Census polled = cluster.census(is_store_down);
         polled.source = "etcd3";
-        polled.members = cluster.members();
         std::vector<patroni::topology::Observation> responses;
         for (const auto& one : polled.members) {
             responses.push_back({answer(*one.name), now_ + delays_[*one.name], {}});
