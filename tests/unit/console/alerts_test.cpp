@@ -43,6 +43,7 @@ protected:
     }
     static void demote(ClusterScript& script) {
         script.member("pg1", "replica");
+        script.respond("pg1", "demoted");
         script.remove("leader");
     }
     static void promote(ClusterScript& script, const std::string& member = "pg1") {

@@ -28,7 +28,7 @@ public:
     /// Sets the role in responses of the member, independent of its key. Empty: it does not
     /// respond. "expired certificate": TLS fails. "hung": its PostgreSQL is. "stopped": it
     /// refuses all connections. "without Patroni": only its PostgreSQL accepts them. "full disk":
-    /// a primary at which each login fails.
+    /// a primary at which each login fails. "demoted": a replica that streams from no server.
     void respond(const std::string& name, const std::string& role) { roles_[name] = role; }
 
     void set_delay(const std::string& name, std::chrono::seconds delay) { delays_[name] = delay; }
@@ -132,6 +132,15 @@ private:
         if (role == "full disk") {
             return patroni::codec::decode_member_status(R"({"state":"unknown","role":"primary"})");
         }
+        if (role == "demoted") {
+            return describe(name, "replica", "");
+        }
+        return describe(name, role, replication_);
+    }
+
+    patroni::Result<patroni::MemberStatus> describe(const std::string& name,
+                                                    const std::string& role,
+                                                    const std::string& replication) {
         const std::string end = std::to_string(written_);
         const std::string xlog =
             role == "primary" ? R"({"location":)" + end + "}" + synchronous_standbys()
@@ -139,7 +148,7 @@ private:
                                     std::to_string(written_ - lags_[name]) + commit_ + "}";
         return patroni::codec::decode_member_status(
             R"({"state":"running","role":")" + role + R"(","timeline":1,"xlog":)" + xlog +
-            started_ + replication_ + R"(,"database_system_identifier":"7",)" +
+            started_ + replication + R"(,"database_system_identifier":"7",)" +
             R"("patroni":{"version":"4.1.4","scope":")" + scope_ + R"(","name":")" + name +
             R"("}})");
     }

@@ -147,7 +147,7 @@ TEST(WatchedCluster, HasNoCandidatesWhileTheStoreIsDown) {
     EXPECT_EQ(script.cluster.status().succession, "");
     EXPECT_EQ(script.cluster.status().verdict, patroni::Verdict::unknown)
         << "standbys stream, so its PostgreSQL runs";
-    script.respond("pg1", "replica");
+    script.respond("pg1", "demoted");
     script.advance();
     EXPECT_EQ(script.cluster.status().verdict, patroni::Verdict::no_leader)
         << "it has stepped down, and standbys stream from it still";
