@@ -92,8 +92,8 @@ Error overview_not_requested(const OverviewSchedule::Responses& responses,
         responses, [](const Response& response) { return response.slowness.has_value(); });
     return {.kind = ErrorKind::timeout,
             .message =
-                "GET /cluster was not sent, because this member does not respond, and no "
-                "other one has reached the DCS since. Try again after the next HA loop",
+                "GET /cluster was not sent, because this member does not respond, and the "
+                "others may have lost the DCS. Try again after two HA loops",
             .endpoint = slow->api.text(),
             .delivery = Delivery::answered};
 }

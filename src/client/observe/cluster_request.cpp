@@ -11,17 +11,15 @@
 namespace patroni::topology {
 namespace {
 
-/// The DCS may be down for all members, unless this one has reached it after the other one had
-/// failed to. That attempt came at most `loop_wait` after its last contact.
-bool has_outlasted(const DcsContact& contact, const DcsContact& without_dcs, const Value& config) {
-    const auto reached_at = contact.reached_at();
-    return !reached_at || *reached_at - settings::loop_wait(config) > without_dcs.reached_at();
-}
-
+/// Another member may have lost the DCS at `lost_at`, and so may all. Each one finds that out in
+/// its next HA loop. If etcd 3 is hung, that loop still counts as a contact, because Patroni reads
+/// its own copy of the keys. So only a later contact shows that the DCS works.
+///
 /// A Patroni that does not report its contacts has no limit on its threads.
-bool has_reached_dcs_since(const DcsContact& contact, WallTime time) {
+bool has_outlasted(const DcsContact& contact, std::optional<WallTime> lost_at,
+                   const Value& config) {
     const auto reached_at = contact.reached_at();
-    return !reached_at || *reached_at >= std::chrono::floor<std::chrono::seconds>(time);
+    return !reached_at || *reached_at - settings::loop_wait(config) > lost_at;
 }
 
 std::optional<std::size_t> last_resort(std::span<const StatusResult> results, const Value& config) {
@@ -130,12 +128,12 @@ Recipients choose_recipients(std::span<const StatusResult> results, const Value&
             return !without_dcs.empty();
         }
         for (const DcsContact& other : without_dcs) {
-            if (!has_outlasted(*contact, other, config)) {
+            if (!has_outlasted(*contact, other.reached_at(), config)) {
                 return true;
             }
         }
         // A slow member may be a leader whose threads wait for the DCS.
-        return slow_since && !is_leader(index) && !has_reached_dcs_since(*contact, *slow_since);
+        return slow_since && !is_leader(index) && !has_outlasted(*contact, slow_since, config);
     };
     std::erase_if(recipients.members, may_block);
     std::ranges::stable_partition(recipients.members, is_leader);
@@ -173,6 +171,10 @@ Result<Origin> choose_recipient(const ClusterStatus& cluster) {
 
 bool may_try_next_member(const Error& error, std::chrono::steady_clock::duration elapsed) {
     if (error.kind == ErrorKind::cancelled) {
+        return false;
+    }
+    // A TLS handshake needs a thread too, and the requests of other programs may hold them all.
+    if (stop_sign(error) == StopSign::no_response) {
         return false;
     }
     // Patroni waits `retry_timeout` for its DCS. Then it responds with 503, or closes the

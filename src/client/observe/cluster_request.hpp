@@ -61,7 +61,7 @@ bool is_leader_with_dcs(const StatusResult& result, const Value& config, bool ca
 
 /// The leader comes first: in failsafe mode it needs the threads of the replicas, but not its own.
 /// A member that has lost its DCS is no recipient. After that, or beside a slow member, another one
-/// must have reached the DCS since. See `has_lost_dcs` for `config` and `can_retry`.
+/// must have reached the DCS an HA loop later. See `has_lost_dcs` for `config` and `can_retry`.
 Recipients choose_recipients(std::span<const StatusResult> results, const Value& config,
                              bool can_retry);
 

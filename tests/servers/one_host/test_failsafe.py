@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import json
+import os
 import signal
 import time
 
@@ -58,7 +59,7 @@ class FailsafeTestCase(LabTestCase):
         self.assertEqual(late, [], "these replicas would have missed POST /failsafe")
         # The first requests keep the threads of the primary, which it does not need for failsafe mode.
         ended = time.monotonic()
-        wait_until("the primary reports failsafe mode", lambda: self.primary.status().get("failsafe_mode_is_active"))
+        wait_until("the primary reports failsafe mode", lambda: self.primary.status().get("failsafe_mode_is_active"), limit=180)
         print(f"        the primary responded {time.monotonic() - ended:.0f} s after the last command")
         self.assertEqual(self.primary.sql("SELECT pg_is_in_recovery()"), "f")
         self.assertNotIn(2, [run.result().exit for run in runs if "cluster_" not in run.result().command], "a command has a wrong option")
@@ -81,9 +82,21 @@ class HungDcs(FailsafeTestCase):
             self.assert_primary_stays()
 
 
+class CrowdWithoutCache(FailsafeTestCase):
+    """Five runs a second keep the threads of the primary. With a hung etcd, each replica still reports one more contact."""
+
+    def commands_in(self, second):
+        return 5 * [("status", "--api", self.urls, "demo")]
+
+    def test_the_primary_stays(self):
+        self.patctl.variables = {"XDG_CACHE_HOME": os.devnull}
+        with self.etcd.frozen():
+            self.assert_primary_stays()
+
+
 class HungLeader(FailsafeTestCase):
 
-    def test_a_replica_lists_the_members_after_its_next_loop(self):
+    def test_a_replica_lists_the_members_after_two_loops(self):
         def status():
             result = self.patctl("status", "--api", self.urls, "demo", "-f", "json")
             print(f"        status: {[problem['kind'] for problem in result.problems()]}")

@@ -187,9 +187,10 @@ TEST_P(BlockingRequests, SpareTheReplicasOfABlockedLeader) {
     EXPECT_THAT(read_all(), ::testing::IsSubsetOf({"primary"}));
 }
 
-TEST_P(BlockingRequests, GoToAReplicaThatHasReachedTheDcsSinceTheLeaderIsBlocked) {
+/// With a hung etcd 3, the replicas report one more contact.
+TEST_P(BlockingRequests, GoToNoReplicaInTheFirstLoopAfterTheLeaderIsBlocked) {
     primary_.api = Api::blocked;
-    EXPECT_THAT(read_all(), ElementsAre("first"));
+    EXPECT_THAT(read_all(), ::testing::IsSubsetOf({"primary"}));
 }
 
 TEST_P(BlockingRequests, GoToAReplicaIfOnlyTheLeaderHasLostTheDcs) {

@@ -148,6 +148,9 @@ TEST_F(OverviewReads, WaitBesideASlowMemberUntilAnotherHasReachedTheDcs) {
     EXPECT_THAT(decide().error.value().message, ::testing::HasSubstr("does not respond"));
     EXPECT_THAT(decide(false).candidates, ElementsAre(1)) << "its PostgreSQL may be hung";
     time_ += 5s;
+    members_[0].dcs_last_seen = members_[2].dcs_last_seen = time_.count();
+    EXPECT_THAT(decide().candidates, IsEmpty()) << "they may have read their copy of a hung etcd";
+    time_ += 10s;
     members_[2].dcs_last_seen = time_.count();
     EXPECT_THAT(decide().candidates, ElementsAre(2));
 }

@@ -76,9 +76,9 @@ TEST_F(RecipientsOfAMonitor, NeedAContactAfterAReplicaHasLostTheDcs) {
     EXPECT_THAT(recipients(), ElementsAre(1));
 }
 
-TEST_F(RecipientsOfAMonitor, NeedAContactAfterTheFirstFailureOfASlowMember) {
+TEST_F(RecipientsOfAMonitor, NeedAContactOneLoopAfterTheFirstFailureOfASlowMember) {
     time_out(1);
-    time_ += 5s;
+    time_ += 15s;
     time_out(1);
     respond(0, Role::replica, 3s);
     respond(2, Role::replica, 7s);
@@ -100,6 +100,14 @@ TEST(RecipientAfterAStatus, IsTheLeaderUnlessItHasLostTheDcs) {
     EXPECT_EQ(topology::choose_recipient(cluster).value().address.port, 1);
     cluster.members[0].store_seen_at = now - 35s;
     EXPECT_FALSE(topology::choose_recipient(cluster));
+}
+
+TEST(NextRecipient, IsNotTriedIfTheThreadsOfTheFirstMayWaitForTheDcs) {
+    Error error{.kind = ErrorKind::timeout, .delivery = Delivery::not_sent};
+    error.step = ErrorStep::tcp;
+    EXPECT_TRUE(topology::may_try_next_member(error, 1s));
+    error.step = ErrorStep::tls;
+    EXPECT_FALSE(topology::may_try_next_member(error, 1s));
 }
 
 }  // namespace
