@@ -71,6 +71,17 @@ add_executable(simulation ${simulation_sources})
 target_include_directories(simulation PRIVATE ${patroni_private_headers} "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_SOURCE_DIR}")
 target_link_libraries(simulation PRIVATE patroni::simulator patroni_test_support patroni_compiler patroni_boost)
 set_target_properties(simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
+# simulation/blocking_calls.cpp replaces these functions. Some have another name with libc++.
+foreach(function IN ITEMS pthread_cond_clockwait
+        _ZNSt18condition_variable4waitERSt11unique_lockISt5mutexE _ZNSt3__118condition_variable4waitERNS_11unique_lockINS_5mutexEEE
+        _ZNSt18condition_variable10notify_oneEv _ZNSt3__118condition_variable10notify_oneEv
+        _ZNSt18condition_variable10notify_allEv _ZNSt3__118condition_variable10notify_allEv
+        _ZNSt6thread4joinEv _ZNSt3__16thread4joinEv
+        _ZN7patroni12start_threadENS_8CallbackIFvvEEE _ZN7patroni7Runtime4stopEv
+        _ZN7patroni7Runtime7run_forENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE
+        _ZN7patroni7Runtime7run_forENSt3__16chrono8durationIxNS1_5ratioILl1ELl1000EEEEE)
+    target_link_options(simulation PRIVATE "LINKER:--wrap=${function}")
+endforeach()
 add_test(NAME simulation_repeats COMMAND simulation --check-repeat --seeds 1-12 --clients 3)
 add_test(NAME simulation_finds_lost_rows COMMAND simulation --scenario careless-client)
 set_tests_properties(simulation_finds_lost_rows PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 1")
@@ -84,6 +95,11 @@ foreach(scenario archive-failover-etcd promotion-by-hand-api diverged-cascade-me
 endforeach()
 add_test(NAME simulation_returning-keys COMMAND simulation --scenario returning-keys --clients 2 --seeds 1-8)
 set_tests_properties(simulation_returning-keys PROPERTIES LABELS unit)
+add_test(NAME simulation_finds_missed_writes COMMAND simulation --scenario careless-after)
+set_tests_properties(simulation_finds_missed_writes PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 17" LABELS unit)
+add_test(NAME simulation_lost-write COMMAND simulation --scenario lost-write-api)
+add_test(NAME simulation_crowd COMMAND simulation --scenario outage-members --crowd --clients 1 --seed 3)
+set_tests_properties(simulation_lost-write simulation_crowd PROPERTIES LABELS unit)
 foreach(client writer reader)
     add_test(NAME simulation_finds_refusing_${client} COMMAND simulation --scenario choosy-${client} --clients 1)
     set_tests_properties(simulation_finds_refusing_${client} PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 15" LABELS unit)

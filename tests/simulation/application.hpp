@@ -52,6 +52,7 @@ public:
     void note(const std::string& line) const { trace_.note("  " + line); }
 
     Monitor& monitor() { return *monitor_; }
+    testing::VirtualClient& process() { return process_; }
     int number() const { return process_.number; }
     int warnings() const { return warnings_; }
     Duration now() const { return world_.now(); }

@@ -119,8 +119,10 @@ void Judge::on_incident(const Incident& incident, bool is_active) {
 }
 
 void Judge::on_stopped_writing(const Writer& writer, const std::string& reason) {
+    const bool has_starts_in_outage =
+        scenario_.late_clients > 0 || (scenario_.crowd && scenario_.source != Source::etcd);
     const bool applies =
-        is_load_supported() && scenario_.has_failsafe_mode && scenario_.late_clients == 0;
+        is_load_supported() && scenario_.has_failsafe_mode && !has_starts_in_outage;
     if (applies && is_dcs_down_ && !had_other_fault_) {
         violations_.report(3, name_of(writer),
                            "stops writing while only the DCS is down: " + reason);

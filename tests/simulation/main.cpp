@@ -17,6 +17,7 @@ Runs real clients against simulated servers in virtual time; see tests/simulatio
   --seed N, --seeds A-B  plays these seeds; may be repeated (default: 1)
   --scenario NAME        plays a named scenario, in which the seed only changes the timing
   --clients N            replaces the number of clients
+  --crowd                starts five commands a second in each seed, with a cache in the even ones
   --max-clients N        skips the seeds with more clients
   -v                     prints the timeline
   --trace N              prints the timeline with each request of this client (the first is 0)
@@ -31,6 +32,7 @@ struct Arguments {
     std::string scenario;
     std::optional<int> clients;
     std::optional<int> max_clients;
+    bool has_crowd = false;
     Printing printing;
 };
 
@@ -71,6 +73,8 @@ Arguments read_arguments(const std::vector<std::string>& words) {
             arguments.clients = read_number(value(), 1);
         } else if (option == "--max-clients") {
             arguments.max_clients = read_number(value(), 1);
+        } else if (option == "--crowd") {
+            arguments.has_crowd = true;
         } else if (option == "-v") {
             arguments.printing.timeline = &std::cout;
         } else if (option == "--trace") {
@@ -118,6 +122,16 @@ Verdict play_twice(const Scenario& scenario) {
     return verdict;
 }
 
+Scenario scenario_of(const Arguments& arguments, std::uint32_t seed) {
+    Scenario scenario = arguments.scenario.empty()
+                            ? random_scenario(seed, arguments.clients)
+                            : named_scenario(arguments.scenario, seed, arguments.clients);
+    if (arguments.has_crowd) {
+        scenario.crowd = Crowd{.has_cache = seed % 2 == 0};
+    }
+    return scenario;
+}
+
 int run(const Arguments& arguments) {
     using enum Arguments::Mode;
     if (arguments.mode == help) {
@@ -128,9 +142,7 @@ int run(const Arguments& arguments) {
     int played = 0;
     int failed = 0;
     for (const std::uint32_t seed : arguments.seeds) {
-        const Scenario scenario = arguments.scenario.empty()
-                                      ? random_scenario(seed, arguments.clients)
-                                      : named_scenario(arguments.scenario, seed, arguments.clients);
+        const Scenario scenario = scenario_of(arguments, seed);
         if (arguments.max_clients && scenario.clients > *arguments.max_clients) {
             continue;
         }

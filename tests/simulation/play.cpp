@@ -2,31 +2,45 @@
 
 #include "simulation/availability_judge.hpp"
 #include "simulation/broker.hpp"
+#include "simulation/commands.hpp"
 #include "simulation/dice.hpp"
 #include "simulation/judge.hpp"
+#include "simulation/own_write_reader.hpp"
 #include "simulation/read_judge.hpp"
+#include "simulation/status_judge.hpp"
 
 #include <algorithm>
 #include <set>
+#include <stdexcept>
 
 namespace patroni::many_clients {
 namespace {
 
+/// Some commands are still running when the first incident begins.
+constexpr Duration k_crowd_lead = 3s;
+constexpr Duration k_status_interval = 3s;
+
 class Run {
 public:
     Run(const Scenario& scenario, const Printing& printing)
-        : scenario_(scenario), world_(scenario.seed), timeline_{world_, printing.timeline} {
+        : scenario_(scenario), printing_(printing), world_(scenario.seed) {
         for (int number = 0; number < scenario.clients; ++number) {
-            const Timeline trace{world_,
-                                 number == printing.traced_client ? printing.timeline : nullptr};
-            Application& application = applications_.emplace_back(world_, trace);
+            Application& application = applications_.emplace_back(world_, trace_of(number));
             if (number >= scenario.readers || scenario.readers_write) {
                 add_writer(application);
             }
             if (number < scenario.readers) {
                 add_reader(application);
             }
+            if (number < scenario.status_callers) {
+                application.on_start.emplace_back(
+                    [this, &application] { repeat_status(application); });
+            }
         }
+        for (int index = 0; index < scenario.own_write_readers; ++index) {
+            add_own_write_reader(scenario.clients + index);
+        }
+        commands_.on_report = std::bind_front(&StatusJudge::on_report, &status_judge_);
         servers_.on_change = [this] { on_servers_changed(); };
         servers_.on_write = [this] { read_judge_.on_servers_changed(); };
         servers_.on_crowded_out = std::bind_front(&Judge::on_crowded_out, &judge_);
@@ -40,14 +54,14 @@ public:
         world_.run_for(scenario_.cluster.loop_wait +
                        dice_.between(0s, scenario_.cluster.loop_wait));
         start_early_clients();
+        if (scenario_.crowd) {
+            start_commands();
+        }
         world_.run_for(scenario_.calm);
         play_incidents();
-        if (!wait_until([this] { return judge_.has_recovered() && read_judge_.has_recovered(); },
-                        1s)) {
-            judge_.on_recovery_timeout();
-            read_judge_.on_recovery_timeout();
-        }
+        await_recovery();
         world_.run_for(scenario_.aftermath);
+        end_threads();
         Verdict verdict;
         verdict.violations = violations_.lines();
         for (const Writer& writer : writers_) {
@@ -60,6 +74,10 @@ public:
     }
 
 private:
+    Timeline trace_of(int client) const {
+        return {world_, client == printing_.traced_client ? printing_.timeline : nullptr};
+    }
+
     void add_writer(Application& application) {
         Writer& writer = writers_.emplace_back(application, servers_, scenario_);
         writer.on_round = [this, &writer] { availability_judge_.on_round(writer); };
@@ -80,6 +98,25 @@ private:
         application.on_start.emplace_back([&reader] { reader.start(); });
     }
 
+    void repeat_status(Application& application) {
+        application.monitor().start_status(
+            {}, {}, [this, &application](const Result<StatusReport>& report) {
+                application.note("STATUS " + outcome_text(report));
+                if (report) {
+                    status_judge_.on_report(application.number(), *report);
+                }
+                application.after(k_status_interval,
+                                  [this, &application] { repeat_status(application); });
+            });
+    }
+
+    void add_own_write_reader(int number) {
+        Application& application = further_applications_.emplace_back(world_, trace_of(number));
+        OwnWriteReader& reader = own_write_readers_.emplace_back(application, threads_, servers_,
+                                                                 scenario_, violations_);
+        application.on_start.emplace_back([&reader] { reader.start(); });
+    }
+
     void start_after(Duration delay, Application& application) {
         world_.after(delay, [this, &application] { application.start(servers_.seeds()); });
     }
@@ -92,6 +129,9 @@ private:
                 start_after(dice_.between(0s, scenario_.start_spread), application);
             }
         }
+        for (Application& application : further_applications_) {
+            start_after(application.phase(), application);
+        }
         world_.run_for(scenario_.start_spread + 1s);
         const auto has_started = [this](const Writer& writer) {
             return is_late(writer.number()) || writer.first_select();
@@ -101,8 +141,22 @@ private:
                    scenario_.cluster.loop_wait);
     }
 
-    void play_incidents() {
+    void start_commands() {
+        const Duration end = world_.now() + scenario_.calm + length_of_incidents();
+        commands_.start_status();
+        world_.after(scenario_.calm - k_crowd_lead, [this, end] { commands_.start_crowd(end); });
+    }
+
+    /// The end of an incident can cause an election.
+    Duration length_of_incidents() const {
         Duration end{0};
+        for (const Incident& incident : scenario_.incidents) {
+            end = std::max(end, incident.start + incident.length);
+        }
+        return end + k_peer_timeout + 1s;
+    }
+
+    void play_incidents() {
         for (const Incident& incident : scenario_.incidents) {
             const auto set = [this, &incident](bool is_active) {
                 judge_.on_incident(incident, is_active);
@@ -110,15 +164,43 @@ private:
             };
             world_.after(incident.start, [set] { set(true); });
             world_.after(incident.start + incident.length, [set] { set(false); });
-            end = std::max(end, incident.start + incident.length);
         }
         for (Application& application : applications_) {
             if (is_late(application.number())) {
                 start_after(scenario_.late_start + dice_.between(0s, 1s), application);
             }
         }
-        // The end of an incident can cause an election.
-        world_.run_for(end + k_peer_timeout + 1s);
+        world_.run_for(length_of_incidents());
+    }
+
+    void await_recovery() {
+        const auto has_read = [since = world_.now()](const OwnWriteReader& reader) {
+            return reader.has_read_since(since);
+        };
+        const auto has_recovered = [&] {
+            return judge_.has_recovered() && read_judge_.has_recovered() &&
+                   std::ranges::all_of(own_write_readers_, has_read);
+        };
+        if (wait_until(has_recovered, 1s)) {
+            return;
+        }
+        judge_.on_recovery_timeout();
+        read_judge_.on_recovery_timeout();
+        for (OwnWriteReader& reader : own_write_readers_) {
+            if (!has_read(reader)) {
+                reader.on_recovery_timeout();
+            }
+        }
+    }
+
+    void end_threads() {
+        commands_.stop();
+        for (OwnWriteReader& reader : own_write_readers_) {
+            reader.stop();
+        }
+        if (!wait_until([this] { return !threads_.has_threads(); }, 1s)) {
+            throw std::logic_error("a call of the library ignores its stop token");
+        }
     }
 
     bool wait_until(const std::function<bool()>& condition, Duration step) {
@@ -145,6 +227,10 @@ private:
         }
         judge_.on_servers_changed();
         read_judge_.on_servers_changed();
+        status_judge_.on_servers_changed();
+        for (const OwnWriteReader& reader : own_write_readers_) {
+            reader.on_servers_changed();
+        }
     }
 
     void note_load() {
@@ -157,14 +243,20 @@ private:
     }
 
     const Scenario& scenario_;
+    const Printing& printing_;
     testing::VirtualWorld world_;
-    Timeline timeline_;
+    VirtualThreads threads_{world_};
+    Timeline timeline_{world_, printing_.timeline};
     Dice dice_{scenario_.seed << 16U};
     Servers servers_{world_, scenario_, timeline_};
     std::deque<Application> applications_;
     std::deque<Writer> writers_;
     std::deque<Reader> readers_;
+    std::deque<Application> further_applications_;  ///< Of `own_write_readers_`.
+    std::deque<OwnWriteReader> own_write_readers_;
+    Commands commands_{world_, threads_, servers_, scenario_, timeline_, printing_.traced_client};
     Violations violations_{timeline_};
+    StatusJudge status_judge_{world_, servers_, violations_};
     Judge judge_{world_, scenario_, servers_, writers_, timeline_, violations_};
     ReadJudge read_judge_{world_, scenario_, servers_, violations_};
     AvailabilityJudge availability_judge_{world_, scenario_, servers_, timeline_, violations_};

@@ -10,7 +10,8 @@ namespace {
 
 class ScenarioChooser {
 public:
-    explicit ScenarioChooser(std::uint32_t seed) : dice_(seed), shape_dice_(seed << 8U) {
+    explicit ScenarioChooser(std::uint32_t seed)
+        : dice_(seed), shape_dice_(seed << 8U), crowd_dice_(seed << 10U) {
         scenario_.seed = seed;
     }
 
@@ -39,6 +40,11 @@ public:
         }
         if (!is_ancient()) {
             choose_shape();
+        }
+        choose_crowd();
+        choose_own_write_readers();
+        if (crowd_dice_.one_in(6)) {
+            scenario_.status_callers = std::min(scenario_.clients, crowd_dice_.pick({1, 3}));
         }
         return scenario_;
     }
@@ -143,6 +149,25 @@ private:
         }
         if (shape_dice_.one_in(has_incident(promotion_by_hand) ? 2 : 10)) {
             pause_during_incidents();
+        }
+    }
+
+    /// A command costs as much processor time as a client, so few seeds have five a second.
+    void choose_crowd() {
+        if (is_large() ? has_2000_clients() : !crowd_dice_.one_in(4)) {
+            return;
+        }
+        scenario_.crowd = {.interval = crowd_dice_.pick<Duration>({200ms, 1s, 3s, 3s}),
+                           .has_cache = crowd_dice_.one_in(2),
+                           .has_waits = crowd_dice_.one_in(2)};
+    }
+
+    /// Their commits are part of the workload. PostgreSQL 9.6 has no position of a commit.
+    void choose_own_write_readers() {
+        const bool can_commit =
+            scenario_.wal >= Wal::slow && !is_standby_cluster() && !is_ancient();
+        if (can_commit && !is_large() && crowd_dice_.one_in(4)) {
+            scenario_.own_write_readers = crowd_dice_.pick({1, 2});
         }
     }
 
@@ -343,6 +368,7 @@ private:
 
     Dice dice_;
     Dice shape_dice_;  ///< A further kind of shape does not change the faults of a seed.
+    Dice crowd_dice_;  ///< Nor do commands, calls of `status`, or reads with `after`.
     Scenario scenario_;
 };
 

@@ -28,6 +28,22 @@ std::string readers_text(const Scenario& scenario) {
     return text;
 }
 
+std::string crowd_text(const Scenario& scenario) {
+    std::string text;
+    if (scenario.status_callers > 0) {
+        text += ", " + std::to_string(scenario.status_callers) + " calling status";
+    }
+    if (scenario.own_write_readers > 0) {
+        text += ", " + std::to_string(scenario.own_write_readers) + " more reading with after";
+    }
+    if (const std::optional<Crowd>& crowd = scenario.crowd) {
+        text += crowd->has_waits ? ", status or wait" : ", status";
+        text += " every " + seconds_text(crowd->interval);
+        text += crowd->has_cache ? " with a cache" : " without a cache";
+    }
+    return text;
+}
+
 std::string shape_text(const Shape& shape) {
     constexpr std::array k_upstreams{"", ", standby of a server", ", standby of an archive"};
     constexpr std::array k_sync_modes{"", ", synchronous", ", quorum"};
@@ -62,12 +78,21 @@ std::map<std::string, Scenario> named_scenarios() {
         scenario.wal = Wal::busy;
         return scenario;
     };
+    const auto add_own_write_readers = [&](const std::string& name, Source source,
+                                           Incident incident) -> Scenario& {
+        Scenario& scenario = add(name, source, 1, incident);
+        scenario.own_write_readers = 2;
+        scenario.wal = Wal::busy;
+        return scenario;
+    };
     add("start-in-outage", Source::api, 10, {stopped_dcs, all, 0s, 55s}).late_clients = 10;
     add("killed-patroni", Source::api, 500, {killed_patroni, primary, 0s, 40s}).start_spread = 40s;
     add("hung-dcs", Source::etcd, 500, {hung_dcs, all, 0s, 55s});
     add("careless-client", Source::etcd, 1, {killed_patroni, primary, 0s, 55s}).is_careless = true;
     add_readers("careless-reader", Source::etcd, {blocked_replay, replica, 0s, 40s}).is_careless =
         true;
+    add_own_write_readers("careless-after", Source::etcd, {blocked_replay, replicas, 0s, 10s})
+        .is_careless = true;
     add("choosy-writer", Source::etcd, 1, {switchover, replica, 0s, 5s}).is_choosy = true;
     add_readers("choosy-reader", Source::etcd, {dead_host, replicas, 0s, 40s}).is_choosy = true;
     Scenario& returning =
@@ -91,6 +116,11 @@ std::map<std::string, Scenario> named_scenarios() {
         add_readers("read-failover-" + name, source, {dead_host, primary, 0s, 55s});
         add_readers("archive-failover-" + name, source, {dead_host, primary, 0s, 55s})
             .shape.has_restore_command = true;
+        add("outage-" + name, source, 10, {stopped_dcs, all, 0s, 55s});
+
+        Scenario& lost_write =
+            add_own_write_readers("lost-write-" + name, source, {silent_stream, replicas, 0s, 3s});
+        lost_write.incidents.push_back({dead_host, primary, 2500ms, 55s});
 
         Scenario& promotion =
             add_readers("promotion-by-hand-" + name, source, {promotion_by_hand, replica, 0s, 50s});
@@ -181,7 +211,8 @@ std::string describe(const Scenario& scenario) {
     const SimulatedCluster& cluster = scenario.cluster;
     std::ostringstream text;
     text << scenario.clients << " clients (" << scenario.late_clients << " late, "
-         << scenario.observers << " observing" << readers_text(scenario) << "), source "
+         << scenario.observers << " observing" << readers_text(scenario) << ")"
+         << crowd_text(scenario) << ", source "
          << k_source_names.at(static_cast<std::size_t>(scenario.source)) << ", Patroni "
          << cluster.patroni_version
          << (cluster.store == SimulatedStore::etcd2 ? ", etcd v2" : ", etcd v3") << ", timing "

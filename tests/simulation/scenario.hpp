@@ -77,6 +77,14 @@ struct Incident {
     bool is_dcs_outage() const { return kind >= Kind::stopped_dcs; }
 };
 
+/// Short-lived programs that use the source of the clients, from shortly before the incidents until
+/// their end.
+struct Crowd {
+    Duration interval = 200ms;  ///< The mean time between two starts.
+    bool has_cache = true;      ///< An earlier run has filled it.
+    bool has_waits = true;      ///< A fifth of the commands are `wait`. All others are `status`.
+};
+
 struct Scenario {
     std::uint32_t seed = 1;
     Source source = Source::api;
@@ -89,8 +97,9 @@ struct Scenario {
     Duration latency = 250us;
 
     int clients = 20;
-    int observers = 0;  ///< The first ones also call `start_events`.
-    int readers = 0;    ///< The first ones also have a pool for replicas.
+    int observers = 0;       ///< The first ones also call `start_events`.
+    int status_callers = 0;  ///< The first ones also call `Monitor::start_status` again and again.
+    int readers = 0;         ///< The first ones also have a pool for replicas.
     bool readers_write = true;
     /// Of the readers, in turn.
     std::vector<std::optional<std::uint64_t>> max_lag_bytes = {std::nullopt};
@@ -99,6 +108,10 @@ struct Scenario {
     Duration late_start = 0s;  ///< Counted like `Incident::start`.
     bool is_careless = false;  ///< A defect of the clients, to test the judge.
     bool is_choosy = false;    ///< Another one: they accept fewer members than they could use.
+
+    /// Further clients, which write and then read with `after`.
+    int own_write_readers = 0;
+    std::optional<Crowd> crowd;
 
     /// The time without incidents after all early clients have found the primary.
     Duration calm = 10s;

@@ -149,12 +149,13 @@ SharedIdleTime& shared_idle_time() {
 }  // namespace
 
 /// The linker redirects the calls of `steady_clock::now` to this function (tests/CMakeLists.txt).
+/// It is weak, because the simulation has its own.
 #ifdef _LIBCPP_VERSION
 steady_clock::time_point wrapped_now() noexcept asm("__wrap__ZNSt3__16chrono12steady_clock3nowEv");
 #else
 steady_clock::time_point wrapped_now() noexcept asm("__wrap__ZNSt6chrono3_V212steady_clock3nowEv");
 #endif
-steady_clock::time_point wrapped_now() noexcept {
+[[gnu::weak]] steady_clock::time_point wrapped_now() noexcept {
     if (!SharedIdleTime::is_used()) {
         return steady_clock::time_point(real_time());
     }

@@ -75,13 +75,15 @@ def postmortem(options: Options) -> list[Step]:
 
 
 def simulation(options: Options) -> list[Step]:
-    """many clients in virtual time: 99 seeds; with --sanitize, as in CI, 199; with --full 1,000, and three faults seen on real servers"""
+    """many clients in virtual time: 99 seeds; with --sanitize, as in CI, 199; with --full 1,000, crowds of commands, and three faults seen on real servers"""
     runs = {"start-in-outage": "--scenario start-in-outage --seeds 1-6", "containers": "--scenario containers --seeds 1-12"}
     if options.is_full:
         preset, built = "simulation", needs.SIMULATION
         runs |= {name: f"--scenario {name} --seeds 1-3" for name in ("killed-patroni", "hung-dcs")}
         runs |= {"containers": "--scenario containers --seeds 1-300", "many-containers": "--scenario many-containers --seeds 1-4"}
         runs |= {name: f"--scenario {name} --clients 500" for name in ("switchover-etcd", "switchover-api", "failover-api")}
+        runs |= {f"crowd-{name}": f"--scenario {name} --crowd --clients 2 --seeds 1-40"
+                 for name in ("outage-api", "outage-members", "read-outage-api", "read-outage-members", "kill-api")}
         ranges = ["1-250", "251-500", "501-750", "751-1000"]
     else:
         preset, built = options.preset, options.short_build
