@@ -15,11 +15,7 @@ using patroni::ClusterStatus;
 using patroni::Result;
 using patroni::StatusReport;
 
-Result<Cluster> published_part(const ClusterStatus& status, const patroni::StatusRound& round) {
-    if (status.lock_source == patroni::FactSource::none) {
-        return patroni::Error{.kind = patroni::ErrorKind::unreachable,
-                              .message = "no member has returned GET /cluster. Run patctl status"};
-    }
+Cluster published_part(const ClusterStatus& status, const patroni::StatusRound& round) {
     Cluster cluster = patroni::advice::cluster_of(status);
     cluster.leader = status.lock_holder;  // A primary can have lost its lock.
     std::erase_if(cluster.members,
@@ -73,11 +69,15 @@ Result<StatusSource::Reading> StatusSource::reading_of(const StatusReport& repor
         return status.error();
     }
     Reading reading{.status = *status,
-                    .published = published_part(*status, round),
+                    .published = std::make_shared<const Cluster>(published_part(*status, round)),
                     .works_without_dcs = patroni::works_without_dcs(report, *status),
                     .targets = round.members().discovery(),
                     .responses = round.members().observations()};
-    if (reading.published) {
+    if (status->lock_source == patroni::FactSource::none) {
+        reading.dcs_error =
+            patroni::Error{.kind = patroni::ErrorKind::unreachable,
+                           .message = "no member has returned GET /cluster. Run patctl status"};
+    } else {
         scope_ = status->scope;
     }
     return reading;

@@ -8,6 +8,7 @@
 #include <patroni/status.hpp>
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,8 +20,10 @@ class StatusSource : public std::enable_shared_from_this<StatusSource> {
 public:
     struct Reading {
         patroni::ClusterStatus status;
-        /// The part of `status` that a DCS would have, or why no member has returned it.
-        patroni::Result<patroni::Cluster> published;
+        /// The part of `status` that a DCS would have.
+        std::shared_ptr<const patroni::Cluster> published;
+        /// Set if no member has read the DCS. `published` then has only the known members.
+        std::optional<patroni::Error> dcs_error = {};
         /// See `patroni::works_without_dcs`.
         bool works_without_dcs = false;
         patroni::Census targets;

@@ -157,6 +157,11 @@ void WatchedCluster::restore(ClusterMemory memory) {
     }
 }
 
+void WatchedCluster::start_without_keys(std::shared_ptr<const Cluster> known) {
+    published_ = std::move(known);
+    is_remembered_ = true;
+}
+
 ClusterMemory WatchedCluster::memory(WallTime now) const {
     return {published_, leadership_.memory(), roles_.spans(), now, problems_};
 }
@@ -289,10 +294,11 @@ std::vector<patroni::RosterEntry> WatchedCluster::members() const {
 
 patroni::Census WatchedCluster::census(bool is_store_down) const {
     patroni::Census census;
-    if (has_current_keys(is_store_down)) {
+    auto known = roster_->members_of(name());  // Empty after `start_without_keys`.
+    if (has_current_keys(is_store_down) || known.empty()) {
         census.members = members();
     } else {
-        census = patroni::roster::recall({.members = roster_->members_of(name())});
+        census = patroni::roster::recall({.members = std::move(known)});
     }
     census.configs.emplace(name(), published_->config);
     for (patroni::RosterEntry& member : census.members) {

@@ -95,6 +95,8 @@ public:
     void restore_vanished(const std::vector<patroni::RosterEntry>& members);
     /// The cluster is treated as one of a DCS that is down, until `on_published`.
     void restore(ClusterMemory memory);
+    /// The same for members that were found while their DCS is down.
+    void start_without_keys(std::shared_ptr<const patroni::Cluster> known);
     ClusterMemory memory(patroni::WallTime now) const;
     bool is_remembered() const noexcept { return is_remembered_; }
 
@@ -194,7 +196,7 @@ private:
     std::optional<int> group_;
     std::shared_ptr<const patroni::Cluster> published_;
     bool is_busy_ = false;
-    bool is_remembered_ = false;  ///< `published_` is from an earlier run.
+    bool is_remembered_ = false;  ///< `published_` is not from the DCS in this run.
     bool has_read_keys_ = false;  ///< In this run.
     std::optional<patroni::WallTime> keys_lost_at_;
     patroni::WallTime running_until_{};

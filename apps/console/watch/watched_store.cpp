@@ -473,12 +473,8 @@ void WatchedStore::on_reading(steady_clock::time_point began,
         set_error(reading.error());
         return poll_without_status();
     }
-    if (reading->published) {
-        on_listed(*std::move(reading->published));
-    } else {
-        set_error(reading->published.error());
-    }
     const Name name{reading->status.scope, std::nullopt};
+    update_keys(name, *reading);
     if (!clusters_.contains(name)) {
         return poll_without_status();
     }
@@ -490,12 +486,18 @@ void WatchedStore::on_reading(steady_clock::time_point began,
                  .status = std::move(reading->status)});
 }
 
-void WatchedStore::on_listed(patroni::Cluster published) {
-    ++counts_.changes;
-    WatchedCluster& cluster = list_cluster({published.scope, std::nullopt});
-    cluster.on_listed(std::make_shared<const patroni::Cluster>(std::move(published)),
-                      patroni::wall_now());
-    on_current();
+void WatchedStore::update_keys(const Name& name, const StatusSource::Reading& reading) {
+    if (!reading.dcs_error) {
+        ++counts_.changes;
+        list_cluster(name).on_listed(reading.published, patroni::wall_now());
+        return on_current();
+    }
+    if (clusters_.empty() && !name.first.empty()) {
+        auto cluster = make_cluster(name);
+        cluster->start_without_keys(reading.published);
+        clusters_.emplace(name, std::move(cluster));
+    }
+    set_error(reading.dcs_error);
 }
 
 /// A status has no report after an error such as an expired certificate, but the pages must still

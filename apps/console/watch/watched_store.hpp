@@ -129,7 +129,7 @@ private:
     void read_status(const WatchedCluster* cluster);
     void on_reading(std::chrono::steady_clock::time_point began,
                     patroni::Result<StatusSource::Reading> reading);
-    void on_listed(patroni::Cluster published);
+    void update_keys(const Name& name, const StatusSource::Reading& reading);
     void poll_without_status();
     void count_responses(const Poll& poll);
     void finish_poll(Poll poll);

@@ -70,6 +70,26 @@ TEST_F(ConsoleWithMemberUrl, WaitsForAMemberThatIsDownAtTheStart) {
     EXPECT_TRUE(store().is_current());
 }
 
+TEST_F(ConsoleWithMemberUrl, ShowsAClusterThatHasLostItsDcsBeforeTheStart) {
+    for (const char* member : {"a1", "a2", "a3"}) {
+        sim_.partition(member);
+    }
+    sim_.advance(60s);
+    start();
+    ASSERT_TRUE(run_until([&] { return fleet_.find("eu1", "one").has_value(); }));
+    EXPECT_EQ(cluster().status().verdict, patroni::Verdict::unknown);
+    EXPECT_TRUE(cluster().has_pending_critical() || cluster().has_critical());
+    EXPECT_TRUE(run_until([&] { return store().is_down(); }));
+    EXPECT_TRUE(store().is_checked());
+
+    for (const char* member : {"a1", "a2", "a3"}) {
+        sim_.heal(member);
+    }
+    sim_.advance(60s);
+    ASSERT_TRUE(run_until([&] { return store().is_current(); }));
+    EXPECT_EQ(cluster().status().members.size(), 3U);
+}
+
 TEST_F(ConsoleWithMemberUrl, FollowsAFailoverFromThatMember) {
     start();
     ASSERT_TRUE(is_complete());
