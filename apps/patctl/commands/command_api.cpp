@@ -26,6 +26,7 @@
 namespace patctl {
 namespace {
 
+using patroni::ChosenMember;
 using patroni::Error;
 using patroni::ErrorKind;
 using patroni::Origin;
@@ -81,7 +82,7 @@ class ApiCall {
 public:
     ApiCall(const Options& options, Terminal& terminal) : options_(options), terminal_(terminal) {}
 
-    /// Reads the options and the configuration; sends nothing.
+    /// Reads the options and the configuration, and chooses the members.
     Result<void> prepare() {
         auto request = parse_request(options_);
         if (!request) {
@@ -100,26 +101,25 @@ public:
         how_ = *std::move(how);
         begun_ = std::chrono::steady_clock::now();
         const auto& names = options_.members_named;
-        auto members = find_members(source_, options_, names.empty() ? "" : names.back());
-        if (!members) {
-            return std::move(members).error();
+        if (!names.empty() && names.back().empty()) {
+            return misuse("--member is empty");
         }
-        members_ = *std::move(members);
+        auto chosen = find_members(source_, options_, terminal_,
+                                   {.member = names.empty() ? "" : names.back(),
+                                    .is_for_change = !call_.request.is_read()});
+        if (!chosen) {
+            return std::move(chosen).error();
+        }
+        members_ = chosen->named ? std::vector{*chosen->named} : chosen->of_cluster;
+        if (members_.size() > 1 && !is_about_cluster(call_.request)) {
+            return misuse(call_.request.method + " " + render::safe(call_.request.target) +
+                          " is for a single member: name it with --member. The members are: " +
+                          chosen->names());
+        }
         return {};
     }
 
     Result<void> send() {
-        if (!options_.members_named.empty()) {
-            auto member = choose_member(source_, options_, members_, options_.members_named.back());
-            if (!member) {
-                return std::move(member).error();
-            }
-            members_ = {*std::move(member)};
-        } else if (members_.size() > 1 && !is_about_cluster(call_.request)) {
-            return misuse(call_.request.method + " " + render::safe(call_.request.target) +
-                          " is for a single member: name it with --member. The members are: " +
-                          names_of(members_));
-        }
         // Any of these members may be chosen later.
         for (const auto& member : members_) {
             if (auto trusted = patroni::rest::check_trust(source_.seeds, how_.user, member.api);

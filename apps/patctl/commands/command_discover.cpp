@@ -48,6 +48,18 @@ void keep_placed_containers(patroni::Discovery& discovery, const patroni::Status
     });
 }
 
+/// The report is empty if there is no such cluster.
+patroni::StatusReport status_of_scope(patroni::Client& client, const Options& options) {
+    try {
+        return client.status(options.timeout);
+    } catch (const patroni::Failure& failure) {
+        if (failure.error().kind != patroni::ErrorKind::not_found) {
+            throw;
+        }
+        return {};
+    }
+}
+
 }  // namespace
 
 int run_discover(const Options& options, Terminal& terminal) {
@@ -57,12 +69,13 @@ int run_discover(const Options& options, Terminal& terminal) {
     }
     const auto format = options.format_for(terminal.out_is_terminal);
     const std::string kind(to_string(source->seeds.kind));
+    source->client.reports_only_scope = source->seeds.kind == patroni::Seeds::Kind::registrator;
     try {
         patroni::Client client(source->seeds, std::move(source->client));
         auto discovery = client.discover(options.timeout);
         if (source->seeds.kind == patroni::Seeds::Kind::registrator &&
             (options.scope || !source->seeds.system_identifier.empty())) {
-            keep_placed_containers(discovery, client.status(options.timeout));
+            keep_placed_containers(discovery, status_of_scope(client, options));
         }
         // A source that is no DCS can list several clusters.
         std::erase_if(discovery.members, [&](const patroni::DiscoveredMember& member) {

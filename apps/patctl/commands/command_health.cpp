@@ -20,6 +20,7 @@
 namespace patctl {
 namespace {
 
+using patroni::ChosenMember;
 using patroni::Error;
 using patroni::ErrorKind;
 using patroni::Failure;
@@ -195,20 +196,20 @@ int run_health(const Options& options, Terminal& terminal) {
         return report_failure(source.error(), terminal);
     }
     const auto deadline = steady_clock::now() + options.timeout;
-    auto members = find_members(*source, options, options.words[0]);
+    if (options.words[0].empty()) {
+        return report_failure(misuse("the name of the member is empty"), terminal);
+    }
+    const auto members = find_members(*source, options, terminal, {.member = options.words[0]});
     if (!members) {
         return report_failure(members.error(), terminal);
     }
-    auto chosen = choose_member(*source, options, *members, options.words[0]);
-    if (!chosen) {
-        return report_failure(chosen.error(), terminal);
-    }
+    const ChosenMember& chosen = *members->named;
     patroni::MemberOptions how;
     how.tls = source->client.member_tls;
     how.trace = source->client.trace;
     const auto format = options.format_for(terminal.out_is_terminal);
     try {
-        const auto answer = HealthCheckup(*chosen, *members, how, target, deadline).run();
+        const auto answer = HealthCheckup(chosen, members->of_cluster, how, target, deadline).run();
         terminal.out(render::health_text(answer, format));
         if (format == Format::tsv && answer.agrees() == false) {
             terminal.err("patctl: the response differs from the expected one: HTTP " +
@@ -216,7 +217,7 @@ int run_health(const Options& options, Terminal& terminal) {
         }
         return answer.status == 200 ? exit_done : exit_failed;
     } catch (const Failure& failure) {
-        return fail(failure.error(), *chosen, target, format, terminal);
+        return fail(failure.error(), chosen, target, format, terminal);
     }
 }
 

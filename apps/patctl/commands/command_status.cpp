@@ -332,6 +332,8 @@ int run_status(const Options& options, Terminal& terminal) {
         return report_read_failure(partner.error(), options, terminal);
     }
     source->client.partners.known = load_partnerships(terminal.environment);
+    source->client.reports_only_scope =
+        options.scope && source->seeds.kind == patroni::Seeds::Kind::registrator;
     if (!options.forgotten.empty()) {
         try {
             forget_names(options, *source, terminal);

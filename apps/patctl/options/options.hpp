@@ -3,11 +3,13 @@
 #include "patctl/options/credentials.hpp"
 #include "patctl/options/grammar.hpp"
 
+#include <patroni/discovery.hpp>
 #include <patroni/operation_plan.hpp>
 #include <patroni/result.hpp>
 #include <patroni/timestamp.hpp>
 
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -76,6 +78,8 @@ struct ConnectionOptions {
     std::optional<std::string> sudo_user;
     /// The options for the source and the connection as words for another process, without the URL.
     std::vector<std::string> source_words;
+    /// For the commands of `follow`: returns what its Monitor knows about registrator's containers.
+    std::function<patroni::Discovery()> known_containers;
 };
 
 /// What a command reads.

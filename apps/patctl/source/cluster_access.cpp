@@ -12,6 +12,7 @@
 #include "patctl/source/member_choice.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace patctl {
@@ -66,21 +67,12 @@ Result<std::string> ClusterAccess::only_cluster() {
     if (!found) {
         return std::move(found).error();
     }
-    std::vector<std::string> names;
+    std::set<std::string> scopes;
     for (const auto& [name, cluster] : found->clusters) {
-        const std::string scope = patroni::ClusterName::parse(name).scope;
-        if (names.empty() || names.back() != scope) {
-            names.push_back(scope);
-        }
+        scopes.insert(patroni::ClusterName::parse(name).scope);
     }
-    if (names.size() == 1) {
-        return names.front();
-    }
-    constexpr std::size_t k_max_names = 10;
-    const bool is_short = names.size() <= k_max_names;
-    return misuse("the cluster name (SCOPE) is missing. " +
-                  (is_short ? "Choose one of: " + render::safe(patroni::joined(names))
-                            : "To list the clusters:  patctl discover" + source_.described));
+    return scopes.empty() ? misuse("the cluster name (SCOPE) is missing")
+                          : patroni::topology::only_scope(scopes);
 }
 
 Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
@@ -106,9 +98,10 @@ Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
 
 patroni::Client ClusterAccess::client_of(const patroni::Seeds& seeds) const {
     auto options = source_.client;
-    if (auto known = load_known_members(seeds, terminal_.environment); !known.members.empty()) {
+    if (auto known = known_members(seeds, options_, terminal_); !known.members.empty()) {
         options.known = std::move(known);
     }
+    options.reports_only_scope = !is_store(seeds.kind);
     return patroni::Client(seeds, std::move(options));
 }
 
@@ -156,7 +149,7 @@ void ClusterAccess::use_cache_of_status() {
 
 patroni::Maintenance ClusterAccess::maintenance() {
     const auto load_known = [this](const patroni::Seeds& seeds) {
-        return load_known_members(cached_source_.value_or(seeds), terminal_.environment);
+        return known_members(cached_source_.value_or(seeds), options_, terminal_);
     };
     const auto save_known = [this](const patroni::Seeds& seeds, const patroni::Discovery& known) {
         save_known_members(cached_source_.value_or(seeds), known, terminal_.environment);

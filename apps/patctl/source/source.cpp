@@ -14,6 +14,7 @@
 #include "patctl/render/words.hpp"
 #include "patctl/reporter.hpp"
 #include "patctl/source/passwords.hpp"
+#include "roster/merge.hpp"
 
 #include <patroni/diagnosis.hpp>
 
@@ -406,7 +407,7 @@ Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal
     if (options.scope_may_be_pod && options.scope && is_pod_name(*options.scope)) {
         select_by_pod(*source);
     }
-    source->client.known = load_known_members(source->seeds, terminal.environment);
+    source->client.known = known_members(source->seeds, options, terminal);
     add_own_member(*source);
     if (options.verbosity > 1) {
         source->client.trace = [&terminal](std::string_view line) {
@@ -414,6 +415,16 @@ Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal
         };
     }
     return source;
+}
+
+patroni::Discovery known_members(const Seeds& seeds, const Options& options,
+                                 const Terminal& terminal) {
+    patroni::Discovery cached = load_known_members(seeds, terminal.environment);
+    if (!options.known_containers) {
+        return cached;
+    }
+    return to_public(patroni::roster::merge(to_roster_state(options.known_containers()),
+                                            to_roster_state(std::move(cached))));
 }
 
 Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,

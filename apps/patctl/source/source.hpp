@@ -42,6 +42,10 @@ patroni::Result<ResolvedSource> resolve_store(const Options& options, Terminal& 
 /// members if there are none. Call it again after replacing them.
 void add_own_member(ResolvedSource& source);
 
+/// Returns the members in the cache, and those that the running program knows.
+patroni::Discovery known_members(const patroni::Seeds& seeds, const Options& options,
+                                 const Terminal& terminal);
+
 /// For the commands with `--sql`: from the options and the configuration.
 patroni::SqlOptions sql_options(const Options& options, const ResolvedSource& source);
 /// The option that gives another command the same SQL check; empty without one.

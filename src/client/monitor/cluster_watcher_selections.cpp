@@ -253,11 +253,8 @@ Result<ClusterWatcher::WatchedCluster*> ClusterWatcher::find_cluster(const Selec
     if (found != nullptr || !selector.scope.empty() || !clusters_.default_scope().empty()) {
         return nullptr;
     }
-    const std::set<std::string> scopes = clusters_.scopes();
-    if (scopes.size() > 1) {
-        return Error{.kind = ErrorKind::config,
-                     .message = "several clusters match: choose one by its scope (" +
-                                topology::some_scopes({scopes.begin(), scopes.end()}) + ")"};
+    if (auto only = topology::only_scope(clusters_.scopes()); !only) {
+        return std::move(only).error();
     }
     return nullptr;
 }

@@ -89,7 +89,24 @@ void prefer_others(std::vector<const Described*>& clusters,
     }
 }
 
+/// True for a container that has never shown its cluster, and may only be slow.
+bool may_be_in_other_cluster(const MemberHealth& member) {
+    const MemberMemory memory = memory_of(member.discovered);
+    const bool is_refused = member.error && member.error->kind == ErrorKind::connect_refused;
+    return is_container(member.discovered) && !is_missing_container(member) && !is_refused &&
+           !member.observed_at && !memory.responded_at && memory.cluster_source == FactSource::none;
+}
+
 }  // namespace
+
+Result<std::string> only_scope(const std::set<std::string>& scopes) {
+    if (scopes.size() > 1) {
+        return Error{.kind = ErrorKind::config,
+                     .message = "the source has several clusters: choose one by its scope (" +
+                                some_scopes({scopes.begin(), scopes.end()}) + ")"};
+    }
+    return scopes.empty() ? std::string() : *scopes.begin();
+}
 
 bool has_no_response(const ClusterRef& cluster) {
     return std::ranges::none_of(
@@ -113,10 +130,8 @@ Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
     for (const ClusterStatus* cluster : selected) {
         scopes.insert(cluster->scope);
     }
-    if (scopes.size() > 1) {
-        return Error{.kind = ErrorKind::config,
-                     .message = "the source has several clusters; name one: " +
-                                some_scopes({scopes.begin(), scopes.end()})};
+    if (auto only = only_scope(scopes); !only) {
+        return std::move(only).error();
     }
     prefer_others(selected, is_stray);
     prefer_others(selected, has_no_response);
@@ -125,6 +140,23 @@ Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
         return several_of_one_scope(selected);
     }
     return *selected.front();
+}
+
+Result<ClusterStatus> select_cluster_to_change(const StatusReport& report,
+                                               const std::string& name) {
+    auto cluster = select_cluster(report.clusters, name);
+    if (!cluster || !name.empty() || has_no_response(*cluster)) {
+        return cluster;
+    }
+    if (std::ranges::any_of(cluster->members, may_be_in_other_cluster) ||
+        std::ranges::count(report.problems, "unplaced_container", &Problem::kind) > 0) {
+        return Error{.kind = ErrorKind::config,
+                     .message =
+                         "a container has not responded, so the source may have another "
+                         "cluster than " +
+                         in_quotes(cluster->scope) + ". Give the scope of the cluster"};
+    }
+    return cluster;
 }
 
 Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,

@@ -23,10 +23,17 @@ inline constexpr const char* k_replaced_cluster_remedy =
 
 bool has_no_response(const ClusterRef& cluster);
 
+/// Returns the scope of a call that names none. `scopes` are those of the whole source. The result
+/// is empty if there is no cluster, and an Error of kind `config` if there are several.
+Result<std::string> only_scope(const std::set<std::string>& scopes);
+
 /// Returns the cluster that a user has named; see `selects_cluster`. The Error is `not_found`
 /// without such a cluster, and `config` with several.
 Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
                                      const std::string& name);
+
+/// The same, but without a name it also fails while a slow container may be in a second cluster.
+Result<ClusterStatus> select_cluster_to_change(const StatusReport& report, const std::string& name);
 
 /// Returns the cluster itself, or one of its Citus groups. Without keys in the DCS, it is empty.
 Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
