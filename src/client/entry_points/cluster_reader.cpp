@@ -7,6 +7,18 @@
 #include <utility>
 
 namespace patroni {
+namespace {
+
+/// A long wait for one cluster must not bring back another one that the user has just forgotten.
+Discovery known_to_save(const Client& client, const std::string& scope) {
+    Discovery known = client.known();
+    std::erase_if(known.members, [&](const DiscoveredMember& member) {
+        return member.seen_at && member.scope && !selects_cluster(scope, *member.scope);
+    });
+    return known;
+}
+
+}  // namespace
 
 Operation ClusterReader::status(const std::string& cluster, std::chrono::milliseconds limit,
                                 const Cluster* published,
@@ -19,7 +31,8 @@ Operation ClusterReader::status(const std::string& cluster, std::chrono::millise
             options_.on_report(seeds_of(cluster), *report);
         }
         if (options_.save_known) {
-            options_.save_known(seeds_of(cluster), client_of(cluster).known());
+            const Seeds seeds = seeds_of(cluster);
+            options_.save_known(seeds, known_to_save(client_of(cluster), seeds.scope));
         }
         last_report_ = *std::move(report);
         done(topology::select_cluster(last_report_.clusters, cluster));
@@ -59,6 +72,7 @@ Client& ClusterReader::client_of(const std::string& cluster) {
         return found->second;
     }
     ClientOptions options = options_.client;
+    options.reports_only_scope = !is_store(seeds.kind);
     if (options_.load_known) {
         if (Discovery known = options_.load_known(seeds); !known.members.empty()) {
             options.known = std::move(known);

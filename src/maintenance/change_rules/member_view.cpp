@@ -8,8 +8,7 @@
 
 namespace patroni::change {
 Result<std::vector<Cluster>> clusters_of_members(const StatusReport& report,
-                                                 std::string_view scope) {
-    auto status = topology::select_cluster(report.clusters, std::string(scope));
+                                                 Result<ClusterStatus> status) {
     if (status) {
         Cluster cluster = advice::cluster_of(*status);
         for (const ClusterStatus& other : report.clusters) {

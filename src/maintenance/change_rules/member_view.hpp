@@ -12,10 +12,9 @@ namespace patroni::change {
 /// Converts a report of the members to the form that is read from a DCS, so that a change can be
 /// planned and verified without one.
 ///
-/// `scope`: only this cluster; empty: the only one that there is. Error `config` if several fit,
-/// such as the groups of a Citus cluster.
+/// `status` is the chosen cluster of the report. If it was not found, the result is empty.
 Result<std::vector<Cluster>> clusters_of_members(const StatusReport& report,
-                                                 std::string_view scope);
+                                                 Result<ClusterStatus> status);
 
 /// Adds the dynamic configuration as text from `GET /config`. If it cannot be read, the cluster
 /// gets a problem.

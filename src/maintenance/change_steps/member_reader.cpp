@@ -1,13 +1,16 @@
 #include "change_steps/member_reader.hpp"
 
+#include "base/clock.hpp"
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "change_rules/member_view.hpp"
 #include "change_rules/plan.hpp"
 #include "codec/json.hpp"
+#include "codec/public_members.hpp"
 #include "entry_points/call_loop.hpp"
 #include "entry_points/make_member_access.hpp"
+#include "listing/other_clusters.hpp"
 #include "observe/cluster_choice.hpp"
 #include "observe/dcs_contact.hpp"
 #include "rest/member_api.hpp"
@@ -26,24 +29,29 @@ constexpr std::chrono::milliseconds k_config_timeout{1000};
 
 class MemberReader : public std::enable_shared_from_this<MemberReader> {
 public:
-    MemberReader(monitoring::Dispatcher& dispatcher, rest::MemberAccess access, std::string scope,
+    MemberReader(monitoring::Dispatcher& dispatcher, const Seeds& seeds, MemberReads& reads,
+                 rest::MemberAccess access, std::string scope,
                  Callback<void(Result<std::vector<Cluster>>)> done)
         : dispatcher_(dispatcher),
+          request_{seeds, access.tls, access.deadlines.total},
+          round_time_(access.deadlines.total - steady_now()),
+          reads_(reads),
           access_(std::move(access)),
           scope_(std::move(scope)),
-          done_(std::move(done)) {}
-
-    void start(const Seeds& seeds, const Discovery& known) {
-        discovery::Request request{seeds, access_.tls, access_.deadlines.total};
-        request.uses_member_names = true;
-        if (seeds.kind == Seeds::Kind::registrator) {
-            request.roster->remember(roster::adopt(known, seeds.kind));
+          done_(std::move(done)) {
+        request_.uses_member_names = true;
+        if (has_containers()) {
+            request_.roster->remember(roster::adopt(reads_.known, seeds.kind));
+            memory_->poll.only_scope = scope_;
         }
-        const auto round =
-            std::make_shared<StatusRound>(dispatcher_, std::move(request), memory_,
-                                          [self = shared_from_this()](Result<StatusReport> report) {
-                                              self->on_report(std::move(report));
-                                          });
+    }
+
+    void start() {
+        const auto round = std::make_shared<StatusRound>(
+            dispatcher_, request_, memory_,
+            [self = shared_from_this()](const Result<StatusReport>& report) {
+                self->on_round(report);
+            });
         step_ = operation_of(round);
         round->start();
     }
@@ -51,9 +59,26 @@ public:
     void cancel() { step_.cancel(); }
 
 private:
-    void on_report(Result<StatusReport> report) {
+    bool has_containers() const { return request_.seeds.kind == Seeds::Kind::registrator; }
+
+    /// What is known about the skipped containers can be out of date, but only at the start.
+    void on_round(const Result<StatusReport>& report) {
+        if (!report || !has_containers()) {
+            return on_report(report);
+        }
+        reads_.known = to_public(request_.roster->known());
+        reads_.has_queried_all_containers |= !memory_->has_skipped_containers;
+        if (reads_.has_queried_all_containers || !may_have_skipped_member(*report, scope_)) {
+            return on_report(report);
+        }
+        memory_->poll.skips_other_clusters = false;
+        request_.deadline = steady_now() + round_time_;
+        start();
+    }
+
+    void on_report(const Result<StatusReport>& report) {
         if (!report) {
-            return done_(std::move(report).error());
+            return done_(report.error());
         }
         if (report->is_remembered) {  // The list may be incomplete.
             return done_(Error{
@@ -62,7 +87,9 @@ private:
                            (report->problems.empty() ? std::string()
                                                      : ": " + report->problems.front().message)});
         }
-        auto clusters = change::clusters_of_members(*report, scope_);
+        auto clusters = change::clusters_of_members(
+            *report, reads_.is_for_change ? topology::select_cluster_to_change(*report, scope_)
+                                          : topology::select_cluster(report->clusters, scope_));
         if (!clusters || clusters->empty()) {
             return done_(std::move(clusters));
         }
@@ -135,6 +162,9 @@ private:
     }
 
     monitoring::Dispatcher& dispatcher_;
+    discovery::Request request_;
+    std::chrono::steady_clock::duration round_time_;
+    MemberReads& reads_;
     rest::MemberAccess access_;
     std::string scope_;
     Callback<void(Result<std::vector<Cluster>>)> done_;
@@ -148,11 +178,11 @@ private:
 }  // namespace
 
 Operation read_from_members(monitoring::Dispatcher& dispatcher, const Seeds& seeds,
-                            const Discovery& known, rest::MemberAccess access, std::string scope,
+                            MemberReads& reads, rest::MemberAccess access, std::string scope,
                             Callback<void(Result<std::vector<Cluster>>)> done) {
-    const auto reader = std::make_shared<MemberReader>(dispatcher, std::move(access),
+    const auto reader = std::make_shared<MemberReader>(dispatcher, seeds, reads, std::move(access),
                                                        std::move(scope), std::move(done));
-    reader->start(seeds, known);
+    reader->start();
     return operation_of(reader);
 }
 
@@ -160,11 +190,12 @@ Cluster read_from_members(const Seeds& seeds, const Discovery& known, const Memb
                           const std::string& scope, std::chrono::milliseconds timeout) {
     using Clusters = std::vector<Cluster>;
     const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
+    MemberReads reads{.known = known};
     CallLoop loop(nullptr, {.log = log_of(options)});
     auto clusters = loop.block<Clusters>(
         timeout, [&](std::chrono::milliseconds, Callback<void(Result<Clusters>)> done) {
             loop.begin<Clusters>(std::move(done), [&](Callback<void(Result<Clusters>)> next) {
-                return read_from_members(loop.dispatcher(), seeds, known, access, scope,
+                return read_from_members(loop.dispatcher(), seeds, reads, access, scope,
                                          std::move(next));
             });
         });

@@ -20,10 +20,18 @@ namespace patroni {
 /// The limit for one read.
 constexpr std::chrono::milliseconds k_members_timeout{2500};
 
+/// What the reads of one task share.
+struct MemberReads {
+    /// With registrator: the containers, including those that it may no longer list.
+    Discovery known = {};
+    bool is_for_change = false;  ///< See `select_cluster_to_change`.
+    bool has_queried_all_containers = false;
+};
+
 /// Reads a cluster and its dynamic configuration from the members, for a source without a DCS.
-/// `access` has the deadline. `known` has containers that registrator may no longer list.
+/// `access` has the deadline. `reads` must outlive the operation.
 Operation read_from_members(monitoring::Dispatcher& dispatcher, const Seeds& seeds,
-                            const Discovery& known, rest::MemberAccess access, std::string scope,
+                            MemberReads& reads, rest::MemberAccess access, std::string scope,
                             Callback<void(Result<std::vector<Cluster>>)> done);
 
 /// The same on an event loop of its own. Without a cluster of this name, the result has no members.

@@ -4,7 +4,6 @@
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "change_rules/plan.hpp"
-#include "change_steps/member_reader.hpp"
 #include "codec/member_decoder.hpp"
 #include "observe/cluster_choice.hpp"
 #include "requests/dispatcher.hpp"
@@ -62,7 +61,7 @@ Requests::Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, Re
     : loop_(loop),
       calls_(&loop.runtime(), {.log = log_of(options)}),
       seeds_(std::move(seeds)),
-      known_(std::move(known)),
+      member_reads_{.known = std::move(known), .is_for_change = true},
       limits_(std::move(limits)),
       access_(member_access(options, limits_)) {
     if (is_store(seeds_.kind)) {
@@ -76,8 +75,8 @@ Result<std::vector<Cluster>> Requests::read_groups(const std::string& scope) {
     if (!store_) {
         const auto deadline = deadline_after(std::min(k_members_timeout, limits_.store_timeout));
         return loop_.run<Clusters>([&](auto done) {
-            return read_from_members(calls_.dispatcher(), seeds_, known_, access_.to({}, deadline),
-                                     scope, std::move(done));
+            return read_from_members(calls_.dispatcher(), seeds_, member_reads_,
+                                     access_.to({}, deadline), scope, std::move(done));
         });
     }
     try {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "change_rules/member_statuses.hpp"
+#include "change_steps/member_reader.hpp"
 #include "change_steps/step_loop.hpp"
 #include "entry_points/call_loop.hpp"
 #include "rest/member_access.hpp"
@@ -88,7 +89,7 @@ private:
     StepLoop& loop_;
     CallLoop calls_;
     Seeds seeds_;
-    Discovery known_;
+    MemberReads member_reads_;
     RequestLimits limits_;
     rest::MemberAccess access_;
     std::optional<Store> store_;  ///< nullopt if the seeds name members.
