@@ -21,6 +21,8 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+class Monitor;
+
 /// Options of a Maintenance that apply to all its tasks.
 struct MaintenanceOptions {
     /// Credentials and TLS of the REST API. `trace` and `log` also cover the DCS.
@@ -120,6 +122,11 @@ public:
     explicit Maintenance(Seeds seeds, MaintenanceOptions options = {});
     /// For `start`. The Runtime must outlive this object.
     Maintenance(Runtime& runtime, Seeds seeds, MaintenanceOptions options = {});
+    /// Uses the source of `monitor`, and what it remembers about the members. So `Monitor::forget`
+    /// and `Monitor::forget_member` also apply to later tasks, and `forget` applies to the Monitor.
+    /// `options` has the TLS settings and the credentials. `start` works if the Monitor is on a
+    /// Runtime, which must outlive this object. The Monitor itself need not.
+    explicit Maintenance(Monitor& monitor, MaintenanceOptions options = {});
     /// Cancels the tasks of `start`, and waits for their threads. That can take some seconds while
     /// a drain reads the DCS.
     ~Maintenance();

@@ -10,6 +10,7 @@
 #include "entry_points/inherited.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "entry_points/user_callback.hpp"
+#include "monitor/monitor_impl.hpp"
 
 #include <patroni/maintenance.hpp>
 
@@ -129,9 +130,9 @@ Seeds choose_scope(Seeds seeds, Drain& /*task*/) {
 
 /// A change needs the members' own reports, and reads a partner only for its checks.
 template <class Task>
-Session::Options session_options(const Task& /*task*/, const MaintenanceOptions& options,
-                                 WaitMemory& /*memory*/) {
-    return {.maintenance = options};
+Session::Options session_options(const Task& task, const MaintenanceOptions& options,
+                                 WaitMemory& memory) {
+    return {.maintenance = memory.with_monitor(options, task.cluster)};
 }
 
 Session::Options session_options(const WaitFor& task, const MaintenanceOptions& options,
@@ -196,8 +197,12 @@ std::vector<std::string> StepsReport::fingerprints() const {
 
 class [[gnu::visibility("hidden")]] Maintenance::Impl {
 public:
-    Impl(Runtime* runtime, Seeds seeds, MaintenanceOptions options)
-        : runtime_(runtime), seeds_(std::move(seeds)), options_(std::move(options)) {
+    Impl(Runtime* runtime, Seeds seeds, MaintenanceOptions options,
+         std::shared_ptr<roster::Roster> of_monitor = nullptr)
+        : runtime_(runtime),
+          seeds_(std::move(seeds)),
+          options_(std::move(options)),
+          memory_(seeds_.kind, std::move(of_monitor)) {
         if (runtime_ != nullptr) {
             refuse_if_inherited(runtime_->impl().owner());
         }
@@ -218,7 +223,7 @@ public:
         if (!scope.empty()) {
             seeds.scope = scope;
         }
-        return maintenance::forget_member(seeds, memory_.attach(options_, seeds.scope), member);
+        return memory_.forget(seeds, options_, member);
     }
 
     template <class Task, class Report = typename Task::Report>
@@ -247,7 +252,7 @@ private:
     Runtime* runtime_;
     Seeds seeds_;
     MaintenanceOptions options_;
-    maintenance::WaitMemory memory_{seeds_.kind};
+    maintenance::WaitMemory memory_;
     /// The last member, so that the threads end before what they use.
     maintenance::TaskThreads threads_;
 };
@@ -258,6 +263,14 @@ Maintenance::Maintenance(Seeds seeds, MaintenanceOptions options)
     : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
 Maintenance::Maintenance(Runtime& runtime, Seeds seeds, MaintenanceOptions options)
     : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
+
+Maintenance::Maintenance(Monitor& monitor, MaintenanceOptions options) {
+    const Monitor::Impl& shared = *monitor.impl();
+    refuse_if_inherited(shared.owner());
+    impl_ = std::make_unique<Impl>(shared.has_own_thread() ? nullptr : &shared.runtime(),
+                                   shared.source().seeds, std::move(options), shared.roster());
+}
+
 Maintenance::Maintenance(Maintenance&&) noexcept = default;
 
 Maintenance::~Maintenance() {

@@ -18,11 +18,23 @@ constexpr std::chrono::hours k_max_memory_age{24};
 
 }  // namespace
 
-MaintenanceOptions WaitMemory::attach(MaintenanceOptions options, const std::string& cluster) {
-    if (options.load_known) {
-        return options;
+std::string WaitMemory::scope_to_read(const std::string& cluster) const {
+    return is_store(source_) ? ClusterName::parse(cluster).scope : "";
+}
+
+MaintenanceOptions WaitMemory::with_monitor(MaintenanceOptions options,
+                                            const std::string& cluster) const {
+    if (of_monitor_) {
+        options.known = to_public(of_monitor_->known_cluster(scope_to_read(cluster)));
     }
-    const std::string scope = is_store(source_) ? ClusterName::parse(cluster).scope : "";
+    return options;
+}
+
+MaintenanceOptions WaitMemory::attach(MaintenanceOptions options, const std::string& cluster) {
+    if (of_monitor_ || options.load_known) {
+        return with_monitor(std::move(options), cluster);
+    }
+    const std::string scope = scope_to_read(cluster);
     options.save_known = [this, scope, save = std::move(options.save_known)](
                              const Seeds& seeds, const Discovery& known) {
         remember(scope, to_roster_state(known));
@@ -46,7 +58,8 @@ void WaitMemory::remember(const std::string& scope, RosterState found) {
     known = roster::merge(std::move(found), std::move(known));
 }
 
-bool forget_member(const Seeds& seeds, const MaintenanceOptions& options, std::string_view member) {
+bool WaitMemory::forget(const Seeds& seeds, MaintenanceOptions options, std::string_view member) {
+    options = attach(std::move(options), seeds.scope);
     Client client(
         seeds,
         {.member_tls = options.member.tls, .known = options.known, .log = log_of(options.member)});
@@ -57,6 +70,12 @@ bool forget_member(const Seeds& seeds, const MaintenanceOptions& options, std::s
     const bool is_forgotten = client.forget(member, seeds.scope);
     if (options.save_known) {
         options.save_known(seeds, client.known());
+    }
+    if (of_monitor_ && is_forgotten) {
+        // A member URL lists one cluster, possibly without its name.
+        const std::string scope = source_ == Seeds::Kind::api ? "" : seeds.scope;
+        const roster::Roster learned(to_roster_state(client.known()));
+        of_monitor_->remember_cluster(scope, learned.known_cluster(scope));
     }
     return is_forgotten;
 }

@@ -1,35 +1,46 @@
 #pragma once
 
-#include "codec/roster_types.hpp"
+#include "roster/roster.hpp"
 
 #include <patroni/maintenance.hpp>
 
 #include <map>
+#include <memory>
 #include <mutex>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace patroni::maintenance {
 
-/// Keeps the members from one WaitFor to the next, as a Client does for its status. Thread-safe.
+/// What a Maintenance remembers about the members. Thread-safe.
+///
+/// Its own memory lasts from one WaitFor to the next, as that of a Client does for its status. A
+/// Monitor's memory replaces it, and applies to all tasks. They add nothing to that one, so that a
+/// running task cannot bring back a cluster that the Monitor has just forgotten.
 class WaitMemory {
 public:
-    explicit WaitMemory(Seeds::Kind source) : source_(source) {}
+    /// `of_monitor` can be nullptr.
+    WaitMemory(Seeds::Kind source, std::shared_ptr<roster::Roster> of_monitor)
+        : source_(source), of_monitor_(std::move(of_monitor)) {}
 
-    /// Returns options that start with this memory, and add to it. They must not outlive it. A
-    /// program with `load_known` has its own memory, so its options stay as they are.
+    /// Returns the options for a change.
+    MaintenanceOptions with_monitor(MaintenanceOptions options, const std::string& cluster) const;
+    /// Returns the options for a wait. They must not outlive this object. A program with
+    /// `load_known` has its own memory, so its options stay as they are.
     MaintenanceOptions attach(MaintenanceOptions options, const std::string& cluster);
+    /// See `Maintenance::forget`.
+    bool forget(const Seeds& seeds, MaintenanceOptions options, std::string_view member);
 
 private:
+    /// Only a DCS is read by scope. For any other source, it is empty.
+    std::string scope_to_read(const std::string& cluster) const;
     void remember(const std::string& scope, RosterState found);
 
     Seeds::Kind source_;
+    std::shared_ptr<roster::Roster> of_monitor_;
     std::mutex mutex_;
-    /// Only a DCS is read by scope. For any other source, the key is empty.
-    std::map<std::string, RosterState> by_scope_;
+    std::map<std::string, RosterState> by_scope_;  ///< By `scope_to_read`.
 };
-
-/// See `Maintenance::forget`.
-bool forget_member(const Seeds& seeds, const MaintenanceOptions& options, std::string_view member);
 
 }  // namespace patroni::maintenance

@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 class Broker {
 public:
     Broker(const std::string& source, std::string login)
-        : monitor_(source), maintenance_(source), driver_{std::move(login)} {}
+        : monitor_(source), maintenance_(monitor_), driver_{std::move(login)} {}
 
     std::string run(const std::string& command, const std::string& scope, const std::string& name) {
         if (command == "forget") {
