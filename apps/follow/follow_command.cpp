@@ -80,7 +80,7 @@ patroni::Result<void> check_options(const Options& options) {
 /// stops its changes and withdraws their announcements.
 bool serve_standard_input(Followed& followed, const patroni::Descriptor& input,
                           const Options& options, Terminal& terminal) {
-    followed.change_options = options;
+    followed.change_options = followed.with_memory(options);
     followed.change_environment = terminal.environment;
     const auto stop = [&] { followed.runtime.stop(); };
     std::signal(SIGPIPE, SIG_IGN);

@@ -2,7 +2,7 @@
 
 #include "client_config/known_members.hpp"
 #include "codec/public_members.hpp"
-#include "roster/merge.hpp"
+#include "monitor/monitor_impl.hpp"
 
 #include <utility>
 
@@ -26,26 +26,30 @@ Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
       seeds(source.seeds),
       environment(std::move(of_cache)),
       monitor(loop, source.seeds, with_access(std::move(options), source.client)),
-      reader(loop, monitor, source.seeds, source.client),
-      commands(loop, program, environment) {}
+      records(monitor, source.client),
+      commands(loop, with_memory(program), environment) {
+    monitor.impl()->set_status_options(source.client);
+}
 
-void Followed::update_reader() {
-    reader.client().remember(monitor.known());
-    reader.client().remember(patroni::config::load_known_members(seeds, environment));
+void Followed::read_cache() {
+    monitor.remember(patroni::config::load_known_members(seeds, environment));
 }
 
 bool Followed::forget(const std::string& member, const std::string& cluster) {
-    if (!reader.client().forget(member, cluster)) {
+    if (!monitor.forget_member(member, cluster)) {
         return false;
     }
-    patroni::config::save_forgotten_members(seeds, reader.client().known(), environment);
+    patroni::config::save_forgotten_members(seeds, monitor.known(), environment);
     return true;
 }
 
-void Followed::drop_cluster(const std::string& scope) {
-    patroni::config::remove_known_cluster(seeds, scope, environment);
-    auto known = to_roster_state(reader.client().known());
-    reader.start_over(to_public(patroni::roster::without_cluster(std::move(known), scope)));
+patctl::Options Followed::with_memory(patctl::Options program) {
+    if (seeds.kind == patroni::Seeds::Kind::registrator) {
+        program.known_containers = [roster = monitor.impl()->roster()] {
+            return to_public(roster->known());
+        };
+    }
+    return program;
 }
 
 }  // namespace follow

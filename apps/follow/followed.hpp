@@ -1,7 +1,7 @@
 #pragma once
 
 #include "follow/read_commands.hpp"
-#include "follow/source_reader.hpp"
+#include "follow/record_queue.hpp"
 #include "patctl/source/source.hpp"
 
 #include <patroni/client.hpp>
@@ -20,18 +20,18 @@ struct Followed {
              patroni::MonitorOptions options, patroni::config::Environment of_cache = {},
              const patctl::Options& program = {});
 
-    /// Gives `reader` what `monitor` and other processes have learned about the members.
-    void update_reader();
+    /// Gives `monitor` what other processes have learned, such as a forgotten member.
+    void read_cache();
     /// Also changes the cache, which the changes read. Throws Failure like `Client::forget`.
     bool forget(const std::string& member, const std::string& cluster);
-    /// Removes a cluster from `reader` and the cache, after `monitor` has forgotten it.
-    void drop_cluster(const std::string& scope);
+    /// Returns the options for a command, which then knows the containers that `monitor` knows.
+    patctl::Options with_memory(patctl::Options program);
 
     patroni::Runtime& runtime;
     patroni::Seeds seeds;  ///< Without a scope: all clusters of the source.
     patroni::config::Environment environment;
     patroni::Monitor monitor;
-    SourceReader reader;
+    RecordQueue records;
     ReadCommands commands;
     /// Has the source and the credentials for changes; nullopt: changes are refused.
     std::optional<patctl::Options> change_options;

@@ -5,6 +5,7 @@
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "client_config/known_members.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
 #include "entry_points/runtime_impl.hpp"
@@ -246,8 +247,9 @@ void Follower::handle(const Value& id, const Status&) {
     if (!begin_query(id)) {
         return;
     }
-    followed_.update_reader();
-    followed_.reader.start_status(
+    followed_.read_cache();
+    followed_.monitor.start_status(
+        "", patroni::Client::default_timeout,
         while_alive([this, id](const Result<patroni::StatusReport>& report) {
             --open_queries_;
             answer(id, report ? Result<Value>(patroni::advice::status_document(*report))
@@ -256,9 +258,8 @@ void Follower::handle(const Value& id, const Status&) {
 }
 
 void Follower::handle(const Value& id, const Known&) {
-    followed_.update_reader();
-    answer(id,
-           Value::object({{"known", patroni::known_to_json(followed_.reader.client().known())}}));
+    followed_.read_cache();
+    answer(id, Value::object({{"known", patroni::known_to_json(followed_.monitor.known())}}));
 }
 
 void Follower::handle(const Value& id, const Forget& forget) {
@@ -272,12 +273,11 @@ void Follower::handle(const Value& id, const Forget& forget) {
     if (!begin_query(id)) {
         return;
     }
-    const patroni::ClusterName cluster{forget.scope.empty() ? followed_.seeds.scope : forget.scope,
-                                       forget.group};
+    const patroni::ClusterName cluster{scope_of(forget.scope), forget.group};
     const auto on_report = [this, id, forget,
                             cluster](const Result<patroni::StatusReport>& report) {
         --open_queries_;
-        if (!report) {
+        if (!report && report.error().kind != patroni::ErrorKind::not_found) {
             return answer(id, report.error());
         }
         try {
@@ -287,8 +287,9 @@ void Follower::handle(const Value& id, const Forget& forget) {
             answer(id, failure.error());
         }
     };
-    followed_.update_reader();
-    followed_.reader.start_status(while_alive(on_report));
+    followed_.read_cache();
+    followed_.monitor.start_status(followed_.seeds.scope.empty() ? forget.scope : "",
+                                   patroni::Client::default_timeout, while_alive(on_report));
 }
 
 void Follower::handle(const Value& id, const ForgetCluster& forget) {
@@ -302,12 +303,8 @@ void Follower::handle(const Value& id, const ForgetCluster& forget) {
     followed_.monitor.forget(forget.scope);
     // This runs after the Monitor has forgotten the cluster and sent its events.
     followed_.monitor.impl()->post(while_alive([this, id, forget](const patroni::ClusterWatcher&) {
-        try {
-            followed_.drop_cluster(forget.scope);
-            answer(id, Value::object());
-        } catch (const patroni::Failure& failure) {
-            answer(id, failure.error());
-        }
+        patroni::config::remove_known_cluster(followed_.seeds, forget.scope, followed_.environment);
+        answer(id, Value::object());
     }));
 }
 
@@ -325,32 +322,32 @@ void Follower::start_command(const Value& id, const Read& read) {
 }
 
 void Follower::handle(const Value& id, Discover discover) {
-    if (discover.scope.empty()) {
-        discover.scope = followed_.seeds.scope;
-    }
+    discover.scope = scope_of(discover.scope);
     start_command(id, discover);
 }
 
 void Follower::handle(const Value& id, Get get) {
-    std::tie(get.scope, get.group) = name_of(get.scope, get.group);
+    get.scope = scope_of(get.scope);
+    get.group = group_of(get.scope, get.group);
     start_command(id, get);
 }
 
 void Follower::handle(const Value& id, Wait wait) {
-    std::tie(wait.scope, wait.group) = name_of(wait.scope, wait.group);
+    wait.scope = scope_of(wait.scope);
+    wait.group = group_of(wait.scope, wait.group);
     start_command(id, wait);
 }
 
 void Follower::handle(const Value& id, Record record) {
-    std::tie(record.scope, record.group) = name_of(record.scope, record.group);
+    record.scope = scope_of(record.scope);
+    record.group = group_of(record.scope, record.group);
     if (!begin_query(id)) {
         return;
     }
-    followed_.reader.start_record(std::move(record),
-                                  while_alive([this, id](const Result<Value>& document) {
-                                      --open_queries_;
-                                      answer(id, document);
-                                  }));
+    followed_.records.add(std::move(record), while_alive([this, id](const Result<Value>& document) {
+                              --open_queries_;
+                              answer(id, document);
+                          }));
 }
 
 void Follower::handle(const Value& id, const Change& change) {
@@ -387,26 +384,25 @@ void Follower::handle(const Value& id, const Change& change) {
     }
 }
 
-Follower::Name Follower::name_of(const std::string& scope, std::optional<int> group) const {
-    const auto cluster = followed_.monitor.impl()->topology(scope, group);
-    if (!cluster) {
-        return {scope.empty() ? followed_.seeds.scope : scope, group};
-    }
-    return {scope.empty() ? cluster->scope : scope, group ? group : cluster->group};
+std::string Follower::scope_of(const std::string& requested) const {
+    return requested.empty() ? followed_.seeds.scope : requested;
+}
+
+std::optional<int> Follower::group_of(const std::string& scope,
+                                      std::optional<int> requested) const {
+    const auto cluster = followed_.monitor.impl()->topology(scope, requested);
+    return cluster ? cluster->group : requested;
 }
 
 Result<patctl::CommandTask> Follower::task_for(const Change& change) const {
     const std::string& command = change.command.front();
-    // A host must be drained in every cluster and every group of Citus, unless one is named.
-    const auto [scope, group] =
-        command == "drain"
-            ? Name(change.scope.empty() ? followed_.seeds.scope : change.scope, change.group)
-            : name_of(change.scope, change.group);
+    const std::string scope = scope_of(change.scope);
     patctl::CommandTask task(command, *followed_.change_options);
     if (!scope.empty()) {
         task.options.scope = scope;
     }
-    task.options.group = group;
+    // A host must be drained in every group of Citus, unless one is named.
+    task.options.group = command == "drain" ? change.group : group_of(scope, change.group);
     task.options.yes = change.execute;
     task.options.dry_run = !change.execute;
     task.options.is_for_program = true;

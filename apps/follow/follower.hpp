@@ -39,7 +39,6 @@ public:
 
 private:
     using Pool = std::tuple<std::string, std::optional<int>, bool>;
-    using Name = std::pair<std::string, std::optional<int>>;  ///< Scope and group.
     struct RunningChange {
         patroni::Value id;
         std::optional<patctl::BackgroundCommand> thread = std::nullopt;
@@ -76,14 +75,16 @@ private:
     void end_operation(const patroni::Value& id, patroni::Result<patroni::Value> result);
     /// Returns false, and answers with an error, if too many queries are open.
     bool begin_query(const patroni::Value& id);
-    /// Adds what a request has left out, if only one cluster matches.
-    Name name_of(const std::string& scope, std::optional<int> group) const;
+    /// The default is the scope of this process. Without one, the library chooses the cluster.
+    std::string scope_of(const std::string& requested) const;
+    /// The default is the coordinator's group of a Citus cluster.
+    std::optional<int> group_of(const std::string& scope, std::optional<int> requested) const;
     patroni::Result<patctl::CommandTask> task_for(const Change& change) const;
     /// Requests with and without a scope share the guard of a cluster.
     patroni::PoolGuard& pool_guard(const patroni::Topology& cluster,
                                    patroni::Selector::Target target);
 
-    /// The shared Monitor and Client can call back after this object was destroyed.
+    /// The shared Monitor can call back after this object was destroyed.
     template <class Work>
     auto while_alive(Work work) {
         return [alive = std::weak_ptr(alive_), work = std::move(work)](const auto& argument) {

@@ -31,6 +31,20 @@ func TestDiscoverGetAndWait(t *testing.T) {
 	}
 }
 
+func TestStatusHasOnlyTheNamedCluster(t *testing.T) {
+	s, ctx := startSimulator(t), within(t, time.Minute)
+	s.do("cluster other 4.1 etcd3 a b")
+	s.do("register postgres demo")
+	s.do("register postgres other")
+	source := "http://" + s.address + "/v2/keys/postgres-8008"
+	if status, err := watch(t, source, Scope("other")).Status(ctx); err != nil || len(status.Clusters) != 1 || status.Clusters[0].Scope != "other" {
+		t.Error(status, err)
+	}
+	if _, err := watch(t, source, Scope("never")).Status(ctx); !errors.Is(err, ErrNotFound) {
+		t.Error(err)
+	}
+}
+
 func TestAddresses(t *testing.T) {
 	w := startSimulator(t).watch(Addresses(map[string]string{"pg1": "127.0.0.1:6543"}))
 	if selection, err := w.Select(within(t, time.Minute), Primary); selection.Port != 6543 {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Status is the current state of all clusters, as in `patctl status`. Unknown values are nil or empty.
+// Status is the current state of the named cluster, or else of all clusters, as in `patctl status`. Unknown values are nil or empty.
 type Status struct {
 	Clusters   []ClusterStatus `json:"clusters"`
 	Problems   []SourceProblem `json:"problems"`

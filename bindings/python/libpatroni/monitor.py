@@ -68,7 +68,7 @@ class Monitor(BaseMonitor, Changes[Outcome]):
         return self._wait(self._status(dict), QUERY_LIMIT)
 
     def status_report(self) -> StatusReport:
-        """Queries every member, and returns the health of each cluster. To decide where to connect, use `select`."""
+        """Queries the members, and returns the health of each followed cluster. To decide where to connect, use `select`."""
         return self._wait(self._status(StatusReport.from_fields), QUERY_LIMIT)
 
     def discover(self, *, scope: str | None = None) -> Discovery:

@@ -47,6 +47,22 @@ def test_wait_for_members(monitor):
         monitor.wait_for_members(1, scope="never", wait=2)
 
 
+def test_a_second_cluster_under_the_key(simulator, patctl):
+    simulator.run("register postgres demo")
+    source = simulator.registrator("postgres")
+    with Monitor(source, program=patctl) as monitor:
+        monitor.wait_for_members(3)
+        simulator.run("cluster other 4.1 etcd3 a b", "register postgres other")
+        assert monitor.get("b", "/patroni").json()["patroni"]["scope"] == "other"
+        with pytest.raises(ConfigurationError, match="several clusters"):
+            monitor.prepare("reload")
+    with Monitor(source, "other", program=patctl) as monitor:
+        assert [cluster.scope for cluster in monitor.status_report().clusters] == ["other"]
+    with Monitor(source, "never", program=patctl) as monitor, pytest.raises(PatroniError) as caught:
+        monitor.status_report()
+    assert caught.value.kind == "not_found"
+
+
 def test_async(simulator, patctl):
     async def run():
         async with AsyncMonitor(simulator.source, program=patctl) as monitor:

@@ -198,7 +198,7 @@ TEST_F(FollowerTest, StartsOverAfterItHasForgottenACluster) {
     follower_->on_line(R"({"id":3,"ask":"forget_cluster","scope":"demo"})");
     EXPECT_EQ(text_field(next("forgotten"), "scope"), "demo");
     EXPECT_EQ(*next("answer").find("id"), Value(3));
-    EXPECT_THAT(followed_->reader.client().known().members, testing::IsEmpty());
+    EXPECT_EQ(followed_->monitor.known().members.size(), 3U) << "the DCS still lists them";
     EXPECT_EQ(*next("answer").find("id"), Value(2)) << "a running read gets its answer";
     const Value selection = object_field(answer(R"({"id":4,"ask":"select"})"), "answer");
     EXPECT_EQ(natural_field(selection, "generation"), 1U);
