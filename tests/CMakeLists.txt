@@ -216,7 +216,7 @@ target_link_libraries(capability_table PRIVATE patroni_whole patroni_compiler)
 set_target_properties(capability_table PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
 # One call of the library for each run: tests/servers/one_host/test_tour.py, test_store.py.
-foreach(tour IN ITEMS member_tour monitor_tour registrator_tour store_tour)
+foreach(tour IN ITEMS directory_tour member_tour monitor_tour registrator_tour store_tour)
     file(GLOB tour_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/servers/programs/${tour}/*.cpp")
     add_executable(${tour} ${tour_sources})
     target_include_directories(${tour} PRIVATE ${patroni_private_headers})
@@ -240,7 +240,7 @@ endforeach()
 # What the tests with real servers run.
 add_custom_target(test_programs)
 add_dependencies(test_programs patctl patroni-router console_day simulation simulated-etcd capability_table
-    broker_tour member_tour monitor_tour pool_tour registrator_tour store_tour
+    broker_tour directory_tour member_tour monitor_tour pool_tour registrator_tour store_tour
     08_always_write 09_pool 10_near_replica 11_maintenance 13_failover failover_writer replica_reader)
 
 # The pool and its drivers, for tests/servers/one_host/test_broker.py and test_pool.py.

@@ -25,9 +25,12 @@ class SimulatedEtcd:
             self._process.stdout.close()
             self._process = None
 
-    def control(self, command):
+    def ask(self, command):
         self._process.stdin.write(command + "\n")
         self._process.stdin.flush()
-        reply = self._process.stdout.readline().strip()
+        return self._process.stdout.readline().strip()
+
+    def control(self, command):
+        reply = self.ask(command)
         if reply != "ok":
             raise RuntimeError(f"simulated-etcd: {command}: {reply}")
