@@ -17,7 +17,7 @@
 namespace patroni::monitoring {
 
 /// The members of a Monitor that has no keys from a DCS. It states what it needs to find their
-/// clusters, and makes a report from their last results. No I/O.
+/// clusters. Its *report* is the observed clusters, from the last results. No I/O.
 ///
 /// Each kind of source has a subclass: MembersOfSeeds, MembersOfList, MembersOfRegistrator and
 /// MembersOfLostDcs.
