@@ -17,11 +17,6 @@ namespace patroni::rest {
 /// Of `MemberStatus::clock_lag`, which has whole seconds and omits a difference of up to two.
 inline constexpr std::chrono::seconds k_max_clock_error{3};
 
-/// True if the member may still work on the request, which then keeps one of its threads.
-inline bool is_unanswered(const Error& error) {
-    return error.kind == ErrorKind::timeout && error.delivery == Delivery::may_have_been_sent;
-}
-
 /// Converts `dcs_last_seen` to the local clock, and sets `clock_lag`. `now_there` is the date of
 /// the response. Small differences are ignored.
 void correct_clock(MemberStatus& status, std::optional<WallTime> now_there);

@@ -12,8 +12,7 @@
 #include "entry_points/make_member_access.hpp"
 #include "listing/other_clusters.hpp"
 #include "observe/cluster_choice.hpp"
-#include "observe/dcs_contact.hpp"
-#include "rest/member_api.hpp"
+#include "observe/cluster_request.hpp"
 #include "roster/listing.hpp"
 #include "status/status_round.hpp"
 
@@ -87,9 +86,10 @@ private:
                            (report->problems.empty() ? std::string()
                                                      : ": " + report->problems.front().message)});
         }
-        auto clusters = change::clusters_of_members(
-            *report, reads_.is_for_change ? topology::select_cluster_to_change(*report, scope_)
-                                          : topology::select_cluster(report->clusters, scope_));
+        const auto status = reads_.is_for_change
+                                ? topology::select_cluster_to_change(*report, scope_)
+                                : topology::select_cluster(report->clusters, scope_);
+        auto clusters = change::clusters_of_members(*report, status);
         if (!clusters || clusters->empty()) {
             return done_(std::move(clusters));
         }
@@ -98,18 +98,7 @@ private:
             change::add_config(clusters_.front(), codec::to_json(*config));
             return done_(std::move(clusters_));
         }
-        const bool is_dcs_lost = std::ranges::any_of(report->clusters, [&](const auto& status) {
-            return status.scope == clusters_.front().scope && topology::may_lack_dcs(status);
-        });
-        if (is_dcs_lost) {  // `GET /config` would block a thread.
-            return end_without_config();
-        }
-        for (const PublishedMember* member : change::leader_first(clusters_.front())) {
-            if (!member->state_reported.empty()) {
-                responsive_.push_back(*member->api);
-            }
-        }
-        read_config();
+        read_config(*status);
     }
 
     /// nullptr if the round has not read it, for example from Patroni before 1.6.1.
@@ -132,16 +121,15 @@ private:
         done_(std::move(clusters_));
     }
 
-    /// Every member has the dynamic configuration.
-    void read_config() {
-        if (next_ == responsive_.size()) {
-            return next_ > 0 ? end_without_config() : done_(std::move(clusters_));
+    void read_config(const ClusterStatus& status) {
+        const Result<Origin> recipient = topology::choose_recipient(status);
+        if (!recipient) {
+            return end_without_config();
         }
-        step_ = dispatcher_.get_config(
-            access_.to(responsive_[next_++], deadline_after(k_config_timeout)),
-            [self = shared_from_this()](Result<Value> config) {
-                self->on_config(std::move(config));
-            });
+        step_ = dispatcher_.get_config(access_.to(*recipient, deadline_after(k_config_timeout)),
+                                       [self = shared_from_this()](Result<Value> config) {
+                                           self->on_config(std::move(config));
+                                       });
     }
 
     void on_config(Result<Value> config) {
@@ -155,10 +143,7 @@ private:
         if (config.error().kind == ErrorKind::cancelled) {
             return done_(std::move(config).error());
         }
-        if (rest::is_unanswered(config.error())) {
-            return end_without_config();  // The next member would block too.
-        }
-        read_config();
+        end_without_config();
     }
 
     monitoring::Dispatcher& dispatcher_;
@@ -171,8 +156,6 @@ private:
     std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
     Operation step_;
     std::vector<Cluster> clusters_;
-    std::vector<Origin> responsive_;
-    std::size_t next_ = 0;
 };
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/upstream.hpp"
+#include "observe/cluster_request.hpp"
 #include "observe/member_kind.hpp"
 #include "observe/member_notes.hpp"
 #include "observe/wal_position.hpp"
@@ -315,15 +316,16 @@ private:
         if (*own->timeline > *other->timeline || *own->timeline == 1) {
             return false;
         }
-        return has_begun_differently(*own->timeline, history_of(*own), history_of(*other));
+        return has_begun_differently(*own->timeline, history_of(own_), history_of(site));
     }
 
     /// Empty if it was not read.
-    std::vector<HistoryEntry> history_of(const MemberHealth& primary) {
-        if (!primary.discovered.api || topology::notes_of(primary).reports_failsafe) {
+    std::vector<HistoryEntry> history_of(const ClusterStatus& site) {
+        const Result<Origin> recipient = topology::choose_recipient(site);
+        if (!recipient) {
             return {};
         }
-        auto history = requests_.get_history(*primary.discovered.api);
+        auto history = requests_.get_history(*recipient);
         return history ? std::move(history->entries) : std::vector<HistoryEntry>();
     }
 
