@@ -1,18 +1,15 @@
 #include "entry_points/member_search.hpp"
 
 #include "base/cluster_name.hpp"
-#include "base/deadline_after.hpp"
-#include "base/logging.hpp"
 #include "base/redirect.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/member_decoder.hpp"
 #include "codec/member_names.hpp"
 #include "discovery/discover.hpp"
-#include "entry_points/call_loop.hpp"
-#include "entry_points/make_member_access.hpp"
+#include "entry_points/member_reads.hpp"
+#include "listing/source_failure.hpp"
 #include "observe/cluster_choice.hpp"
-#include "requests/dispatcher.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 
@@ -219,10 +216,8 @@ private:
             restore_published_addresses(listed.members);
             directory = roster::make_census(std::move(listed), known, seeds_.kind, wall_now());
         } catch (const Failure& failure) {
-            if (!discovery::is_temporary(failure.error().kind)) {
-                return {};
-            }
-            directory = roster::recall(std::move(known));
+            directory = members_after_failure(seeds_, failure.error(), std::move(known), false)
+                            .value_or(Census());
         }
         rest::map_addresses(seeds_, directory.members);
         return directory;
@@ -276,17 +271,9 @@ private:
 
     /// A new container can have the key and the address of a known one.
     bool does_another_respond(const RosterEntry& container) const {
-        const auto limit = query_.timeout / 4;
-        const rest::MemberAccess access = make_member_access({}, {.tls = options_.member_tls})
-                                              .to(*container.api, deadline_after(limit));
-        CallLoop loop(nullptr, {.log = log_of(options_)});
-        using Done = Callback<void(Result<MemberStatus>)>;
-        const auto send = [&](Done done) {
-            return loop.dispatcher().get_status(access, std::move(done));
-        };
         try {
-            const auto status = loop.block<MemberStatus>(
-                limit, [&](auto, Done done) { loop.begin<MemberStatus>(std::move(done), send); });
+            const MemberStatus status =
+                read_member_status(*container.api, options_, query_.timeout / 4);
             return !codec::identity_mismatch(status, container.scope.value_or(""),
                                              container.memory.patroni_name,
                                              container.memory.system_identifier)
