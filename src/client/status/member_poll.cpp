@@ -29,7 +29,8 @@ using std::chrono::steady_clock;
 constexpr int k_source_percent = 60;
 constexpr int k_members_percent = 80;
 constexpr int k_spare_seeds_percent = 50;
-/// A slow DCS gets all but this time, which is enough for members that are healthy.
+/// A slow DCS gets this part, and leaves at least this time for the members that are new.
+constexpr int k_slow_source_percent = 80;
 constexpr std::chrono::milliseconds k_time_after_slow_source{500};
 /// For the responses of all members: 60,000 with 2 kB each.
 constexpr std::size_t k_budget_bytes = std::size_t{128} * 1024 * 1024;
@@ -104,7 +105,9 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     if (request_.seeds.kind != Seeds::Kind::api) {
         const auto late_after =
             std::chrono::floor<std::chrono::milliseconds>(source.deadline - started_at_);
-        source.deadline = std::max(source.deadline, request_.deadline - k_time_after_slow_source);
+        const auto latest = std::min(part_of(request_.deadline, k_slow_source_percent),
+                                     request_.deadline - k_time_after_slow_source);
+        source.deadline = std::max(source.deadline, latest);
         source_timer_ = dispatcher_.http().wait(
             late_after, [this, owner = owner_.lock()] { on_source_late(); });
     }
