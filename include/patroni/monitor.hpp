@@ -106,7 +106,7 @@ public:
     /// Like `Client::status`, with what the monitor remembers. It reports only the cluster `scope`;
     /// see `ClientOptions::reports_only_scope`. An empty `scope` means `Seeds::scope`, or else all
     /// clusters. Simultaneous calls share their requests, but no report is older than its call.
-    /// A zero `timeout` means `Client::default_timeout`.
+    /// A zero `timeout` means `Client::default_timeout`. A simultaneous `forget` can double it.
     ///
     /// Throws like `Client::status`, and Failure (cancelled) after `close`. Like `select`, it must
     /// not be called from a callback.

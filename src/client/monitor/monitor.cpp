@@ -155,7 +155,7 @@ void Monitor::Impl::forget(std::string scope) {
     auto forget_cluster = [scope = std::move(scope),
                            calls = std::weak_ptr(status_calls_)](ClusterWatcher& watcher) {
         if (const auto statuses = calls.lock()) {
-            statuses->on_cluster_forgotten(scope);
+            statuses->on_cluster_forgotten(watcher.resolve(scope));
         }
         watcher.forget(scope);
     };

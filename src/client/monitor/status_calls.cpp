@@ -100,9 +100,29 @@ void StatusCalls::run(Entry shared) {
 
 void StatusCalls::on_report(Entry shared, const Result<StatusReport>& report) {
     if (shared->state == SharedStatus::State::outdated) {
-        shared->deadline = std::max(shared->deadline, deadline_after(shared->timeout / 2));
+        return run_again(shared);
+    }
+    answer(shared, report);
+}
+
+/// With little time, members would look unreachable.
+void StatusCalls::run_again(Entry shared) {
+    if (shared->deadline - steady_now() >= shared->timeout / 2) {
         return run(shared);
     }
+    if (!std::exchange(shared->is_extended, true)) {
+        shared->deadline = deadline_after(shared->timeout);
+        return run(shared);
+    }
+    answer(
+        shared,
+        Error{
+            .kind = ErrorKind::timeout,
+            .message =
+                "the status was not completed, because clusters were being forgotten. Try again"});
+}
+
+void StatusCalls::answer(Entry shared, const Result<StatusReport>& report) {
     if (const auto next = find(shared->scope, shared->timeout, SharedStatus::State::gathering);
         next != statuses_.end()) {
         next->start.ring_early();
@@ -121,7 +141,9 @@ void StatusCalls::on_cluster_forgotten(const std::string& scope) {
     readers_.erase(scope);
     readers_.erase("");
     for (SharedStatus& shared : statuses_) {
-        if (shared.state == SharedStatus::State::running) {
+        // Without a DCS, a report for one scope also writes the other containers to the roster.
+        const bool is_affected = store_ == nullptr || shared.scope.empty() || shared.scope == scope;
+        if (shared.state == SharedStatus::State::running && is_affected) {
             shared.state = SharedStatus::State::outdated;
             shared.operation.cancel();
         }

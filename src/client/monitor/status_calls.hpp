@@ -43,7 +43,8 @@ private:
 
         std::string scope;
         Duration timeout;
-        Time deadline;  ///< That of its first caller.
+        Time deadline;             ///< That of its first caller.
+        bool is_extended = false;  ///< After it was outdated. That happens at most once.
         State state = State::gathering;
         std::vector<Caller> callers;
         transport::LoopTimer start;
@@ -55,6 +56,8 @@ private:
     Entry find(const std::string& scope, Duration timeout, SharedStatus::State state);
     std::shared_ptr<StatusReader> reader_of(const std::string& scope);
     void run(Entry shared);
+    void run_again(Entry shared);
+    void answer(Entry shared, const Result<StatusReport>& report);
     void on_report(Entry shared, const Result<StatusReport>& report);
 
     CallLoop& loop_;

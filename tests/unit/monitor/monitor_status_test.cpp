@@ -136,5 +136,18 @@ TEST_F(TwoTenants, OneForgetEndsAClusterForTheStatusToo) {
     EXPECT_THAT(scopes_in(monitor.status("", 30s)), ::testing::ElementsAre("shop"));
 }
 
+TEST_F(TwoTenants, AStatusEndsWhileClustersAreBeingForgotten) {
+    sim.fault("crm2", Fault::silent());
+    Runtime runtime;
+    Monitor monitor(runtime, directory);
+    bool has_ended = false;
+    monitor.start_status("", 500ms, [&](const Result<StatusReport>&) { has_ended = true; });
+    for (int turn = 0; turn < 500 && !has_ended; ++turn) {
+        runtime.run_for(20ms);
+        monitor.forget("removed");
+    }
+    EXPECT_TRUE(has_ended);
+}
+
 }  // namespace
 }  // namespace patroni::testing
