@@ -28,6 +28,7 @@ void MembersOfList::on_listing(const Result<Discovery>& listed, Time now) {
         forget_replaced_entries(*listed);
     }
     listing_ = listed;
+    listed_at_ = wall_now();
     update_addresses();
 }
 
@@ -70,11 +71,26 @@ void MembersOfList::list_again(Time now) {
     }
 }
 
+/// A status can have seen the end of a container since the listing, and the user can have forgotten
+/// it. The listing would bring it back as a new one.
+void MembersOfList::drop_forgotten_entries(const RosterState& known) {
+    for (const RosterEntry& member : known.members) {
+        if (member.seen_at && member.memory.is_forgotten &&
+            member.memory.forgotten_at >= listed_at_) {
+            std::erase_if((*listing_)->members, [&](const DiscoveredMember& entry) {
+                return member.is_container() && entry.registrator_id == member.registrator_id;
+            });
+        }
+    }
+}
+
 Result<Census> MembersOfList::list_members() {
     const Result<Discovery>& listing = *listing_;
     std::optional<Census> listed;
     if (listing) {
-        listed = roster::make_census(*listing, roster().known(), seeds().kind, wall_now());
+        RosterState known = roster().known();
+        drop_forgotten_entries(known);
+        listed = roster::make_census(*listing, std::move(known), seeds().kind, wall_now());
     } else {
         listed = members_after_failure(seeds(), listing.error(), roster().known(), has_reported());
     }

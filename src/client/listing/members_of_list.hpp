@@ -41,8 +41,10 @@ private:
     using ClusterKey = std::pair<std::string, std::string>;  ///< Scope and system identifier.
 
     void forget_replaced_entries(const Discovery& listed);
+    void drop_forgotten_entries(const RosterState& known);
 
     std::optional<Result<Discovery>> listing_;
+    WallTime listed_at_{};
     Time listing_needed_from_{};
     /// The addresses of the last listing, each after the ID of its container if it has one.
     std::set<std::pair<std::string, Origin>> entries_;

@@ -149,5 +149,19 @@ TEST_F(TwoTenants, AStatusEndsWhileClustersAreBeingForgotten) {
     EXPECT_TRUE(has_ended);
 }
 
+TEST_F(TwoTenants, TheMonitorsOlderListingDoesNotUndoForgetMember) {
+    Monitor monitor(directory);
+    monitor.select({.scope = "shop"});
+    const MemberHealth removed =
+        *monitor.status("shop", 30s).clusters.at(0).find("container-shop2");
+    sim.kill("shop2");
+    sim.expire();
+    sim.remove(SimulatedStore::etcd2, "/patroni-8008/" + removed.discovered.registrator_id);
+    monitor.status("shop", 30s);
+    ASSERT_TRUE(monitor.forget_member("container-shop2", "shop"));
+    monitor.select({.scope = "crm"});  // Its first probes cause a report.
+    EXPECT_EQ(monitor.status("shop", 30s).clusters.at(0).find("container-shop2"), nullptr);
+}
+
 }  // namespace
 }  // namespace patroni::testing
