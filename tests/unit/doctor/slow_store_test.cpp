@@ -22,10 +22,12 @@ TEST(DoctorWithLittleTime, DoesNotCallADcsSilentThatHasResponded) {
     Client earlier(seeds);
     earlier.status();
     // The simulator checks one password at a time, so the login of the status takes twice this.
-    sim.etcd_login_time(std::chrono::milliseconds(1300));
+    // The check of the endpoints has enough time even if its login is the second one.
+    sim.etcd_login_time(std::chrono::milliseconds(2300));
 
     for (const Discovery& known : {earlier.known(), Discovery()}) {
-        const DoctorReport report = run_doctor(seeds, {.client = {.known = known}});
+        const DoctorReport report =
+            run_doctor(seeds, {.client = {.known = known}, .timeout = std::chrono::seconds(5)});
         ASSERT_TRUE(report.is_store_read());
         EXPECT_EQ(report.scope.message, "");
         EXPECT_EQ(report.scope.found, true);

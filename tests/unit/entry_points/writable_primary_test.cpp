@@ -81,7 +81,8 @@ TEST(WritablePrimary, ErrorDescribesEveryMember) {
     sim.add_cluster({});
     sim.kill("pg1");
     sim.silence("pg3");
-    Client client{listed(sim, {"pg1", "pg2", "pg3"})};
+    // Beside a slow member, a replica gets no GET /cluster. So only the DCS has the lock holder.
+    Client client{Seeds::etcd3(sim.etcd().text(), "batman").value()};
     const auto error = failure_of([&] { client.writable_primary(milliseconds(1500)); });
     EXPECT_EQ(error.kind, ErrorKind::not_found);
     EXPECT_THAT(error.message, HasSubstr("no writable primary in cluster \"batman\": "));
