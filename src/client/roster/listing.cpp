@@ -22,8 +22,10 @@ void continue_entry(RosterEntry& member, RosterEntry&& known) {
     member.scope = std::move(known.scope);
     const bool may_be_new_container = known.seen_at && known.memory.silent_since;
     member.memory = std::move(known.memory);
-    if (known.seen_at) {
+    if (known.seen_at && member.memory.is_forgotten) {
+        // Its name has been used again, probably for a new cluster of the same scope.
         member.memory.is_forgotten = false;
+        member.memory.system_identifier.clear();
     }
     if (member.postgres) {
         member.memory.postgres_source = FactSource::none;

@@ -163,5 +163,25 @@ TEST_F(TwoTenants, TheMonitorsOlderListingDoesNotUndoForgetMember) {
     EXPECT_EQ(monitor.status("shop", 30s).clusters.at(0).find("container-shop2"), nullptr);
 }
 
+TEST_F(TwoTenants, AForgottenContainerDoesNotPassItsClusterToANewOneWithItsName) {
+    Client client(directory);
+    const MemberHealth removed = *client.status(30s).clusters.at(1).find("container-shop2");
+    const std::string key = "/patroni-8008/" + removed.discovered.registrator_id;
+    sim.kill("shop2");
+    sim.expire();
+    sim.remove(SimulatedStore::etcd2, key);
+    client.status(30s);
+    ASSERT_TRUE(client.forget("container-shop2"));
+    std::string saved = known_to_json(client.known());
+    const std::string identifier = client.status(30s).clusters.at(1).system_identifier.value();
+    for (auto at = saved.find(identifier); at != std::string::npos; at = saved.find(identifier)) {
+        saved.replace(at, identifier.size(), "7000000000000000042");  // The deleted cluster.
+    }
+
+    sim.put(SimulatedStore::etcd2, key, sim.api("shop2").text());  // It is still starting.
+    EXPECT_THAT(scopes_in(client_of("shop", known_from_json(saved).value()).status(30s)),
+                ::testing::ElementsAre("shop"));
+}
+
 }  // namespace
 }  // namespace patroni::testing
