@@ -277,6 +277,7 @@ void check_members(const Request& request, const StoreCheck& store, Deadline end
     try {
         ClientOptions options = request.options.client;
         options.sql = {};  // One check follows all rounds.
+        options.reports_only_scope = request.seeds.kind == Seeds::Kind::registrator;
         Client client(request.seeds, std::move(options));
         auto status = read_status_patiently(client, request, store, end);
         if (request.seeds.kind == Seeds::Kind::registrator && !request.seeds.scope.empty()) {
