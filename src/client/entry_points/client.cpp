@@ -92,7 +92,8 @@ public:
 private:
     /// Calls `read(access, done)` on the loop.
     template <class T, class Read>
-    Operation start(std::chrono::milliseconds timeout, Callback<void(Result<T>)> done, Read read) {
+    Operation start(std::chrono::milliseconds timeout, Callback<void(Result<T>)> done,
+                    const Read& read) {
         const auto deadline = deadline_after(or_default(timeout, default_timeout));
         return loop_.begin<T>(
             std::move(done), [this, deadline, read](Callback<void(Result<T>)> next) {
