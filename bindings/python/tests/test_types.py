@@ -88,6 +88,6 @@ def test_the_commands_and_options_are_those_of_patctl(patctl):
     helps = {command: help_of(command) for command in set(re.findall(r"^  ([a-z][a-z-]+)", help_of(), re.MULTILINE))}
     changes = {command: options(text) for command, text in helps.items() if "dry_run" in options(text)}
     assert set(changes) == set(typing.get_args(Command))
-    of_the_monitor = options(helps["follow"]) - {"timeout"} | {"dry_run", "yes", "quiet", "explain", "if_plan"}
+    of_the_monitor = options(helps["follow"]) - {"timeout"} | {"dry_run", "yes", "quiet", "explain", "if_plan", "format"}
     arguments = {"scheduled_change"}  # flush takes it without an option
     assert set().union(*changes.values(), arguments) - of_the_monitor == set(ChangeOptions.__annotations__)
