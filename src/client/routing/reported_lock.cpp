@@ -178,10 +178,12 @@ LockReport ReportedLock::judge(ObservedCluster observed, const OverviewFacts& ov
 
 /// In a switchover, the last response of the old primary can be older than its demotion.
 LockReport ReportedLock::contest(const Contact& defender, const Contact& rival) {
-    if (defender.response() != nullptr && defender.sent_at >= rival.ended_at) {
-        split_ = Split::seen;
-    } else if (split_ == Split::none) {
+    if (split_ == Split::none) {
         split_ = Split::suspected;
+        rival_seen_at_ = rival.ended_at;
+    }
+    if (defender.response() != nullptr && defender.sent_at >= rival_seen_at_) {
+        split_ = Split::seen;
     }
     return {.split = split_};
 }

@@ -49,7 +49,8 @@ private:
 
     LockReport contest(const Contact& defender, const Contact& rival);
 
-    Split split_ = Split::none;  ///< Of the contest that `GET /cluster` has yet to decide.
+    Split split_ = Split::none;      ///< Of the contest that `GET /cluster` has yet to decide.
+    Contact::Time rival_seen_at_{};  ///< The start of that contest.
     std::optional<Defence> defence_;
     std::string in_patroni_;
     std::string in_source_;
