@@ -91,6 +91,7 @@ Result<Census> MembersOfList::list_members() {
         RosterState known = roster().known();
         drop_forgotten_entries(known);
         listed = roster::make_census(*listing, std::move(known), seeds().kind, wall_now());
+        listed->found_at = listed_at_;  // It must not replace the newer listing of a status.
     } else {
         listed = members_after_failure(seeds(), listing.error(), roster().known(), has_reported());
     }
