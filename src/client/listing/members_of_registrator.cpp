@@ -36,8 +36,8 @@ void MembersOfRegistrator::recheck_skipped(Time now) {
 Result<Census> MembersOfRegistrator::list_members() {
     Result<Census> listed = MembersOfList::list_members();
     if (listed) {
-        skipped_ =
-            skips_other_clusters_ ? take_other_containers(*listed, is_wanted_) : roster::Members();
+        skipped_ = skips_other_clusters_ ? extract_other_containers(*listed, is_wanted_)
+                                         : roster::Members();
     }
     return listed;
 }

@@ -52,7 +52,7 @@ bool is_in_other_cluster(const RosterEntry& member, const IsWantedCluster& is_wa
            !is_wanted(*member.scope, member.memory.system_identifier);
 }
 
-roster::Members take_other_containers(Census& listed, const IsWantedCluster& is_wanted) {
+roster::Members extract_other_containers(Census& listed, const IsWantedCluster& is_wanted) {
     roster::Members others;
     for (RosterEntry& member : std::exchange(listed.members, {})) {
         (is_in_other_cluster(member, is_wanted) ? others : listed.members)

@@ -25,7 +25,7 @@ IsWantedCluster scope_and_partners(const std::string& scope, const roster::Membe
 bool is_in_other_cluster(const RosterEntry& member, const IsWantedCluster& is_wanted);
 
 /// Removes those members from `listed`, and returns them.
-roster::Members take_other_containers(Census& listed, const IsWantedCluster& is_wanted);
+roster::Members extract_other_containers(Census& listed, const IsWantedCluster& is_wanted);
 
 /// True if the cluster may have a member among the containers that were skipped. A new member can
 /// have the key and the address of a container that was in another cluster.

@@ -206,7 +206,7 @@ void MemberPoll::poll(Result<Discovery> listed) {
     rest::map_addresses(request_.seeds, discovery_);
     if (request_.seeds.kind == Seeds::Kind::registrator && !memory_.only_scope.empty() &&
         std::exchange(memory_.skips_other_clusters, true)) {
-        skipped_ = take_other_containers(discovery_, wanted_clusters());
+        skipped_ = extract_other_containers(discovery_, wanted_clusters());
     }
     if (discovery_.seed) {
         // The seed that responded is in the list, whatever its address there is.
