@@ -13,7 +13,7 @@ namespace [[gnu::visibility("default")]] patroni {
 /// patroni/drivers/ has Libpq and Libpqxx.
 ///
 /// - `connect` opens a connection, or throws. It runs on a thread of the pool. The connection must
-///   never reconnect on its own.
+///   never reconnect on its own. Pass `HostPort::ip` to the client library, if it is not empty.
 /// - `socket` returns its file descriptor.
 /// - `begin` starts a transaction. The result has `commit()`, which throws unless the server has
 ///   confirmed the commit. Its destructor rolls back otherwise.

@@ -181,7 +181,7 @@ std::string_view to_string(Selector::Target target) noexcept;
 /// select again for the next connection.
 struct Selection {
     TopologyMember member;                     ///< The selected member.
-    HostPort postgres;                         ///< Where to connect.
+    HostPort postgres;                         ///< Where to connect; see `HostPort::ip`.
     std::shared_ptr<const Topology> topology;  ///< The cluster at the time of the selection.
 };
 

@@ -16,9 +16,16 @@ namespace [[gnu::visibility("default")]] patroni {
 struct HostPort {
     std::string host;
     std::uint16_t port = 0;
+    /// If it is not empty, connect to this IP address and do not resolve `host`, as with libpq's
+    /// `hostaddr`. The server's certificate must still have the name `host`. It is set for a
+    /// PostgreSQL or pooler that has published the name of its pod, which other namespaces cannot
+    /// resolve. The same name with another IP address is another server.
+    std::string ip = {};
 
     /// `host:port`, with brackets around IPv6 addresses.
     std::string text() const;
+    /// `ip` if there is one, otherwise `host`. Open the socket to it.
+    const std::string& ip_or_host() const noexcept { return ip.empty() ? host : ip; }
 
     friend auto operator<=>(const HostPort&, const HostPort&) = default;
 };

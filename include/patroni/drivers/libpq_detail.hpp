@@ -112,12 +112,12 @@ inline std::string missing_limits(const std::string& keywords) {
     return text;
 }
 
-/// libpq uses the last value of a keyword, so the host of `server` always wins. The empty
-/// `hostaddr` also overrides that of the environment or a service file.
+/// libpq uses the last value of a keyword, so the host of `server` always wins. Even an empty
+/// `hostaddr` overrides that of the environment or a service file.
 inline std::string connection_text(const HostPort& server, const std::string& options) {
     const std::string keywords = setting("port", std::to_string(server.port)) +
                                  as_keywords(options) + setting("host", server.host) +
-                                 setting("hostaddr", "");
+                                 setting("hostaddr", server.ip);
     return missing_limits(keywords) + keywords;
 }
 
