@@ -13,7 +13,6 @@ namespace patroni::route {
 
 using daemon_support::Listener;
 using daemon_support::respond;
-using protocol::Request;
 using protocol::Response;
 
 namespace {
@@ -40,8 +39,8 @@ ControlServer::ControlServer(boost::asio::io_context& context, Port::Log log, Ro
     : context_(context),
       log_(std::move(log)),
       router_(std::move(router)),
-      status_server_([this](const auto& asked) { asked.reply(respond_to(asked.request, false)); }),
-      command_server_([this](const auto& asked) { asked.reply(respond_to(asked.request, true)); }),
+      status_server_([this](const auto& asked) { serve(asked, false); }),
+      command_server_([this](const auto& asked) { serve(asked, true); }),
       retry_timer_(context) {}
 
 void ControlServer::open(const RouterSettings& settings) {
@@ -93,22 +92,48 @@ void ControlServer::open_missing() {
     }
 }
 
-Response ControlServer::respond_to(const Request& request, bool accepts_commands) {
+void ControlServer::serve(const daemon_support::HttpExchange& exchange, bool accepts_commands) {
     // "/why/demo/primary"
-    std::string_view target = request.target;
+    std::string_view target = exchange.request.target;
     target = target.substr(0, target.find('?'));
     target.remove_prefix(target.starts_with('/') ? 1 : 0);
     const std::size_t slash = std::min(target.find('/'), target.size());
     const std::string_view word = target.substr(0, slash);
     const std::string name =
         percent_decode(target.substr(std::min(slash + 1, target.size())), false);
-    if (request.method == "POST") {
-        return accepts_commands ? run_command(word, name)
-                                : respond(403, "only the control socket accepts commands\n");
+    if (exchange.request.method == "POST") {
+        exchange.reply(accepts_commands
+                           ? run_command(word, name)
+                           : respond(403, "only the control socket accepts commands\n"));
+    } else if (word == "ready") {
+        check_readiness(name, exchange.reply);
+    } else {
+        exchange.reply(show(word, name));
     }
-    if (word == "ready" && router_.is_ending) {
-        return respond(503, "the router is shutting down and accepts no new clients\n");
+}
+
+void ControlServer::check_readiness(const std::string& name, const Reply& reply) {
+    if (router_.is_ending) {
+        return reply(respond(503, "the router is shutting down and accepts no new clients\n"));
     }
+    if (!name.empty()) {
+        const auto found = find_port(router_.views(), name);
+        if (!found) {
+            return reply(respond(404, found.error().message + "\n"));
+        }
+        return check_port(*router_.ports.at((*found)->settings().name), reply);
+    }
+    if (router_.has_reached_member) {
+        return reply(ready_router());
+    }
+    std::vector<Port*> ports;
+    for (const auto& port : router_.ports | std::views::values) {
+        ports.push_back(port.get());
+    }
+    check_router(ports, reply);
+}
+
+Response ControlServer::show(std::string_view word, const std::string& name) {
     if (word == "sessions" && !name.empty() && !has_member(name)) {
         return respond(404, "there is no member " + in_quotes(name) + "\n");
     }

@@ -2,6 +2,7 @@
 
 #include "daemon_support/embedded_http_server.hpp"
 #include "daemon_support/listener.hpp"
+#include "patroni-router/readiness.hpp"
 #include "patroni-router/router_pages.hpp"
 #include "patroni-router/router_settings.hpp"
 #include "transport/loop_timer.hpp"
@@ -22,6 +23,7 @@ public:
         std::function<Views()> views;
         std::function<Result<void>()> reload;
         const bool& is_ending;
+        const bool& has_reached_member;
         const std::map<std::string, std::shared_ptr<Port>>& ports;
         const std::vector<std::shared_ptr<Port>>& leaving;
         const std::vector<std::shared_ptr<Driver>>& drivers;
@@ -40,7 +42,10 @@ private:
     };
     Result<void> open(const Place& place);
     void open_missing();
-    protocol::Response respond_to(const protocol::Request& request, bool accepts_commands);
+    void serve(const daemon_support::HttpExchange& exchange, bool accepts_commands);
+    /// `name`: a port, or empty for the whole router.
+    void check_readiness(const std::string& name, const Reply& reply);
+    protocol::Response show(std::string_view word, const std::string& name);
     protocol::Response run_command(std::string_view command, const std::string& name);
     protocol::Response hold(bool on, const std::string& name);
     protocol::Response terminate_sessions(const std::string& member);

@@ -11,8 +11,7 @@ PortState PortRoute::update() {
     const PortSettings& settings = setup_.settings;
     const auto newest = is_released_ ? released_topology() : topology();
     PortState next = without_failed_poolers(newest ? port_state(*newest, settings) : PortState());
-    if (newest && !newest->scope.empty() && newest->scope != settings.scope &&
-        !settings.scope.empty()) {
+    if (newest && is_other_cluster(*newest)) {
         next = {PortState::Kind::refuse,
                 {},
                 "the source has no cluster " + in_quotes(settings.scope) + ", only " +
@@ -24,6 +23,25 @@ PortState PortRoute::update() {
         next.is_planned = waits_for_announced_change(*newest);
     }
     return std::exchange(state_, std::move(next));
+}
+
+bool PortRoute::is_other_cluster(const Topology& cluster) const {
+    const std::string& scope = setup_.settings.scope;
+    return !cluster.scope.empty() && !scope.empty() && cluster.scope != scope;
+}
+
+std::vector<Server> PortRoute::all_servers() const {
+    const auto cluster = topology();
+    if (!cluster || is_other_cluster(*cluster)) {
+        return {};
+    }
+    std::vector<Server> servers;
+    for (const TopologyMember& member : cluster->members) {
+        if (member.postgres && member.role != Role::gone) {
+            servers.push_back({member.name, *member.postgres, setup_.settings.address_of(member)});
+        }
+    }
+    return servers;
 }
 
 bool PortRoute::set_pooler_error(const HostPort& pooler, const std::string& error) {

@@ -6,6 +6,7 @@
 #include <patroni/monitor.hpp>
 #include <patroni/topology.hpp>
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -20,6 +21,7 @@ struct PortSetup {
     PortSettings settings;
     Limits limits;
     TcpSettings tcp;
+    std::function<void()> on_server_reached;  ///< Called for each connection to a server.
 };
 
 /// Decides where a port routes: to the members that the monitor reports, unless the port is held.
@@ -38,6 +40,8 @@ public:
     const PortState& state() const noexcept { return state_; }
     /// The servers that the state lacks only because of their poolers.
     const std::vector<Server>& failed_poolers() const noexcept { return failed_poolers_; }
+    /// The servers of all members, including those that the port does not route to.
+    std::vector<Server> all_servers() const;
     bool is_held() const noexcept { return is_held_; }
     /// Returns nullptr if nothing is known yet.
     std::shared_ptr<const Topology> topology() const;
@@ -47,6 +51,7 @@ public:
 
 private:
     std::shared_ptr<const Topology> released_topology();
+    bool is_other_cluster(const Topology& cluster) const;
     PortState without_failed_poolers(PortState state);
     bool waits_for_announced_change(const Topology& cluster) const;
 

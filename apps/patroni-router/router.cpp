@@ -77,6 +77,7 @@ public:
                    {.views = [this] { return views(); },
                     .reload = [this] { return reload(); },
                     .is_ending = is_ending_,
+                    .has_reached_member = has_reached_member_,
                     .ports = ports_,
                     .leaving = leaving_,
                     .drivers = drivers_}),
@@ -258,7 +259,7 @@ private:
         for (const ClusterSettings& cluster : settings.clusters) {
             for (const PortSettings& wanted : cluster.ports) {
                 PortSetup setup{clusters_.all().at(cluster.name).monitor, wanted, settings.limits,
-                                settings.tcp};
+                                settings.tcp, [this] { has_reached_member_ = true; }};
                 auto port = ports_.extract(wanted.name);
                 if (port) {
                     port.mapped()->change(std::move(setup));
@@ -359,6 +360,7 @@ private:
     boost::asio::signal_set signals_;
     bool belongs_to_terminal_ = false;
     bool is_ending_ = false;
+    bool has_reached_member_ = false;  ///< Since the start. A reload does not reset it.
     transport::LoopTimer drain_timer_;
     transport::LoopTimer sweep_timer_;
 };

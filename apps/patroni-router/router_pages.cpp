@@ -86,24 +86,6 @@ std::string status_text(const Views& clusters) {
     return table(rows) + notes;
 }
 
-std::string why_text(const Port& port) {
-    const PortState& state = port.route().state();
-    std::string text = port.settings().name;
-    if (state.kind != PortState::Kind::open) {
-        return text + " has no target: " + state.why + "\n";
-    }
-    text += " routes to " + names_of(state.servers) + "\n";
-    const auto topology = port.route().topology();
-    for (const TopologyMember& member :
-         topology ? topology->members : std::vector<TopologyMember>()) {
-        const std::string why_not =
-            topology::mismatch_reason(*topology, member, port.settings().selector);
-        text += "  " + shown_word(member.name) + "  " +
-                (why_not.empty() ? std::string("matches") : why_not) + "\n";
-    }
-    return text;
-}
-
 /// `member`: empty for all sessions.
 std::string sessions_text(const Views& clusters, std::string_view member) {
     std::vector<Row> rows{{"PORT", "CLIENT", "SINCE", "MEMBER"}};
@@ -271,6 +253,24 @@ std::string metrics_text(const Views& clusters,
 
 }  // namespace
 
+std::string why_text(const Port& port) {
+    const PortState& state = port.route().state();
+    std::string text = port.settings().name;
+    if (state.kind != PortState::Kind::open) {
+        return text + " has no target: " + state.why + "\n";
+    }
+    text += " routes to " + names_of(state.servers) + "\n";
+    const auto topology = port.route().topology();
+    for (const TopologyMember& member :
+         topology ? topology->members : std::vector<TopologyMember>()) {
+        const std::string why_not =
+            topology::mismatch_reason(*topology, member, port.settings().selector);
+        text += "  " + shown_word(member.name) + "  " +
+                (why_not.empty() ? std::string("matches") : why_not) + "\n";
+    }
+    return text;
+}
+
 Result<const Port*> find_port(const Views& clusters, const std::string& name) {
     std::vector<const Port*> found;
     std::vector<std::string> all;
@@ -319,16 +319,16 @@ protocol::Response page(std::string_view word, const std::string& name, const Vi
         }
         return respond(200, sessions_text(all, name));
     }
-    if (word == "ready" || word == "why") {
+    if (word == "why") {
         const auto port = find_port(clusters, name);
         if (!port) {
             return respond(404, port.error().message + "\n");
         }
-        const bool is_ready = (*port)->route().state().kind == PortState::Kind::open;
-        return respond(is_ready || word == "why" ? 200 : 503, why_text(**port));
+        return respond(200, why_text(**port));
     }
-    return respond(
-        404, "unknown path. Use /status /why/PORT /sessions /routes /metrics /live /ready/PORT\n");
+    return respond(404,
+                   "unknown path. Use /status /why/PORT /sessions /routes /metrics /live /ready "
+                   "/ready/PORT\n");
 }
 
 }  // namespace patroni::route

@@ -25,6 +25,9 @@ protocol::Response page(std::string_view word, const std::string& name, const Vi
                         const std::vector<std::shared_ptr<Port>>& leaving,
                         const std::vector<std::shared_ptr<Driver>>& drivers);
 
+/// Where the port routes, and why each member is used or not.
+std::string why_text(const Port& port);
+
 /// Accepts "demo/primary", or "primary" if that is unique. Error: config.
 Result<const Port*> find_port(const Views& clusters, const std::string& name);
 

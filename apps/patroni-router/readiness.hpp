@@ -1,0 +1,25 @@
+#pragma once
+
+#include "http_protocol/http_message.hpp"
+#include "patroni-router/port.hpp"
+
+#include <functional>
+#include <vector>
+
+/// The pages below /ready. The source of a cluster cannot show whether a firewall lets this router
+/// through, so only a connection to a server is evidence. Without one, these functions connect
+/// before they reply. They select no member, because that would make the monitor poll from then on.
+namespace patroni::route {
+
+using Reply = std::function<void(protocol::Response)>;
+
+/// The response of a router that has reached a member.
+protocol::Response ready_router();
+
+/// For a router that has reached no member yet. One member of any cluster is enough, in any role.
+void check_router(const std::vector<Port*>& ports, Reply reply);
+
+/// A port is ready if it is open, and the last connection to one of its servers has succeeded.
+void check_port(Port& port, Reply reply);
+
+}  // namespace patroni::route
