@@ -147,6 +147,11 @@ def server_of_control(record, client, at):
     """Returns the host that serves the control of this client, or None."""
     site = record.active_site.last(at)[1] if client.site is None else client.site
     [control] = (one for one in record.controls if (one.kind, one.site) == (client.kind, site))
+    return server_at(control, at)
+
+
+def server_at(control: ClientRecord, at: float) -> str | None:
+    """Returns the host that serves a control without a gap at this time."""
     before, after = successes(control, at - CONTROL_GAP, at), successes(control, at, at + CONTROL_GAP)
     return before[-1][1] if before and after and after[0][0] - before[-1][0] <= CONTROL_GAP else None
 

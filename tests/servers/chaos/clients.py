@@ -40,25 +40,26 @@ CONSOLE_FILE = "/etc/patroni/console.yml"
 MOST_STARTS = 16  # of a writer; each start has its own table
 
 
+def build_python(checkout: pathlib.Path, folder: pathlib.Path) -> pathlib.Path:
+    """Returns a new directory with the writer and the reader in Python, the package of this checkout, and psycopg."""
+    requirements = (checkout / "bindings/python/tests/requirements.txt").read_text().split()
+    call(parts.venv(parts.MODERN) / "bin/pip", "install", "--quiet", "--disable-pip-version-check", "--target", folder / "python",
+         *(one for one in requirements if re.match(r"psycopg(-\w+)?==", one)))
+    call("cp", "--recursive", *checkout.glob("bindings/python/**/libpatroni/"), *WRITERS.glob("*.py"), folder / "python")
+    return folder / "python"
+
+
 def build(checkout, folder):
     """Builds the writers and readers with the packages of this checkout. Returns all files that the hosts need."""
     programs = programs_in()
     pools = [programs[0].with_name(name) for name in ("09_pool", "replica_reader")]
     if not pools[0].exists():
         raise parts.Missing(f"no {pools[0]} (build it: scripts/build dev)")
-    requirements = (checkout / "bindings/python/tests/requirements.txt").read_text().split()
-    call(parts.venv(parts.MODERN) / "bin/pip", "install", "--quiet", "--disable-pip-version-check", "--target", folder / "python",
-         *(one for one in requirements if re.match(r"psycopg(-\w+)?==", one)))
-    call("cp", "--recursive", *checkout.glob("bindings/python/**/libpatroni/"), *WRITERS.glob("*.py"), folder / "python")
+    python = build_python(checkout, folder)
     for name in ("writer", "reader"):
         call(parts.program("go"), "build", "-o", folder / f"go-{name}", WRITERS / f"{name}.go", cwd=checkout / "bindings/go/drivertest")
     # The build of the benchmarks has no replica_reader, and leader_lock needs none.
-    return [*programs, *filter(pathlib.Path.exists, pools), folder / "python", folder / "go-writer", folder / "go-reader"]
-
-
-def host_named(name):
-    """Returns the host with this name or address."""
-    return next(host for host in ALL_DB_HOSTS if name in (host, ADDRESS[host], f"{host}.{DOMAIN}"))
+    return [*programs, *filter(pathlib.Path.exists, pools), python, folder / "go-writer", folder / "go-reader"]
 
 
 class Client:
@@ -166,7 +167,7 @@ class Writer(Client):
 
     def read(self, line):
         if found := re.fullmatch(r"(\d+) ([\w.]+)(:\d+)?\n", line):
-            self.rows.add(Row(f"{self.name}_{self._start_number}.written", int(found[1]), host_named(found[2])))
+            self.rows.add(Row(f"{self.name}_{self._start_number}.written", int(found[1]), self.lab.host_named(found[2])))
 
     def record(self):
         return super().record()._replace(rows=self.rows)
@@ -181,7 +182,7 @@ class Reader(Client):
 
     def read(self, line):
         if found := re.fullmatch(r"read ([\d.]+)\n", line):
-            self.reads.add(host_named(found[1]))
+            self.reads.add(self.lab.host_named(found[1]))
 
     def record(self):
         return super().record()._replace(reads=self.reads)
@@ -230,7 +231,7 @@ class Follower(Client):
 
     def read(self, line):
         if line.startswith("{") and (event := json.loads(line))["event"] == "answer" and (answer := event["answer"]):
-            self.answers.add(host_named(answer["postgres"]["host"]))
+            self.answers.add(self.lab.host_named(answer["postgres"]["host"]))
 
     def record(self):
         return super().record()._replace(questions=self._asked, answers=self.answers)

@@ -102,10 +102,13 @@ class Lab(Machines):
             self.start(host, "patroni")
         self.wait_healthy()
 
+    def _certified_names(self, host: str) -> str:
+        return f"DNS:{host},DNS:{host}.{DOMAIN},IP:{ADDRESS[host]},IP:127.0.0.1"
+
     def _make_certificate(self, name):
         signed = [] if name == "ca" else [
             "-CA", "ca.crt", "-CAkey", "ca.key", "-addext", "basicConstraints=CA:FALSE",
-            "-addext", f"subjectAltName=DNS:{name},DNS:{name}.{DOMAIN},IP:{ADDRESS[name]},IP:127.0.0.1"]
+            "-addext", f"subjectAltName={self._certified_names(name)}"]
         call("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "365",
              "-subj", f"/CN={name}", "-keyout", f"{name}.key", "-out", f"{name}.crt", *signed, cwd=self.folder)
 

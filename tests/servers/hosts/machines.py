@@ -69,6 +69,7 @@ class Machines:
         self.detached = detached
         saved = self.folder / "lab.json"
         self.state = json.loads(saved.read_text()) if saved.exists() else {"pids": {}}
+        self.addresses = dict(ADDRESS)  # A host takes its address at each start.
         self._holders = {}
         self._outer_network = None
 
@@ -141,6 +142,10 @@ class Machines:
         pid, started = self.state["pids"].get(host, (0, None))
         return pid if started and start_time(pid) == started else None
 
+    def host_named(self, name: str) -> str:
+        """Returns the database host with this name or address."""
+        return next(host for host in ALL_DB_HOSTS if name in (host, self.addresses[host], f"{host}.{DOMAIN}"))
+
     def _hold(self, name, *unshare):
         holder = subprocess.Popen([*unshare, "--pid", "--fork", "--mount-proc", sys.executable, "-c", INIT, *["detached"] * self.detached],
                                   stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True, cwd="/")
@@ -180,7 +185,7 @@ class Machines:
             mount --bind disks/archive {ARCHIVE}; mount --bind bin {PROGRAMS}
             cd /; umount --lazy /run/files; rmdir /run/files
             hostname {host}; ip link set lo up
-            ip link set eth0 address 02:00:00:00:00:{ADDRESS[host][-2:]} up; ip address add {ADDRESS[host]}/24 dev eth0
+            ip link set eth0 address 02:00:00:00:00:{self.addresses[host][-2:]} up; ip address add {self.addresses[host]}/24 dev eth0
             install -d -o postgres -g postgres /run/postgresql /run/lab /var/log/{{postgresql,patroni,lab}}
             nft add table inet lab; nft add chain inet lab input '{{ type filter hook input priority 0; }}'
             """, "root")
@@ -234,7 +239,7 @@ class Machines:
         """
         if not self.pid(target):
             return
-        rule = f"ip saddr {{ {ADDRESS[source]}{', ' + ALIASES if source == 'admin' else ''} }}"
+        rule = f"ip saddr {{ {self.addresses[source]}{', ' + ALIASES if source == 'admin' else ''} }}"
         rule += f" tcp dport {port}" if port else ""
         rule += f" numgen random mod 100 lt {percent}" if percent < 100 else ""
         self.must(target, f"nft add rule inet lab input {shlex.quote(rule)} {verdict}", "root")

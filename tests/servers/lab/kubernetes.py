@@ -1,9 +1,14 @@
 """A Kubernetes API server with its own etcd, over https. Its pods are only objects: no containers run."""
 
 import base64
+import contextlib
+import copy
+import http.client
 import json
 import ssl
+import subprocess
 import urllib.parse
+from collections.abc import Iterator
 
 from . import certificates, http_client, parts, processes
 from .etcd import Etcd
@@ -26,15 +31,17 @@ LABELS = {"application": "patroni"}
 
 
 class Kubernetes(processes.Server):
-    """Has one namespace. `kubeconfig` has a context for each user, and the contexts of add_context."""
+    """Has one namespace. `kubeconfig` has a context for each user, and the contexts of add_context.
 
-    def __init__(self, workspace, name_space="default", uses_endpoints=False, further_users=()):
+    Another `host` than loopback must be an address in a network without a route to the outside.
+    """
+
+    def __init__(self, workspace, name_space="default", uses_endpoints=False, further_users=(), host="127.0.0.1"):
         self.workspace = workspace
         self.name_space = name_space
         self.uses_endpoints = uses_endpoints
         self.etcd = Etcd(workspace, version=parts.ETCD_OF_KUBERNETES)
-        self.port = free_port()
-        self.address = f"127.0.0.1:{self.port}"
+        self.host, self.port = host, free_port()
         self.tokens = {user: f"{user}-s3cret" for user in ("admin", *RIGHTS, *further_users)}
         # kubectl accepts a token of OIDC only in this form, with {"exp": 99999999999} in the middle.
         self.tokens["reader"] = "reader-s3cret.eyJleHAiOjk5OTk5OTk5OTk5fQ.x"
@@ -42,13 +49,18 @@ class Kubernetes(processes.Server):
         self._contexts = {}
         self._pods = 0
 
+    @property
+    def address(self) -> str:
+        return f"{self.host}:{self.port}"
+
     def start(self):
-        parts.loopback_only()
+        if self.host == "127.0.0.1":
+            parts.loopback_only()
         parts.kubernetes("kube-apiserver")
         authority = certificates.Authority(self.workspace, "kubernetes")
         self.authority = authority.certificate
         self._tls = authority.context()
-        self._certificate, self._key = authority.issue("apiserver")
+        self._certificate, self._key = authority.issue("apiserver", address=self.host)
         self.server_files = self._certificate, self._key
         self.workspace.write("tokens.csv", "".join(
             f"{token},{user},{user}{',system:masters' if user == 'admin' else ''}\n" for user, token in self.tokens.items()), 0o600)
@@ -66,7 +78,7 @@ class Kubernetes(processes.Server):
     def again(self):
         """Restarts the server with its data. It has no history of earlier changes."""
         self._process = processes.start(
-            [parts.kubernetes("kube-apiserver"), f"--etcd-servers={self.etcd.url}", "--bind-address=127.0.0.1", f"--secure-port={self.port}",
+            [parts.kubernetes("kube-apiserver"), f"--etcd-servers={self.etcd.url}", f"--bind-address={self.host}", f"--secure-port={self.port}",
              f"--tls-cert-file={self._certificate}", f"--tls-private-key-file={self._key}", f"--token-auth-file={self.workspace.path}/tokens.csv",
              # The server does not start without a key for service accounts, even if there are none.
              "--service-account-issuer=https://kubernetes.default.svc", f"--service-account-signing-key-file={self._key}",
@@ -76,6 +88,13 @@ class Kubernetes(processes.Server):
             self.workspace.path / "kube-apiserver.log", folder=self.workspace.path)
         wait_until("Kubernetes is ready", lambda: self._request("GET", "/readyz")[0] == 200, 120, 0.1)
         wait_until("Kubernetes has its namespace", lambda: self._request("GET", "/api/v1/namespaces/default")[0] == 200, 60, 0.1)
+
+    def second_server(self) -> "Kubernetes":
+        """Starts another API server with the same etcd. End it with `stop_server`."""
+        second = copy.copy(self)
+        second.port = free_port()
+        second.again()
+        return second
 
     def stop(self):
         self.stop_server()
@@ -138,6 +157,17 @@ class Kubernetes(processes.Server):
         query = "?labelSelector=" + urllib.parse.quote(",".join(f"{key}={value}" for key, value in labels.items())) if labels else ""
         return f"/api/v1/namespaces/{self.name_space}/{resource}{'/' + name if name else ''}{query}"
 
+    def watch(self, resource: str) -> Iterator[tuple[str, dict]]:
+        """Yields (type of the event, object) for each existing object, and then for each change. Ends with the connection."""
+        link = http.client.HTTPSConnection(self.host, self.port, context=self._tls)
+        with contextlib.closing(link), contextlib.suppress(OSError, http.client.HTTPException):
+            link.request("GET", self.path(resource) + "?watch=1", headers={"Authorization": f"Bearer {self.tokens['admin']}"})
+            response = link.getresponse()
+            while response.status == 200 and (line := response.readline()).endswith(b"\n"):
+                event = json.loads(line)
+                if event["type"] != "ERROR":
+                    yield event["type"], event["object"]
+
     def get(self, resource, name):
         """Returns an object, or {}."""
         return self.call("GET", self.path(resource, name), missing={})
@@ -168,11 +198,17 @@ class Kubernetes(processes.Server):
     def delete_all(self, resource, labels):
         self.call("DELETE", self.path(resource, labels=labels), {"gracePeriodSeconds": 0})
 
-    def allow(self, user):
-        """Grants a user rights in the current namespace."""
+    def start_controller(self, name: str, *options: str) -> subprocess.Popen:
+        """Starts kube-controller-manager or kube-scheduler."""
+        kubeconfig = self.workspace.write(f"{name}.json", self.kubeconfig_text("admin"))
+        return processes.start([parts.kubernetes(name), f"--kubeconfig={kubeconfig}", "--leader-elect=false", "--secure-port=0", *options],
+                               self.workspace.path / f"{name}.log", folder=self.workspace.path)
+
+    def allow(self, user, rules=None):
+        """Grants a user the rules of a Role in the current namespace, or else its RIGHTS."""
+        rules = rules or [{"apiGroups": [""], "resources": resources, "verbs": verbs} for resources, verbs in RIGHTS[user]]
         path = f"/apis/{ROLES}/v1/namespaces/{self.name_space}"
-        self.call("POST", path + "/roles", {
-            "metadata": {"name": user}, "rules": [{"apiGroups": [""], "resources": resources, "verbs": verbs} for resources, verbs in RIGHTS[user]]})
+        self.call("POST", path + "/roles", {"metadata": {"name": user}, "rules": rules})
         self.call("POST", path + "/rolebindings", {
             "metadata": {"name": user}, "roleRef": {"apiGroup": ROLES, "kind": "Role", "name": user},
             "subjects": [{"apiGroup": ROLES, "kind": "User", "name": user}]})

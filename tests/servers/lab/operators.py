@@ -67,12 +67,9 @@ class Site:
         self._stack.close()
 
     def _start_controllers(self):
-        kubeconfig = self.workspace.write("admin.json", self.kubernetes.kubeconfig_text("admin"))
         for name, options in (("kube-controller-manager", ["--controllers=endpoints-controller,node-lifecycle-controller,clusterrole-aggregation-controller",
                                                            "--node-monitor-grace-period=10s", "--node-monitor-period=1s"]), ("kube-scheduler", [])):
-            child = processes.start([parts.kubernetes(name), f"--kubeconfig={kubeconfig}", "--leader-elect=false", "--secure-port=0", *options],
-                                    self.workspace.path / f"{name}.log", folder=self.workspace.path)
-            self._stack.callback(processes.kill, child)
+            self._stack.callback(processes.kill, self.kubernetes.start_controller(name, *options))
         path = f"/apis/{ROLES}/v1/namespaces/default"
         self.kubernetes.call("POST", path + "/roles", {
             "metadata": {"name": "exec"}, "rules": [{"apiGroups": [""], "resources": ["pods/exec"], "verbs": ["get", "create"]}]})
