@@ -106,7 +106,7 @@ class RepeatedSteps(unittest.TestCase):
             self.assertLessEqual(self.ci, self.repeated_for(pattern.replace("*", "fixed.cpp")), pattern)
 
     def test_a_fix_of_the_client_repeats_the_seeds_and_the_faults(self):
-        self.assertLessEqual(self.named("simulation/*", "chaos/*", "leader_lock/*"), self.repeated_for("src/client/fixed.cpp"))
+        self.assertLessEqual(self.named("simulation/*", "chaos/*", "leader_lock/*", "pods/*"), self.repeated_for("src/client/fixed.cpp"))
 
     def test_a_fix_of_the_console_or_of_doctor_repeats_only_their_labs(self):
         labs = self.named("browser/*", "day", "incidents/*", "systemd/*", "chaos/*", "leader_lock/*", "patronis/*")

@@ -26,7 +26,7 @@ SPECIFIC = (
     "tests/servers/browser/*", "tests/servers/chaos/*", "tests/compat/*", "tests/packaging/conan/*", "tests/docs/check_*", "tests/packaging/examples/*",
     "tests/recorded/drop_ins/*", "tests/packaging/headers/*", "tests/servers/hosts/*", "tests/servers/incidents/*", "tests/packaging/installs/*", "tests/servers/lab/*",
     "tests/servers/one_host/test_*", "tests/servers/leader_lock/*", "tests/servers/predictions/*", "tests/packaging/packages/*", "tests/recorded/postmortem/*", "tests/scripts/*", "tests/support/*",
-    "tests/servers/write_checks/*", "tests/packaging/release/*", "tests/simulation/*", "tests/servers/systemd/*", "tests/servers/status_reports/*", "tests/unit/*",
+    "tests/servers/pods/*", "tests/servers/write_checks/*", "tests/packaging/release/*", "tests/simulation/*", "tests/servers/systemd/*", "tests/servers/status_reports/*", "tests/unit/*",
 )
 
 

@@ -18,6 +18,7 @@ from server_parts import (
     leader_lock,
     one_host,
     patronis,
+    pods,
     predictions,
     products,
     status_reports,
@@ -186,4 +187,4 @@ DEFAULT: list[Part] = [source, unit, story, recorded, predictions, simulation, p
 CI: list[Part] = [source, unit, bindings, products, recorded, predictions, simulation, postmortem, story, demo, manual, lint]
 FULL: list[Part] = [descriptors, source, unit, bindings, recorded, predictions, simulation, postmortem, demo, manual, lint,  # one_host includes story and products
                     sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, places,
-                    one_host, browser, day, hosts, status_reports, write_checks, leader_lock, failover, patronis, incidents, systemd, chaos]
+                    one_host, browser, day, hosts, status_reports, write_checks, leader_lock, pods, failover, patronis, incidents, systemd, chaos]

@@ -22,7 +22,7 @@ INTEGRATION_SKIPS = ("*Tour33::test_5_demote_and_promote: needs Patroni 4.1", "*
 # Replicas keep pace with a bulk load only if they get their share.
 BUSY_MODULES = ("test_replica_progress", "test_router_logins")
 # These download packages, and then enter a network of their own.
-DOWNLOADING = ("chaos", "leader_lock", "systemd")
+DOWNLOADING = ("chaos", "leader_lock", "pods", "systemd")
 # These start first. Otherwise the last one would run alone.
 LONGEST_MODULES = ("test_changes", "test_incidents_kubernetes", "test_many_clusters", "test_ordinary_clusters", "test_pager", "test_patronictl_tour",
                    "test_situations")
@@ -49,7 +49,7 @@ def lab_step(name: str, tests: str, *arguments: str, servers: Job = needs.SERVER
     if directory not in DOWNLOADING:
         command = f"{OFFLINE} {command}"
     files = [*HOST_FILES, f"tests/servers/{directory}/*"]
-    if directory == "leader_lock":
+    if directory in ("leader_lock", "pods"):
         files.append("tests/servers/chaos/*")  # for the writers
     return Step(name, command, Load.LAB, (needs.PROGRAMS, servers, PYTEST), tuple(files), may_skip, plays_faults)
 
@@ -164,6 +164,11 @@ def leader_lock(_options: Options) -> list[Step]:
     return [*steps,
             lab_step("leader_lock/crowd", "leader_lock", "-k", "test_crowd"),
             lab_step("leader_lock/crowd-start", "leader_lock", "-k", "test_crowd and start", "--clients=20")]
+
+
+def pods(_options: Options) -> list[Step]:
+    """a pool and the router on Kubernetes, beside the operator's Service; with Endpoints and with ConfigMaps. Needs micromamba"""
+    return [lab_step(f"pods/{kind}", "pods", "-k", kind, servers=needs.FURTHER_DCS) for kind in ("endpoints", "configmaps")]
 
 
 def chaos(_options: Options) -> list[Step]:

@@ -25,6 +25,7 @@ SUBJECTS = {
     "simulation/*": CLIENT + SIMULATOR,
     "chaos/*": CLIENT + MAINTENANCE + FOLLOW + ROUTER,
     "leader_lock/*": CLIENT + FOLLOW + ROUTER,
+    "pods/*": CLIENT + FOLLOW + ROUTER,
     "failover": CLIENT + FOLLOW + ROUTER,
     "patronis/*": CLIENT,
     "status_reports/*": CLIENT + PATCTL,
