@@ -88,7 +88,7 @@ public:
             status_, view_,
             due == discovery_.promotions_due.end() ? std::nullopt : std::optional(due->second));
         add_cluster_problems();
-        set_verdict(status_, why_partial);
+        set_verdict(status_, why_partial, is_in_kubernetes());
         // It does not affect the cluster yet, so it does not change the verdict.
         std::ranges::move(find_certificate_problems(status_), std::back_inserter(status_.problems));
         status_.succession =
@@ -150,10 +150,15 @@ private:
         }
     }
 
+    bool is_in_kubernetes() const {
+        return discovery_.source == to_string(Seeds::Kind::kubernetes);
+    }
+
     void check_members(const MemberHealth* leader) {
         const auto max_lag = settings::maximum_lag_on_failover(view_.config());
         for (auto& member : status_.members) {
-            check_health(member, leader, status_, view_.config(), status_.problems);
+            check_health(member, leader, status_, view_.config(), is_in_kubernetes(),
+                         status_.problems);
         }
         check_candidates(status_, view_, max_lag);
     }

@@ -59,7 +59,7 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
     checked.name = member.name;
     const auto& api = member.discovered.api;
     checked.api_url = api ? api->text() : std::string();
-    if (member.role == Role::gone && codec::has_pods(cluster)) {
+    if (member.role == Role::gone && request.seeds.kind == Seeds::Kind::kubernetes) {
         checked.message = "has no pod";
         checked.error = "not_found";
         checked.advice =

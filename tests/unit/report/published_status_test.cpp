@@ -52,6 +52,19 @@ protected:
     Cluster stored;
 };
 
+TEST_F(PodsOutOfReach, AfterScalingToZeroNoMemberHasAPod) {
+    stored.members.clear();
+    stored.leader.reset();
+    stored.gone.push_back(
+        {.name = "demo-0", .named_by = "history", .api = {}, .may_have_led = true});
+    std::string messages;
+    for (const ClusterProblem& problem : status().problems) {
+        messages += problem.message + "\n";
+    }
+    EXPECT_THAT(messages, HasSubstr("has no pod"));
+    EXPECT_THAT(messages, ::testing::Not(HasSubstr("Patroni")));
+}
+
 TEST_F(PodsOutOfReach, ALeaderThatMissesItsRenewalsIsNotOk) {
     stored.lock_renewed_at = now - std::chrono::seconds(20);
     EXPECT_EQ(status().verdict, Verdict::ok);

@@ -50,16 +50,17 @@ std::string published_state(const MemberHealth& member) {
 class HealthCheck {
 public:
     HealthCheck(MemberHealth& member, const MemberHealth* leader, const ClusterStatus& cluster,
-                const Value& config, std::vector<ClusterProblem>& problems)
+                const Value& config, bool is_in_kubernetes, std::vector<ClusterProblem>& problems)
         : member_(member),
           leader_(leader),
           cluster_(cluster),
           config_(config),
           max_lag_(settings::maximum_lag_on_failover(config)),
+          is_in_kubernetes_(is_in_kubernetes),
           problems_(problems) {}
 
     void run() {
-        if (member_.role == Role::gone && codec::has_pods(cluster_)) {
+        if (member_.role == Role::gone && is_in_kubernetes_) {
             add_reason(problem_kind::gone,
                        "has no pod: it was deleted, or the cluster was scaled down");
         } else if (is_missing_container(member_)) {
@@ -329,14 +330,16 @@ private:
     const ClusterStatus& cluster_;
     const Value& config_;
     std::uint64_t max_lag_;
+    bool is_in_kubernetes_;
     std::vector<ClusterProblem>& problems_;
 };
 
 }  // namespace
 
 void check_health(MemberHealth& member, const MemberHealth* leader, const ClusterStatus& cluster,
-                  const Value& config, std::vector<ClusterProblem>& problems) {
-    HealthCheck(member, leader, cluster, config, problems).run();
+                  const Value& config, bool is_in_kubernetes,
+                  std::vector<ClusterProblem>& problems) {
+    HealthCheck(member, leader, cluster, config, is_in_kubernetes, problems).run();
 }
 
 }  // namespace patroni::topology

@@ -96,7 +96,7 @@ bool may_have_other_problem(const ClusterStatus& cluster) {
            });
 }
 
-Verdict without_response(ClusterStatus& cluster) {
+Verdict without_response(ClusterStatus& cluster, bool is_in_kubernetes) {
     if (!cluster.members.empty() && std::ranges::all_of(cluster.members, has_tls_error)) {
         cluster.problems.push_back(
             {problem_kind::nobody_answered, "",
@@ -119,7 +119,7 @@ Verdict without_response(ClusterStatus& cluster) {
         {problem_kind::nobody_answered, "",
          "no member responded" +
              (have_running_pods ? " to this host, but all pods are running"
-              : last.empty() || codec::has_pods(cluster)
+              : last.empty() || is_in_kubernetes
                   ? ""
                   : ". If all are down, start Patroni on " + last +
                         " first: it was the last leader, and others may lack commits")});
@@ -218,7 +218,8 @@ Verdict with_free_lock(ClusterStatus& cluster, const std::string& why_partial) {
 
 /// The verdict is `no_leader` only if that is certain:
 /// docs/contributors/decisions/0004-unknown-or-no-leader.md.
-Verdict without_leader(ClusterStatus& cluster, const std::string& why_partial) {
+Verdict without_leader(ClusterStatus& cluster, const std::string& why_partial,
+                       bool is_in_kubernetes) {
     if (const auto leader = std::ranges::find_if(cluster.members, is_hidden_by_tls);
         leader != cluster.members.end() && !may_have_other_problem(cluster)) {
         cluster.problems.push_back(
@@ -229,7 +230,7 @@ Verdict without_leader(ClusterStatus& cluster, const std::string& why_partial) {
         return Verdict::unknown;
     }
     if (std::ranges::none_of(cluster.members, has_responded)) {
-        return without_response(cluster);
+        return without_response(cluster, is_in_kubernetes);
     }
     if (!cluster.lock_holder) {
         return with_free_lock(cluster, why_partial);
@@ -271,7 +272,7 @@ bool has_hidden_primary(const ClusterStatus& cluster) {
            });
 }
 
-void set_verdict(ClusterStatus& cluster, const std::string& why_partial) {
+void set_verdict(ClusterStatus& cluster, const std::string& why_partial, bool is_in_kubernetes) {
     if (cluster.primaries_seen.size() > 1) {
         cluster.problems.insert(cluster.problems.begin(),
                                 {problem_kind::two_primaries, "",
@@ -279,7 +280,7 @@ void set_verdict(ClusterStatus& cluster, const std::string& why_partial) {
                                      joined(cluster.primaries_seen)});
         cluster.verdict = Verdict::split;
     } else if (!cluster.primary && !cluster.standby_leader) {
-        cluster.verdict = without_leader(cluster, why_partial);
+        cluster.verdict = without_leader(cluster, why_partial, is_in_kubernetes);
     } else {
         cluster.verdict = cluster.problems.empty() ? Verdict::ok : Verdict::degraded;
     }
