@@ -312,6 +312,9 @@ std::vector<monitoring::MemberWitness::Expected> ClusterWatcher::members_on(
 
 std::unique_ptr<monitoring::WatchedCluster> ClusterWatcher::make_cluster(const Name& name) {
     topology::LiveCluster live(name.first, name.second, options_);
+    if (seeds_.kind == Seeds::Kind::kubernetes) {
+        live.use_pods();
+    }
     live.set_source(source_, steady_now());
     if (const auto known = known_addresses_.find(text_of(name)); known != known_addresses_.end()) {
         live.set_known_addresses(known->second);

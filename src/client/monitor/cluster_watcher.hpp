@@ -105,6 +105,12 @@ public:
     bool has_cluster_with(const std::string& system_identifier) const {
         return clusters_.has_system_identifier(system_identifier);
     }
+    /// nullptr if it is not watched.
+    const topology::LiveCluster* live_cluster(const std::string& scope,
+                                              std::optional<int> group) const {
+        const WatchedCluster* cluster = clusters_.find(scope, group);
+        return cluster != nullptr ? &cluster->live : nullptr;
+    }
     /// Returns nullptr if the cluster is not known yet.
     Result<monitoring::WatchedCluster*> find_cluster(const Selector& selector);
 

@@ -18,6 +18,8 @@ constexpr std::chrono::seconds k_unused_interval{10};
 constexpr std::chrono::seconds k_routine_interval{5};
 /// Limits the routine probes of a cluster to 0.5 a second.
 constexpr std::chrono::seconds k_routine_interval_per_server{2};
+/// For a pod without a readiness probe. A member key would expire after this time by default.
+constexpr std::chrono::seconds k_ready_pod_interval{30};
 /// For a server that logs each probe.
 constexpr std::chrono::seconds k_logged_interval{60};
 /// The time without a response after which a server is hung. Pools allow a login the same time.
@@ -27,7 +29,8 @@ constexpr std::chrono::seconds k_recheck_interval{2};
 
 }  // namespace
 
-KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool has_dcs) {
+KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool has_dcs,
+                      const std::optional<topology::PodEvidence>& pods) {
     const TopologyMember* member = listed_member(cluster, postgres);
     if (member == nullptr) {
         return KeyState::missing;
@@ -37,8 +40,13 @@ KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool ha
     }
     // The last leader remains a member after its key has expired.
     const bool has_key = member->holds_lock || topology::is_replica(member->role);
-    return has_key && topology::serves_queries(member->state) ? KeyState::renewed
-                                                              : KeyState::unknown;
+    if (!has_key || !topology::serves_queries(member->state)) {
+        return KeyState::unknown;
+    }
+    if (!pods) {
+        return KeyState::renewed;
+    }
+    return pods->is_ready(member->name) ? KeyState::pod_ready : KeyState::unknown;
 }
 
 bool HangRules::is_due(const Facts& facts, Time now) const {
@@ -78,10 +86,21 @@ std::optional<HangRules::Time> HangRules::next_probe_of_running(const Facts& fac
         }
         return ended_at_ + k_logged_interval;
     }
-    if (facts.key != KeyState::renewed) {
-        const auto shared = k_routine_interval_per_server * static_cast<int>(facts.servers);
-        return ended_at_ + std::max(k_routine_interval, shared);
+    const auto shared = k_routine_interval_per_server * static_cast<int>(facts.servers);
+    switch (facts.key) {
+        case KeyState::renewed:
+            return next_probe_of_unused(facts);
+        case KeyState::pod_ready:
+            return std::min(next_probe_of_unused(facts).value_or(Time::max()),
+                            ended_at_ + std::max(k_ready_pod_interval, shared));
+        case KeyState::unknown:
+        case KeyState::missing:
+            break;
     }
+    return ended_at_ + std::max(k_routine_interval, shared);
+}
+
+std::optional<HangRules::Time> HangRules::next_probe_of_unused(const Facts& facts) const {
     const Time unused_at = facts.used_at + k_unused_time;
     if (started_at_ >= unused_at) {
         return std::nullopt;

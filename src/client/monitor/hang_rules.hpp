@@ -1,6 +1,7 @@
 #pragma once
 
 #include "requests/port_response.hpp"
+#include "routing/pod_evidence.hpp"
 
 #include <patroni/topology.hpp>
 
@@ -14,13 +15,15 @@ namespace patroni {
 /// What the Monitor knows about the Patroni of a server. A hung PostgreSQL blocks the HA loop, so
 /// that the member key expires.
 enum class KeyState : std::uint8_t {
-    renewed,  ///< The DCS has a running member, and will report when its key expires.
-    unknown,  ///< Nothing would report a hang.
-    missing,  ///< No member has this address.
+    renewed,    ///< The DCS has a running member, and will report when its key expires.
+    pod_ready,  ///< Kubernetes will report a hang, but only if the pod has a readiness probe.
+    unknown,    ///< Nothing would report a hang.
+    missing,    ///< No member has this address.
 };
 
-/// `has_dcs`: the source of the Monitor is a DCS.
-KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool has_dcs);
+/// `has_dcs`: the source of the Monitor is a DCS. `pods`: only in Kubernetes.
+KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool has_dcs,
+                      const std::optional<topology::PodEvidence>& pods = std::nullopt);
 
 /// Decides when a server with read connections is probed, and whether it is hung.
 /// docs/operations/load.md has the cost of the probes.
@@ -55,6 +58,7 @@ private:
 
     std::optional<Time> next_probe(const Facts& facts) const;
     std::optional<Time> next_probe_of_running(const Facts& facts) const;
+    std::optional<Time> next_probe_of_unused(const Facts& facts) const;
     void on_no_response();
 
     State state_ = State::untested;

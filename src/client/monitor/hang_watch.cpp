@@ -96,7 +96,7 @@ std::map<HostPort, HangWatch::Use> HangWatch::review_pools() {
         for (const ServerUse& server : servers) {
             Use& use = used[server.endpoint];
             use.pool = {.scope = cluster->scope, .group = cluster->group};
-            use.facts = {.key = key_state_of(*cluster, server.endpoint, has_dcs_),
+            use.facts = {.key = key_of(use.pool, server.endpoint),
                          .used_at = std::max(use.facts.used_at, server.used_at),
                          .failed_at = std::max(use.facts.failed_at, server.failed_at),
                          .servers = std::max(use.facts.servers, servers.size())};
@@ -160,8 +160,9 @@ void HangWatch::inform_pools(const HostPort& endpoint, bool is_hung) {
 }
 
 KeyState HangWatch::key_of(const Selector& pool, const HostPort& endpoint) const {
-    const auto cluster = watcher_->topology(pool.scope, pool.group);
-    return cluster ? key_state_of(*cluster, endpoint, has_dcs_) : KeyState::unknown;
+    const topology::LiveCluster* live = watcher_->live_cluster(pool.scope, pool.group);
+    return live != nullptr ? key_state_of(*live->topology(), endpoint, has_dcs_, live->pods())
+                           : KeyState::unknown;
 }
 
 }  // namespace patroni

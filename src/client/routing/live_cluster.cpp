@@ -87,28 +87,77 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
         key_grace_ = {};
         rules_.on_lock_changed(std::nullopt, now);
         stops_.set_plans({}, {}, now);
+        if (pods_) {
+            pods_->on_cluster({});
+            check_pod_of_leader(now);
+        }
         return update(now);
     }
     update_system_identifier(cluster->initialize.value_or(""));
     is_standby_cluster_ = cluster->standby_cluster;
     is_paused_ = cluster->paused == true;
     scheduled_switchover_ = cluster->scheduled_switchover;
-    set_members(key_grace_.complete(make_members(cluster->members), members_, now));
-    find_failsafe_leader(*cluster);
+    if (pods_) {
+        set_members_of_pods(*cluster, now);
+    } else {
+        set_members(key_grace_.complete(make_members(cluster->members), members_, now));
+        find_failsafe_leader(*cluster);
+    }
     set_config(cluster->config);
     replicas_.on_keys(*cluster, now);
     rules_.on_config_changed(route_config(*cluster, members_), now);
     rules_.on_lock_changed(lock_of(*cluster), now);
-    for (const PublishedMember& member : cluster->members) {
-        rules_.on_member_key(member.name, parse_role(member.role_reported), member.state_reported,
-                             revision_of(*cluster, "members/" + member.name), now);
-    }
-    if (const std::string leader = rules_.last_leader();
-        !leader.empty() && cluster->find(leader) == nullptr) {
-        rules_.on_member_key_expired(leader, now);
-    }
+    on_member_keys(*cluster, now);
     set_announced_stops(cluster->members, cluster->config, now);
     update(now);
+}
+
+void LiveCluster::on_member_keys(const Cluster& cluster, Time now) {
+    for (const PublishedMember& member : cluster.members) {
+        if (!is_listed(member.name)) {
+            continue;
+        }
+        const std::uint64_t revision = pods_ ? pods_->key_revision(member.name)
+                                             : revision_of(cluster, "members/" + member.name);
+        rules_.on_member_key(member.name, parse_role(member.role_reported), member.state_reported,
+                             revision, now);
+    }
+    if (pods_) {
+        return check_pod_of_leader(now);
+    }
+    if (const std::string leader = rules_.last_leader();
+        !leader.empty() && cluster.find(leader) == nullptr) {
+        rules_.on_member_key_expired(leader, now);
+    }
+}
+
+/// R14. A member with a new address is a new server, so nothing is kept of the old one.
+void LiveCluster::set_members_of_pods(const Cluster& cluster, Time now) {
+    pods_->on_cluster(cluster);
+    std::vector<TopologyMember> members = make_members(cluster.members);
+    std::erase_if(members, [this](const auto& one) { return !pods_->absence(one.name).empty(); });
+    for (const TopologyMember& member : members) {
+        TopologyMember* before = find(member.name);
+        if (before != nullptr && before->postgres != member.postgres) {
+            rules_.on_address_lost(member.name, "its pod has a new address", now);
+            *before = member;
+        }
+    }
+    set_members(std::move(members));
+}
+
+/// R14. The last leader remains a member, but another pod can get its addresses.
+void LiveCluster::check_pod_of_leader(Time now) {
+    const std::string leader = rules_.last_leader();
+    if (leader.empty() || is_listed(leader)) {
+        return;
+    }
+    rules_.on_address_lost(leader, pods_->absence(leader), now);
+    if (TopologyMember* member = find(leader)) {
+        member->postgres.reset();
+        member->pooler.reset();
+        member->api.reset();
+    }
 }
 
 void LiveCluster::on_forgotten(Time now) {

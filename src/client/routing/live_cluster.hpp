@@ -4,6 +4,7 @@
 #include "observe/replica_watch.hpp"
 #include "routing/announced_stops.hpp"
 #include "routing/key_grace.hpp"
+#include "routing/pod_evidence.hpp"
 #include "routing/reported_lock.hpp"
 #include "routing/route_rules.hpp"
 
@@ -41,6 +42,8 @@ public:
 
     LiveCluster(std::string scope, std::optional<int> group, Options options = {});
 
+    /// The DCS is Kubernetes. Call it before the first event.
+    void use_pods() { pods_.emplace(); }
     using Addresses = std::map<std::string, HostPort>;  ///< Of PostgreSQL, by member name.
     /// From an earlier run, for a primary whose member key has already expired.
     void set_known_addresses(Addresses addresses) { known_addresses_ = std::move(addresses); }
@@ -80,12 +83,17 @@ public:
     std::optional<Time> due() const;
     const LockExpiry& lock_expiry() const noexcept { return rules_.lock_expiry(); }
     const ReplicaWatch& replicas() const noexcept { return replicas_; }
+    /// nullopt unless the DCS is Kubernetes.
+    const std::optional<PodEvidence>& pods() const noexcept { return pods_; }
     RouteRules::Source source() const noexcept { return source_; }
     /// The last one that was known; empty: none.
     const std::string& system_identifier() const noexcept { return system_identifier_; }
 
 private:
     void set_config(Value config);
+    void set_members_of_pods(const Cluster& cluster, Time now);
+    void on_member_keys(const Cluster& cluster, Time now);
+    void check_pod_of_leader(Time now);
     void find_failsafe_leader(const Cluster& cluster);
     void update_system_identifier(const std::string& identifier);
     void set_members(const ObservedCluster& observed);
@@ -111,6 +119,7 @@ private:
     AnnouncedStops stops_;
     ReplicaWatch replicas_;
     KeyGrace key_grace_;
+    std::optional<PodEvidence> pods_;
     RouteRules::Source source_ = RouteRules::Source::store;
     std::string system_identifier_;
     Value config_;  ///< The dynamic configuration; null: unknown.

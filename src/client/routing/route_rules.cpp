@@ -165,7 +165,11 @@ void RouteRules::on_member_key(std::string_view name, Role role, std::string_vie
                                std::uint64_t revision, Time now) {
     Member& member = members_[std::string(name)];
     member.key.has_expired = false;
+    const bool was_absent = !std::exchange(member.absence, {}).empty();
     if (revision == member.key.revision) {
+        if (was_absent) {
+            decide(now);
+        }
         return;
     }
     const bool was_primary = member.key.is_primary();
@@ -178,6 +182,19 @@ void RouteRules::on_member_key(std::string_view name, Role role, std::string_vie
 
 void RouteRules::on_member_key_expired(std::string_view name, Time now) {
     members_[std::string(name)].key.has_expired = true;
+    decide(now);
+}
+
+/// R14
+void RouteRules::on_address_lost(std::string_view name, std::string reason, Time now) {
+    Member& member = members_[std::string(name)];
+    member.absence = std::move(reason);
+    member.evidence_valid_from = now;
+    member.report.reset();
+    member.probe_error.reset();
+    member.connected_at.reset();
+    member.connect_error.reset();
+    close_sessions(member);
     decide(now);
 }
 
@@ -259,7 +276,9 @@ void RouteRules::decide(Time now) {
         return hold(reason_without_leader());
     }
     Member& leader = members_[last_leader_];
-    if (expiry_.holds_writes()) {  // R13
+    if (!leader.absence.empty()) {  // R14
+        hold(reason_against_leader(leader.absence));
+    } else if (expiry_.holds_writes()) {  // R13
         close_sessions(leader);
         hold(reason_without_patroni());
     } else if (lock_ || !needs_lock()) {
@@ -272,11 +291,7 @@ void RouteRules::decide(Time now) {
 /// R3, R4, R5 and R7
 void RouteRules::decide_leader(const std::string& name, Member& leader, Time now) {
     const auto hold_because = [&](const std::string& reason) {
-        const bool is_store_lost = source_ == Source::store_lost;
-        hold((is_store_lost ? "the DCS does not respond; " : "") + shown_word(name) +
-             (lock_ && !is_store_lost ? " holds the leader lock but "
-                                      : " was the last leader but ") +
-             reason);
+        hold(reason_against_leader(reason));
     };
     if (switchover_ends_at_ && (name != config_.handing_over || now >= *switchover_ends_at_)) {
         switchover_ends_at_.reset();
@@ -354,6 +369,13 @@ void RouteRules::open(const std::string& name, Member& member, Time now) {
 
 void RouteRules::hold(std::string reason, bool split) {
     route_ = {{}, std::move(reason), split};
+}
+
+std::string RouteRules::reason_against_leader(const std::string& fact) const {
+    const bool is_store_lost = source_ == Source::store_lost;
+    return (is_store_lost ? "the DCS does not respond; " : "") + shown_word(last_leader_) +
+           (lock_ && !is_store_lost ? " holds the leader lock but " : " was the last leader but ") +
+           fact;
 }
 
 std::string RouteRules::reason_without_patroni() const {
@@ -462,10 +484,13 @@ std::optional<RouteRules::Time> RouteRules::timeout_due() const {
         last_leader_.empty()) {
         return std::nullopt;
     }
+    const Member& leader = members_.find(last_leader_)->second;
+    if (!leader.absence.empty()) {
+        return std::nullopt;
+    }
     if (lock_ && switchover_ends_at_) {
         return switchover_ends_at_;
     }
-    const Member& leader = members_.find(last_leader_)->second;
     if (!lock_ && needs_lock() && grace_started_at_ && leader.may_have_sessions &&
         may_close_sessions()) {
         return *grace_started_at_ + options_.lock_grace;

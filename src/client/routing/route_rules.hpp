@@ -29,7 +29,7 @@ enum class Split {
 };
 
 /// Detects the failovers of a cluster (`on_lock_changed`), and decides which member is writable and
-/// which sessions are stale. conformance/rules.md has the rules R1 to R13.
+/// which sessions are stale. conformance/rules.md has the rules R1 to R14.
 ///
 /// The leader lock changes before a promotion is complete, and a primary with a hung Patroni
 /// accepts writes after it has lost the lock. So the members' own reports count as well.
@@ -105,6 +105,8 @@ public:
     void on_member_key(std::string_view member, Role role, std::string_view state,
                        std::uint64_t revision, Time now);
     void on_member_key_expired(std::string_view member, Time now);
+    /// Its server is no longer at the published address. That lasts until `on_member_key`.
+    void on_address_lost(std::string_view member, std::string reason, Time now);
     void on_member_status(std::string_view member, const Contact& contact, Time now);
     /// `conflict`: another member responded at this address.
     void on_probe_failed(std::string_view member, const Error& error, StopSign sign, Time now);
@@ -160,6 +162,7 @@ private:
         std::optional<Error> probe_error;  ///< Of the last probe, if it failed.
         Time probe_failed_at{};
         MemberKey key;
+        std::string absence;                     ///< Why it has no address; empty: it has one.
         std::optional<Time> connected_at;        ///< The last successful connection to PostgreSQL.
         std::optional<ErrorKind> connect_error;  ///< Of the last connection, if it failed.
         Time evidence_valid_from{};  ///< Older evidence no longer shows that it is writable.
@@ -181,6 +184,7 @@ private:
     void open(const std::string& name, Member& member, Time now);
     void hold(std::string reason, bool split = false);
     std::optional<Time> timeout_due() const;
+    std::string reason_against_leader(const std::string& fact) const;
     std::string reason_without_patroni() const;
     std::string reason_without_leader() const;
     std::string find_primary_without_lock() const;

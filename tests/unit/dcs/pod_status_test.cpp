@@ -65,6 +65,12 @@ TEST(PodStatus, OnALostNodeOnlyTheConditionChanges) {
         "NotReady");
 }
 
+TEST(PodStatus, AFinishedPodHasReleasedItsAddress) {
+    EXPECT_EQ(pod(R"("phase":"Running","podIP":"127.0.0.2")").ip, "127.0.0.2");
+    EXPECT_EQ(pod(R"("phase":"Failed","reason":"Evicted","podIP":"127.0.0.2")").ip, "");
+    EXPECT_EQ(pod(R"("phase":"Succeeded","podIP":"127.0.0.2")").ip, "");
+}
+
 TEST(PodStatus, OtherFaultsHaveTheirMessage) {
     const auto cause = [](const std::string& status) { return codec::pod_cause(pod(status)); };
     EXPECT_THAT(cause(R"("phase":"Failed","reason":"Evicted","message":"low on \u001b memory.")"),

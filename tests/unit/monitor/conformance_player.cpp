@@ -100,6 +100,9 @@ void ConformancePlayer::start_client(const Value& file, const Phase& first) {
     members_.apply(first);
     Seeds seeds;
     seeds.kind = has_store_ ? Seeds::Kind::etcd3 : Seeds::Kind::api;
+    if (store != nullptr && is_word(*store, "kubernetes")) {
+        seeds.kind = Seeds::Kind::kubernetes;
+    }
     seeds.scope = "demo";
     for (const auto& [name, answer] : members_.answers()) {
         seeds.endpoints.push_back(ScriptedMembers::api_of(name));
@@ -140,7 +143,7 @@ void ConformancePlayer::check_words(const Phase& phase) {
     static const std::set<std::string, std::less<>> k_known{
         "at",       "initialize", "store",    "lock",    "config",      "sync",
         "keys",     "switchover", "position", "answers", "connections", "sessions",
-        "overview", "expect",     "why",      "history"};
+        "overview", "expect",     "why",      "history", "pods"};
     for (const auto& [name, value] : fields(&phase)) {
         if (!k_known.contains(name)) {
             failures_.push_back(phase_ + ": unknown word " + name);

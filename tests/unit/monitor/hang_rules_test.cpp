@@ -72,6 +72,14 @@ TEST_F(ProbesOfAReadServer, AStuckPoolFindsAHangAlthoughTheKeyIsRenewed) {
     EXPECT_FALSE(rules_.is_hung());
 }
 
+TEST_F(ProbesOfAReadServer, AHangIsFoundInAPodWithoutAReadinessProbe) {
+    facts_.key = KeyState::pod_ready;
+    run(10s, PortResponse::responded);
+    EXPECT_EQ(run(300s, PortResponse::responded), 10);
+    run(35s, PortResponse::unanswered);
+    EXPECT_TRUE(rules_.is_hung());
+}
+
 TEST_F(ProbesOfAReadServer, AReportedErrorCausesOne) {
     run(60s, PortResponse::responded);
     facts_.failed_at = now_;
@@ -132,6 +140,28 @@ TEST(KeyOfAReadServer, IsRenewedOnlyForARunningMemberInADcs) {
     EXPECT_EQ(key_state_of(cluster, address, true), KeyState::renewed);
     cluster.store_lost = true;
     EXPECT_EQ(key_state_of(cluster, address, true), KeyState::unknown);
+}
+
+TEST(KeyOfAReadServer, InKubernetesThePodTakesItsPlace) {
+    const HostPort address{"127.0.0.1", 5432};
+    Topology cluster;
+    TopologyMember& member = cluster.members.emplace_back();
+    member.name = "pg2";
+    member.role = Role::replica;
+    member.state = "streaming";
+    member.postgres = address;
+    const auto state_with = [&](const std::string& fault) {
+        Cluster stored;
+        stored.members.emplace_back().name = "pg2";
+        stored.members.back().pod.emplace().fault = fault;
+        topology::PodEvidence pods;
+        pods.on_cluster(stored);
+        return key_state_of(cluster, address, true, pods);
+    };
+    EXPECT_EQ(state_with(""), KeyState::pod_ready);
+    for (const char* fault : {"NotReady", "NodeNotReady", "Terminating"}) {
+        EXPECT_EQ(state_with(fault), KeyState::unknown) << fault;
+    }
 }
 
 TEST(ServersOfAReadPool, AMemberThatHasLeftIsStaleOnceAndForgottenLater) {

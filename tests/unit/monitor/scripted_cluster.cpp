@@ -4,6 +4,7 @@
 #include "base/wall_now.hpp"
 #include "cluster_settings/quantity.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "support/scripted_server.hpp"
 
@@ -48,6 +49,7 @@ void ScriptedDcs::apply(const Value& phase) {
             write("members/" + name, Value::object({{"state", "running"}}), 0);
         }
     }
+    write_pods(phase);
     const Value* store = phase.find("store");
     if (store != nullptr) {
         responds_ = !is_word(*store, "lost");
@@ -97,13 +99,31 @@ void ScriptedDcs::write_keys(const Value& phase) {
     }
 }
 
+/// A member key is an annotation, so it has the revision of its pod.
+void ScriptedDcs::write_pods(const Value& phase) {
+    for (const auto& [name, value] : fields(phase.find("pods"))) {
+        Pod& pod = pods_["members/" + name];
+        pod.ip = codec::text_field(value, "ip");
+        pod.fault = codec::text_field(value, "fault");
+        pod.is_running = !codec::flag_field(value, "stopped");
+        keys_.at("members/" + name).revision = ++revision_;
+    }
+    for (auto& [key, entry] : keys_) {
+        if (const auto pod = pods_.find(key); pod != pods_.end()) {
+            entry.object =
+                std::make_shared<const codec::ObjectFacts>(codec::ObjectFacts{.pod = pod->second});
+        }
+    }
+}
+
 /// A `revision` of 0 means the next one.
 void ScriptedDcs::write(const std::string& key, const Value& value, std::uint64_t revision) {
     revision_ = std::max(revision_ + 1, revision);
     Value stored = value;
     if (key.starts_with("members/") && stored.find("conn_url") == nullptr) {
         const std::string name = key.substr(key.find('/') + 1);
-        stored.set("conn_url", "postgres://" + name + ":5432/postgres");
+        const std::string host = codec::string_field(stored, "host").value_or(name);
+        stored.set("conn_url", "postgres://" + host + ":5432/postgres");
         stored.set("api_url", "http://" + name + ":8008/patroni");
     }
     const std::string* plain = stored.if_string();

@@ -42,13 +42,15 @@ public:
 
 private:
     void write_keys(const Value& phase);
+    void write_pods(const Value& phase);
     void write(const std::string& key, const Value& value, std::uint64_t revision);
 
     Callback<void(dcs::WatchEvent)> on_event_;
     bool responds_ = true;
     std::uint64_t revision_ = 0;
     std::map<std::string, dcs::Entry> keys_;
-    std::set<std::string> removed_;  ///< Members that get no key by a response.
+    std::map<std::string, Pod> pods_;  ///< By member key.
+    std::set<std::string> removed_;    ///< Members that get no key by a response.
 };
 
 /// The REST APIs and PostgreSQL ports of a conformance file.

@@ -153,6 +153,9 @@ Pod pod_of(const Value& object) {
     const Value own = item_with(list_field(status, "containerStatuses"), "name", pod.container);
     pod.is_running = (phase.empty() || phase == "Running") &&
                      (own.is_null() || object_field(own, "state").find("running") != nullptr);
+    if (phase == "Failed" || phase == "Succeeded") {
+        pod.ip.clear();  // The status keeps the address, although another pod can get it.
+    }
     set_last_end(own, pod);
     set_fault(object, status, own, pod);
     return pod;
