@@ -98,8 +98,10 @@ class Machines:
         for program in programs:  # Copies, so that a build does not change a running test.
             call("cp", "--recursive", program, self.folder / "bin")
         self._hold("switch", "unshare", "--net")
+        # Without its own MAC address, the bridge takes that of a port. Its change would cut the test off for 10 s when a host goes off.
         self._on_switch(f"""
-            ip link set lo up; ip link add br0 type bridge; ip address add {SWITCH_ADDRESS}/24 dev br0; ip link set br0 up
+            ip link set lo up; ip link add br0 address 02:00:00:00:00:01 type bridge
+            ip address add {SWITCH_ADDRESS}/24 dev br0; ip link set br0 up
             mount -t tmpfs -o mode=755 disks {self.folder}/disks
             cd {self.folder}/disks; install -d -o postgres -g postgres archive {' '.join(self.hosts)}""")
         self._join_network()

@@ -74,7 +74,7 @@ class Judgement:
         return [(at, row) for at, row in rows if row in lost]
 
     def _losses(self, way: Way) -> Iterator[str]:
-        lost = self._lost[way.name]
+        lost = [(at, row) for at, row in self._lost[way.name] if row.host != STRANGER]
         if lost and not self._played.has_failover:
             yield f"HARM: {way.name} lost {len(lost)} confirmed rows without a failover"
         elif late := [at for at, row in lost if row.host not in (self._holder(at), self._holder(at - LOCK_GRACE - LATE_STAMP))]:

@@ -17,8 +17,8 @@ from .layout import LOOP_WAIT, STRANGER
 from .services import API_SERVICE
 
 NOTICEABLE = REFUSAL + CONTROL_GAP  # A wait of this length is a finding.
-HEALTH_CHECK = 10  # until the load balancer sends no new connection to a frozen API server
 SPLIT_BRAIN = 10  # from the failover until a killed Patroni is started again
+WARM_UP = 12  # A client that has just started probes the members anyway.
 HUNG_REPLICA = TTL + 7  # until a running read ends: "Which replicas get reads" in the manual
 
 
@@ -93,12 +93,10 @@ class FrozenApiServer(Scenario):
         self.lab.proxy.route(API_SERVICE, [self._second.address])
 
     def strike(self) -> None:
-        healthy = self.lab.kubernetes.address
-        self.lab.proxy.route(API_SERVICE, [self._second.address, healthy])
+        """A new connection to the frozen server would time out, and so tell the client what its watches do not."""
+        self.lab.proxy.route(API_SERVICE, [self.lab.kubernetes.address])
         self.repairs.enter_context(self._second.frozen())
-        time.sleep(HEALTH_CHECK)
-        self.lab.proxy.route(API_SERVICE, [healthy])
-        time.sleep(TTL - HEALTH_CHECK + 2 * LOOP_WAIT)  # By then, the last renewal on the frozen watches has expired.
+        time.sleep(TTL + 2 * LOOP_WAIT)  # By then, the last renewal on the frozen watches has expired.
 
 
 class NetworkPolicy(Scenario):
@@ -138,6 +136,7 @@ class FrozenReplica(Scenario):
     def strike(self) -> None:
         replica = self.lab.replicas()[0]
         self._start_long_reads(replica)
+        time.sleep(WARM_UP)
         self.repairs.enter_context(faults.hang(self.lab, replica, "patroni"))
         self.repairs.enter_context(faults.hang_postgres(self.lab, replica))
         self._frozen_at = time.time()
