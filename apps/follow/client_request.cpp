@@ -1,6 +1,7 @@
 #include "follow/client_request.hpp"
 
 #include "base/text.hpp"
+#include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
@@ -106,7 +107,8 @@ public:
                               *port->if_int() <= 65'535;
         expect(is_valid, name, "an object with host and port, as in the answer to select");
         return is_valid ? patroni::HostPort{*host->if_string(),
-                                            static_cast<std::uint16_t>(*port->if_int())}
+                                            static_cast<std::uint16_t>(*port->if_int()),
+                                            patroni::codec::text_field(value, "ip")}
                         : patroni::HostPort{};
     }
     void expect(bool is_valid, std::string_view name, std::string_view what) {

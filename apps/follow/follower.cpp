@@ -199,9 +199,10 @@ void Follower::handle(const Value& id, CheckIdentity check) {
         end_operation(id, Value::object());
     };
     operations_.try_emplace(to_json(id));  // It counts, but cannot be cancelled.
+    const auto cluster = followed_.monitor.impl()->topology(check.pool.scope, check.pool.group);
     followed_.monitor.impl()->start_identity_check(
         {.pool = std::move(check.pool),
-         .postgres = std::move(check.postgres),
+         .postgres = patroni::with_ip(cluster.get(), check.postgres),
          .system_identifier = std::move(check.system_identifier)},
         while_alive(on_result));
 }

@@ -31,6 +31,14 @@ Value line(std::string_view event, WallTime at) {
                           {"write_permission", {}}});
 }
 
+Value address_value(const std::optional<patroni::HostPort>& address) {
+    Value result = or_null(address);
+    if (address && !address->ip.empty()) {
+        result.set("ip", address->ip);
+    }
+    return result;
+}
+
 Value member_value(const TopologyMember& member) {
     return Value::object(
         {{"name", member.name},
@@ -38,8 +46,8 @@ Value member_value(const TopologyMember& member) {
          {"alias", or_null(member.alias)},
          {"role", to_string(member.role)},
          {"state", or_null(member.state)},
-         {"postgres", or_null(member.postgres)},
-         {"pooler", or_null(member.pooler)},
+         {"postgres", address_value(member.postgres)},
+         {"pooler", address_value(member.pooler)},
          {"api_url", or_null(member.api)},
          {"holds_lock", member.holds_lock},
          {"writable", member.writable},
@@ -98,7 +106,7 @@ Value clear_line(const patroni::Selector& pool, const patroni::PoolClear& clear,
     result.set("group", or_null(pool.group));
     result.set("why", or_null(clear.reason));
     result.set("clear", Value::object({{"target", to_string(pool.target)},
-                                       {"postgres", or_null(std::optional(clear.endpoint))},
+                                       {"postgres", address_value(clear.endpoint)},
                                        {"generation", clear.generation},
                                        {"cut_in_use", clear.cut_in_use}}));
     return result;
@@ -126,7 +134,7 @@ Value lasting_error_line(Value id, const patroni::Error& error, WallTime at) {
 Value selection_value(const patroni::Selection& selection, std::uint64_t generation) {
     return Value::object({{"scope", or_null(selection.topology->scope)},
                           {"group", or_null(selection.topology->group)},
-                          {"postgres", or_null(std::optional(selection.postgres))},
+                          {"postgres", address_value(selection.postgres)},
                           {"generation", generation},
                           {"checks_identity", true},
                           {"member", member_value(selection.member)}});

@@ -35,7 +35,7 @@ public:
           done_(std::move(done)) {}
 
     void start(transport::Resolver& resolver) {
-        if (const auto address = transport::numeric_endpoint(server_.host, server_.port)) {
+        if (const auto address = transport::numeric_endpoint(server_.ip_or_host(), server_.port)) {
             addresses_ = {*address};
             return try_next();
         }

@@ -38,6 +38,7 @@ std::vector<std::string> environment_for(const DriverSettings& settings, const P
     add("CUT", joined(cut, ","));
     add_of_all("MEMBER", [](const Server& server) { return server.member; });
     add_of_all("HOST", [](const Server& server) { return server.address.host; });
+    add_of_all("HOSTADDR", [](const Server& server) { return server.address.ip; });
     add_of_all("PGPORT", [](const Server& server) { return std::to_string(server.address.port); });
     add("REASON", first_line(state.why));
     return variables;
@@ -59,7 +60,7 @@ std::optional<HostPort> numeric_address(const HostPort& address) {
     addrinfo hints{};
     hints.ai_socktype = SOCK_STREAM;
     addrinfo* found = nullptr;
-    if (::getaddrinfo(address.host.c_str(), nullptr, &hints, &found) != 0) {
+    if (::getaddrinfo(address.ip_or_host().c_str(), nullptr, &hints, &found) != 0) {
         return std::nullopt;
     }
     std::array<char, NI_MAXHOST> text{};

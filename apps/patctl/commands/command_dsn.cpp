@@ -1,5 +1,4 @@
 #include "base/cluster_name.hpp"
-#include "base/host.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "client_config/known_members.hpp"
@@ -151,7 +150,7 @@ std::string uri(const Selection& selection, const Selector& selector, bool is_po
         if (address && member.role != patroni::Role::gone && !is_other_primary) {
             const bool is_first = member.name == selection.member.name;
             hosts.insert(is_first ? hosts.begin() : hosts.end(), address->text());
-            ips.insert(is_first ? ips.begin() : ips.end(), patroni::ip_of(member.api, *address));
+            ips.insert(is_first ? ips.begin() : ips.end(), address->ip);
         }
     }
     return "postgresql://" + patroni::joined(hosts, ",") + "/?target_session_attrs=" +
@@ -215,7 +214,7 @@ int run_dsn(const Options& options, Terminal& terminal) {
     }
     const patroni::HostPort& address =
         options.pooler ? *selection->member.pooler : selection->postgres;
-    const std::string ip = patroni::ip_of(selection->member.api, address);
+    const std::string& ip = address.ip;
     terminal.out(options.uri ? uri(*selection, selector, options.pooler) + "\n"
                              : "host=" + address.host + (ip.empty() ? "" : " hostaddr=" + ip) +
                                    " port=" + std::to_string(address.port) + "\n");

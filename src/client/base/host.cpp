@@ -82,8 +82,8 @@ std::optional<HostParts> split_host_port(std::string_view text) {
     return parts;
 }
 
-std::string ip_of(const std::optional<Origin>& api, const HostPort& postgres) {
-    return api && postgres.host == api->address.host ? api->ip : std::string();
+bool has_same_name(const HostPort& one, const HostPort& other) noexcept {
+    return one.port == other.port && one.host == other.host;
 }
 
 bool is_local_to_other_host(const HostPort& postgres, const Origin& api) {

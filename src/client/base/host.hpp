@@ -29,8 +29,8 @@ bool is_local_host(std::string_view host) noexcept;
 /// The 4 or 16 bytes of an IP address; empty for any other text.
 std::string address_bytes(const std::string& host);
 
-/// Returns Origin::ip if PostgreSQL is on the host of the REST API; otherwise an empty text.
-std::string ip_of(const std::optional<Origin>& api, const HostPort& postgres);
+/// True if they differ at most in `HostPort::ip`.
+bool has_same_name(const HostPort& one, const HostPort& other) noexcept;
 
 /// Puts an IPv6 address in brackets, as needed before a port.
 std::string bracketed(std::string_view host);

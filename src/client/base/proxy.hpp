@@ -31,11 +31,29 @@ public:
                             Callback<void(Result<protocol::Response>)> done) const = 0;
     /// False while the host is called directly.
     virtual bool is_in_use() const = 0;
+
+    /// True until this client has connected to a host of this network, on any port.
+    virtual bool may_lack_route() const { return false; }
+    /// The port of a PostgreSQL has accepted a connection of this client.
+    virtual void on_postgres_reached() const {}
 };
 
-/// True if only the REST API of this member can be reached, and not by a connection of this client.
+/// True if this client has found no direct way to the REST API of this member. That says nothing
+/// about PostgreSQL's port, because a NetworkPolicy often allows only that one.
 inline bool is_behind_proxy(const std::optional<Origin>& api) {
     return api && api->proxy && api->proxy->is_in_use();
+}
+
+/// True while nothing shows that this client can connect to the PostgreSQL of this member at all,
+/// as on a laptop. A connection that fails then proves nothing about the server.
+inline bool may_lack_route_to_postgres(const std::optional<Origin>& api) {
+    return is_behind_proxy(api) && api->proxy->may_lack_route();
+}
+
+inline void note_postgres_reached(const std::optional<Origin>& api) {
+    if (api && api->proxy) {
+        api->proxy->on_postgres_reached();
+    }
 }
 
 /// True if the request was not sent, because this user may not take any way to the host.

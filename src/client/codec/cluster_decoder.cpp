@@ -1,5 +1,6 @@
 #include "codec/cluster_decoder.hpp"
 
+#include "base/host.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "cluster_settings/dynamic_config.hpp"
@@ -133,14 +134,22 @@ private:
 
     static void use_pod(const ObjectFacts& object, PublishedMember& member) {
         member.pod = object.pod;
-        if (!member.api) {
-            return;
+        if (member.api) {
+            member.api->proxy = object.proxy;
+            member.api->ip = pod_ip_for(member.api->address.host, member);
         }
-        member.api->proxy = object.proxy;
-        // Other namespaces cannot resolve "demo-0.demo-pods".
-        if (object.pod && member.api->address.host.starts_with(member.name + ".")) {
-            member.api->ip = object.pod->ip;
+        if (member.postgres) {
+            member.postgres->ip = pod_ip_for(member.postgres->host, member);
         }
+        if (member.pooler) {
+            member.pooler->ip = pod_ip_for(member.pooler->host, member);
+        }
+    }
+
+    /// Other namespaces cannot resolve "demo-0.demo-pods". Empty unless `host` is such a name.
+    static std::string pod_ip_for(const std::string& host, const PublishedMember& member) {
+        const bool is_name_of_pod = member.pod && host.starts_with(member.name + ".");
+        return is_name_of_pod && !address_bytes(member.pod->ip).empty() ? member.pod->ip : "";
     }
 
     void decode_members() {

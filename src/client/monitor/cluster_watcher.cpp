@@ -1,6 +1,7 @@
 #include "monitor/cluster_watcher.hpp"
 
 #include "base/clock.hpp"
+#include "base/proxy.hpp"
 #include "base/wall_now.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
@@ -259,7 +260,13 @@ void ClusterWatcher::on_answer(const Name& name, const monitoring::Request& requ
     if (const auto* connected = std::get_if<monitoring::Connected>(&answer)) {
         const auto topology = cluster.live.topology();
         for (const TopologyMember& member : topology->members) {
-            if (member.postgres == request.need.server.address) {
+            if (member.postgres != request.need.server.address) {
+                continue;
+            }
+            if (!connected->failure) {
+                note_postgres_reached(member.api);
+            }
+            if (!may_lack_route_to_postgres(member.api)) {
                 cluster.live.on_connect(member.name, connected->failure, request.sent_at,
                                         steady_now());
             }

@@ -394,7 +394,7 @@ void MemberNeeds::add_port_check(const Facts& facts, const TopologyMember& membe
 }
 
 void MemberNeeds::add_connection(const TopologyMember& member, Need need, Needs& needs) const {
-    if (member.postgres && !is_behind_proxy(member.api) && !hung_.contains(*member.postgres)) {
+    if (member.postgres && !hung_.contains(*member.postgres)) {
         need.server = Origin{false, *member.postgres};
         need.query = Query::connect;
         needs.push_back(std::move(need));

@@ -1,4 +1,5 @@
 #include "base/clock.hpp"
+#include "base/host.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "monitor/read_moves.hpp"
 #include "monitor/read_servers.hpp"
@@ -8,6 +9,7 @@
 
 #include <patroni/pool_guard.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <map>
 #include <mutex>
@@ -63,6 +65,18 @@ constexpr std::size_t k_max_ended = 1000;
 
 }  // namespace
 
+const HostPort& with_ip(const Topology* cluster, const HostPort& endpoint) {
+    if (cluster == nullptr || !endpoint.ip.empty()) {
+        return endpoint;
+    }
+    for (const TopologyMember& member : cluster->members) {
+        if (member.postgres && has_same_name(*member.postgres, endpoint)) {
+            return *member.postgres;
+        }
+    }
+    return endpoint;
+}
+
 /// Shared by the guard and its callbacks. The generations of one server from `first` to `last` are
 /// current. Without `generation_per_connection`, that is always one generation.
 class PoolGuard::State final : public ReadPool, public std::enable_shared_from_this<State> {
@@ -73,9 +87,10 @@ public:
           options_(options),
           moves_(options.generation_per_connection) {}
 
-    std::uint64_t generation(const HostPort& endpoint, const Selector& selector) {
+    std::uint64_t generation(const HostPort& named, const Selector& selector) {
         const std::lock_guard lock(mutex_);
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
+        const HostPort& endpoint = with_ip(topology.get(), named);
         const TopologyMember* member = find(topology.get(), endpoint);
         const bool is_draining = member != nullptr && !member->draining.empty();
         if (is_draining || (is_for_writes() && (member == nullptr || !member->writable))) {
@@ -85,6 +100,9 @@ public:
             return 0;
         }
         Connections& connections = connections_to(member, endpoint);
+        if (!endpoint.ip.empty()) {
+            skip_generations_of_former_pods(connections);
+        }
         if (options_.generation_per_connection) {
             ++connections.last;
         }
@@ -94,8 +112,10 @@ public:
         return connections.last;
     }
 
-    bool is_current(const HostPort& endpoint, std::uint64_t generation) {
+    bool is_current(const HostPort& named, std::uint64_t generation) {
         const std::lock_guard lock(mutex_);
+        const auto topology = monitor_.topology(selector_.scope, selector_.group);
+        const HostPort& endpoint = with_ip(topology.get(), named);
         const Connections* connections = find_connections(endpoint, generation);
         if (connections == nullptr || connections->ended.contains(generation)) {
             return false;
@@ -104,7 +124,6 @@ public:
             return true;
         }
         reads_.on_used(endpoint, steady_now());
-        const auto topology = monitor_.topology(selector_.scope, selector_.group);
         return !topology || moves_.why_unusable(endpoint, *topology).empty();
     }
 
@@ -163,7 +182,13 @@ public:
         }
         const bool is_cut = event.kind == TopologyEvent::Kind::cut && is_for_writes();
         const TopologyMember* member = event.now->find(event.member);
-        if (member == nullptr || !member->postgres || !is_watched(*event.now)) {
+        if (member == nullptr || !is_watched(*event.now)) {
+            return;
+        }
+        if (is_cut) {
+            cut_former_address(*member, event);
+        }
+        if (!member->postgres) {
             return;
         }
         const bool is_draining =
@@ -267,6 +292,37 @@ private:
         for (const PoolClear& clear : cleared) {
             notify(clear);
         }
+    }
+
+    /// No generation is used twice for one name, because programs may not keep the IP address.
+    void skip_generations_of_former_pods(Connections& connections) {
+        const HostPort& endpoint = connections.endpoint;
+        for (auto other = connections_.lower_bound({endpoint.host, endpoint.port});
+             other != connections_.end() && has_same_name(other->first, endpoint); ++other) {
+            const std::uint64_t used = other->second.last;
+            if (other->first != endpoint && used >= std::max(connections.first, connections.last)) {
+                clear(connections, used);
+                connections.last = options_.generation_per_connection ? used : connections.first;
+            }
+        }
+    }
+
+    /// The sessions of a member whose address has changed are on the old one.
+    void cut_former_address(const TopologyMember& member, const TopologyEvent& event) {
+        const TopologyMember* before = event.before->find(member.name);
+        if (before == nullptr || !before->postgres || before->postgres == member.postgres) {
+            return;
+        }
+        std::uint64_t stale = 0;
+        {
+            const std::lock_guard lock(mutex_);
+            const auto known = connections_.find(*before->postgres);
+            if (known == connections_.end() || known->second.member != member.name) {
+                return;
+            }
+            stale = clear_all(*before->postgres);
+        }
+        notify({*before->postgres, stale, true, event.why});
     }
 
     void clear(Connections& connections, std::uint64_t stale) {
@@ -431,31 +487,33 @@ void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
         state_->forgotten.stop_requested()) {
         return;
     }
+    const auto cluster = monitor_->topology(state_->selector().scope, state_->selector().group);
+    const HostPort server = with_ip(cluster.get(), endpoint);
     if (meaning == Meaning::full) {
-        return monitor_->post([pool = state_->selector(), endpoint](ClusterWatcher& watcher) {
-            watcher.report_full(pool, endpoint);
+        return monitor_->post([pool = state_->selector(), server](ClusterWatcher& watcher) {
+            watcher.report_full(pool, server);
         });
     }
     if (meaning != Meaning::session_ended) {
-        state_->on_failure(endpoint);
+        state_->on_failure(server);
     }
     if (meaning == Meaning::cannot_connect) {
         const auto kind = sqlstate == "08001" ? ErrorKind::timeout : ErrorKind::connect_refused;
-        return monitor_->post([pool = state_->selector(), endpoint, kind](ClusterWatcher& watcher) {
-            watcher.report_refused(pool, endpoint, kind);
+        return monitor_->post([pool = state_->selector(), server, kind](ClusterWatcher& watcher) {
+            watcher.report_refused(pool, server, kind);
         });
     }
-    const auto cleared = state_->on_error(endpoint, generation, meaning);
+    const auto cleared = state_->on_error(server, generation, meaning);
     if (meaning == Meaning::session_ended && !cleared) {
         return;
     }
-    monitor_->post([weak = std::weak_ptr(state_), pool = state_->selector(), endpoint, cleared,
+    monitor_->post([weak = std::weak_ptr(state_), pool = state_->selector(), server, cleared,
                     sqlstate = std::string(sqlstate)](ClusterWatcher& watcher) {
         if (const auto state = weak.lock(); state && cleared) {
-            state->notify({endpoint, *cleared, false,
+            state->notify({server, *cleared, false,
                            sqlstate.empty() ? "a connection failed" : "SQLSTATE " + sqlstate});
         }
-        watcher.report_lost_session(pool, endpoint);
+        watcher.report_lost_session(pool, server);
     });
 }
 

@@ -121,6 +121,14 @@ std::future<void> start_canceller(const Libpq* libpq, Libpq::Handle* connection,
 
 }  // namespace
 
+Parameters parameters_of(const HostPort& server) {
+    Parameters parameters{{"host", server.host}, {"port", std::to_string(server.port)}};
+    if (!server.ip.empty()) {
+        parameters.emplace_back("hostaddr", server.ip);
+    }
+    return parameters;
+}
+
 Result<Connection> Connection::open(const Parameters& parameters,
                                     std::optional<std::chrono::milliseconds> limit) {
     const auto libpq = load_libpq();

@@ -4,6 +4,7 @@
 #include "postgres/login_error.hpp"
 
 #include <patroni/result.hpp>
+#include <patroni/url.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -18,6 +19,9 @@ namespace patroni::postgres {
 
 /// Keywords of libpq and their values, such as "host" and "port".
 using Parameters = std::vector<std::pair<std::string, std::string>>;
+
+/// The keywords `host`, `port` and, with `HostPort::ip`, `hostaddr`.
+Parameters parameters_of(const HostPort& server);
 
 struct QueryFailure {
     std::string sqlstate;  ///< Empty if the connection failed.

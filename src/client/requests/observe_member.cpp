@@ -7,6 +7,7 @@
 #include "observe/member_health.hpp"
 #include "requests/hang_check.hpp"
 #include "requests/port_probe.hpp"
+#include "requests/route_attempt.hpp"
 #include "rest/member_api.hpp"
 #include "transport/connect_limit.hpp"
 
@@ -44,7 +45,8 @@ void query(transport::HttpClient& http, const std::optional<Origin>& api,
                         timeout = port_timeout(access.deadlines.total),
                         done = std::move(done)](Result<MemberStatus>&& response) mutable {
         const auto time = steady_now() - started_at;
-        const bool checks_port = port && must_check_port(response) && !is_behind_proxy(api);
+        const bool checks_port =
+            port && must_check_port(response) && !may_lack_route_to_postgres(api);
         topology::Observation seen{std::move(response), wall_now(),
                                    std::chrono::duration_cast<std::chrono::microseconds>(time)};
         if (!checks_port) {
@@ -113,25 +115,32 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
                          const std::optional<HostPort>& postgres, rest::MemberAccess access,
                          PortChecks checks, OnObservation done) {
     const auto step = std::make_shared<Operation>();
-    auto port = is_behind_proxy(api) ? std::nullopt : postgres;
-    if (const std::string ip = port ? ip_of(api, *port) : ""; !ip.empty()) {
-        port->host = ip;
-    }
-    const auto later_port = checks.after_failure ? port : std::nullopt;
+    const auto later_port = checks.after_failure ? postgres : std::nullopt;
     const auto deadline = access.deadlines.total;
-    const bool can_probe = api && port && !is_local_to_other_host(*port, *api);
-    if (can_probe && checks.of_primary && !checks.for_hang) {
-        done = [&http, port, deadline, step,
+    const bool can_probe = api && postgres && !is_local_to_other_host(*postgres, *api);
+    const bool checks_hang = can_probe && checks.for_hang && !may_lack_route_to_postgres(api);
+    if (can_probe && checks.of_primary && !checks_hang) {
+        done = [&http, api, postgres, deadline, step,
                 then = std::move(done)](topology::Observation&& seen) mutable {
-            probe_primary(http, *port, std::move(seen), deadline, *step, std::move(then));
+            if (may_lack_route_to_postgres(api)) {
+                return then(std::move(seen));
+            }
+            probe_primary(http, *postgres, std::move(seen), deadline, *step, std::move(then));
         };
     }
-    if (!can_probe || !checks.for_hang) {
+    if (can_probe && api->proxy && api->proxy->may_lack_route()) {
+        done = [attempt = try_route_to_postgres(http, *api, *postgres, deadline),
+                then = std::move(done)](topology::Observation&& seen) mutable {
+            attempt.cancel();
+            then(std::move(seen));
+        };
+    }
+    if (!checks_hang) {
         query(http, api, later_port, checks.depth, std::move(access), step, std::move(done));
         return Operation([step] { step->cancel(); });
     }
     const auto hung_at = checks.hang_time ? steady_now() + *checks.hang_time : deadline;
-    *step = check_for_hang(http, *port, port_timeout(hung_at), hung_at,
+    *step = check_for_hang(http, *postgres, port_timeout(hung_at), hung_at,
                            [&http, api, later_port, checks, access = std::move(access), step,
                             done = std::move(done)](Result<void> checked) mutable {
                                if (checked) {

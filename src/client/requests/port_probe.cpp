@@ -162,8 +162,8 @@ Operation check_postgres_port(transport::HttpClient& http, const HostPort& addre
                               milliseconds timeout, Callback<void(PostgresPort)> done) {
     const auto found = std::make_shared<PostgresPort>();
     Operation lookup;
-    if (!address_bytes(address.host).empty()) {
-        found->addresses = {address.host};
+    if (!address_bytes(address.ip_or_host()).empty()) {
+        found->addresses = {address.ip_or_host()};
     } else {  // The probe resolves the name after this, so it is known by its end.
         lookup = http.find_addresses(address.host, [found](Result<std::vector<std::string>> all) {
             if (all) {

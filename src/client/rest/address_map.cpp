@@ -60,6 +60,17 @@ public:
 
     bool is_in_use() const override { return next_ && next_->is_in_use(); }
 
+    /// The user has chosen a mapped address for this host. It is no evidence about other members.
+    bool may_lack_route() const override {
+        return next_ && !facts().replaces_postgres && next_->may_lack_route();
+    }
+
+    void on_postgres_reached() const override {
+        if (next_ && !facts().replaces_postgres) {
+            next_->on_postgres_reached();
+        }
+    }
+
 private:
     std::shared_ptr<const Proxy> next_;  ///< The way to a pod whose REST API is not mapped.
 };

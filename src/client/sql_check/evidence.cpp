@@ -136,15 +136,13 @@ Target target_of(const MemberHealth& primary, const ClusterStatus& cluster) {
     Target target{.member = primary.name,
                   .system_identifier = cluster.system_identifier.value_or("")};
     const auto& api = primary.discovered.api;
-    if (!primary.postgres || is_behind_proxy(api) ||
+    if (!primary.postgres || may_lack_route_to_postgres(api) ||
         (api && is_local_to_other_host(*primary.postgres, *api))) {
         return target;
     }
     target.address = primary.postgres;
-    if (std::string ip = ip_of(api, *primary.postgres); !ip.empty()) {
-        target.ips = {std::move(ip)};
-    } else if (!address_bytes(primary.postgres->host).empty()) {
-        target.ips = {primary.postgres->host};
+    if (const std::string& ip = primary.postgres->ip_or_host(); !address_bytes(ip).empty()) {
+        target.ips = {ip};
     }
     for (const MemberHealth& member : cluster.members) {
         target.standbys.push_back(

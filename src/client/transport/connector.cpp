@@ -54,7 +54,8 @@ const HostPort& Connector::next_peer() const {
 void Connector::start(Callback<void(Result<std::unique_ptr<Stream>>)> done) {
     done_ = std::move(done);
     const HostPort& address = next_peer();
-    const std::string& host = is_at_proxy_ || origin_.ip.empty() ? address.host : origin_.ip;
+    const std::string& host =
+        is_at_proxy_ || origin_.ip.empty() ? address.ip_or_host() : origin_.ip;
     if (const auto endpoint = numeric_endpoint(host, address.port)) {
         endpoints_ = {*endpoint};
         connect_next();

@@ -142,7 +142,7 @@ private:
                 return read_member(member, remote);
             }
         }
-        if (login_ && member.postgres && !is_behind_proxy(member.discovered.api) &&
+        if (login_ && member.postgres && !may_lack_route_to_postgres(member.discovered.api) &&
             (!facts.server || facts.server->failure)) {
             ServerFacts server = read_with_libpq(member, facts.host.value_or(HostFacts()));
             if (!facts.server || !server.failure) {
@@ -155,7 +155,7 @@ private:
     ServerFacts read_with_libpq(MemberHealth member, const HostFacts& host) const {
         if (std::string socket = socket_directory(host);
             host.is_local && !socket.empty() && !has_libpq_user(request_.environment)) {
-            member.postgres->host = std::move(socket);
+            member.postgres = HostPort{std::move(socket), member.postgres->port};
         }
         const auto left =
             std::chrono::ceil<std::chrono::milliseconds>(end_ - std::chrono::steady_clock::now());

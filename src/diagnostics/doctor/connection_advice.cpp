@@ -334,6 +334,11 @@ std::string member_advice(const MemberHealth& member, const Seeds& seeds) {
     if (is_out_of_reach(error)) {
         return role_commands(seeds, error, "--verb=get", "pods/proxy");
     }
+    if (is_silent && is_behind_proxy(api) && member.postgres_listens == true) {
+        return "Its PostgreSQL responds. Check that its Patroni is not hung, and that no "
+               "NetworkPolicy blocks port " +
+               std::to_string(api.address.port) + ".";
+    }
     if (is_silent && is_behind_proxy(api)) {
         return "Its Patroni is hung, or its node does not respond. Kubernetes notices a lost node "
                "within a minute.";

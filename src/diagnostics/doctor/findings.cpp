@@ -178,7 +178,9 @@ void ClusterFacts::add_psql(const ServerFacts& server, const std::string& statem
     }
     const auto* member = status.find(server.member);
     if (member != nullptr && member->postgres) {
-        finding.command = "psql -h " + shell_word(member->postgres->host) + " -p " +
+        const std::string& ip = member->postgres->ip;
+        finding.command = (ip.empty() ? "" : "PGHOSTADDR=" + shell_word(ip) + " ") + "psql -h " +
+                          shell_word(member->postgres->host) + " -p " +
                           std::to_string(member->postgres->port) + " -U " +
                           (server.is_superuser ? shell_word(server.user) : "postgres") +
                           " -d postgres -c '" + statement + "'";

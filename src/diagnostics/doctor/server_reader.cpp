@@ -383,11 +383,8 @@ ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
     if (!environment.set("PGDATABASE")) {
         login.emplace_back("dbname", "postgres");
     }
-    login.emplace_back("host", member.postgres->host);
-    login.emplace_back("port", std::to_string(member.postgres->port));
-    if (auto ip = ip_of(member.discovered.api, *member.postgres); !ip.empty()) {
-        login.emplace_back("hostaddr", std::move(ip));
-    }
+    const postgres::Parameters address = postgres::parameters_of(*member.postgres);
+    login.insert(login.end(), address.begin(), address.end());
     login.emplace_back("fallback_application_name", "patctl doctor");
     login.emplace_back("options", k_session_options);
     auto connection = postgres::Connection::open_warily(login, limit);

@@ -63,9 +63,8 @@ Error query_error(const HostPort& postgres, std::string_view text,
 
 Result<Connection> connect_to(const HostPort& postgres, const Parameters& login,
                               const config::Environment& environment) {
-    Parameters parameters = {{"host", postgres.host},
-                             {"port", std::to_string(postgres.port)},
-                             {"fallback_application_name", "libpatroni"}};
+    Parameters parameters = parameters_of(postgres);
+    parameters.emplace_back("fallback_application_name", "libpatroni");
     parameters.insert(parameters.end(), login.begin(), login.end());
     if (!environment.set("PGDATABASE")) {
         parameters.emplace_back("dbname", "postgres");

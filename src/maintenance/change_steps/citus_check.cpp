@@ -30,10 +30,9 @@ bool may_be_running(const ClusterStatus& coordinator) {
 
 postgres::QueryAnswer query_once(const HostPort& server, const std::string& database,
                                  postgres::Parameters login, const std::string& statement) {
-    login.insert(login.end(), {{"host", server.host},
-                               {"port", std::to_string(server.port)},
-                               {"dbname", database},
-                               {"options", doctor::k_session_options}});
+    const postgres::Parameters address = postgres::parameters_of(server);
+    login.insert(login.end(), address.begin(), address.end());
+    login.insert(login.end(), {{"dbname", database}, {"options", doctor::k_session_options}});
     auto connection = postgres::Connection::open_warily(login, std::chrono::seconds(2));
     if (!connection) {
         return {postgres::QueryFailure{"", connection.error().message}, {}};

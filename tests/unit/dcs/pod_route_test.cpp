@@ -69,6 +69,7 @@ TEST_F(PodRouteTest, AfterADirectConnectionTheApiServerGetsNothing) {
     EXPECT_EQ(error.kind, ErrorKind::connect_refused);
     EXPECT_FALSE(is_out_of_reach(error));
     EXPECT_FALSE(is_behind_proxy(origin));
+    EXPECT_FALSE(may_lack_route_to_postgres(origin));
     EXPECT_THAT(api_server.requests(), SizeIs(before));
     EXPECT_THAT(pod.requests(), SizeIs(1));
 }
@@ -81,6 +82,15 @@ TEST_F(PodRouteTest, WithoutARouteTheApiServerForwardsTheRequest) {
     EXPECT_THAT(seen.head,
                 ::testing::AllOf(HasSubstr("Bearer t0ken"), ::testing::Not(HasSubstr("Basic"))))
         << "the password of the member does not go this way";
+}
+
+TEST_F(PodRouteTest, TheDetourSaysNothingAboutPostgresOnceThatWasReached) {
+    send(closed);
+    EXPECT_TRUE(may_lack_route_to_postgres(origin));
+    note_postgres_reached(origin);
+    send(closed);
+    EXPECT_TRUE(is_behind_proxy(origin));
+    EXPECT_FALSE(may_lack_route_to_postgres(origin));
 }
 
 TEST_F(PodRouteTest, TheOptionSkipsTheDirectWay) {

@@ -261,6 +261,12 @@ public:
         return routes_->seeds.kubernetes.through_api_server || routes_->reach == Reach::detour;
     }
 
+    bool may_lack_route() const override {
+        return routes_->reach != Reach::direct && !routes_->has_reached_postgres;
+    }
+
+    void on_postgres_reached() const override { routes_->has_reached_postgres = true; }
+
 private:
     std::shared_ptr<PodRoutes> routes_;
     PodName pod_;

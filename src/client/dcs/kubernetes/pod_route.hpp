@@ -25,6 +25,8 @@ public:
     const Seeds seeds;
     /// `direct` is final: if pods fail later, the API server must not get their requests.
     std::atomic<Reach> reach = Reach::unknown;
+    /// Also final. A client can reach PostgreSQL although the REST API needs the detour.
+    std::atomic<bool> has_reached_postgres = false;
     std::atomic<int> running_programs = 0;
 
     /// Permissions belong to a namespace. They are remembered for a minute.
