@@ -141,9 +141,29 @@ func (c *Connector) connectorFor(host string, port int) (driver.Connector, error
 	return c.open(address)
 }
 
-func (c *Connector) dial(ctx context.Context, selection Selection) (*conn, error) {
+// connectorTo returns a connector that reaches the IP address of the selection, if the driver can do that and still check the certificate.
+func (c *Connector) connectorTo(selection Selection, dialer *dialer) (driver.Connector, error) {
 	connector, err := c.connectorFor(selection.Host, selection.Port)
 	if err != nil {
+		return nil, err
+	}
+	if dialer.install(connector) || selection.IP == "" {
+		return connector, nil
+	}
+	if changed := withLookup(connector, selection.IP); changed != nil {
+		return changed, nil
+	}
+	if dsn.MayVerifyHost(c.dsn) {
+		return connector, nil
+	}
+	return c.connectorFor(selection.IP, selection.Port)
+}
+
+func (c *Connector) dial(ctx context.Context, selection Selection) (*conn, error) {
+	made := newConn(c.watcher, selection)
+	connector, err := c.connectorTo(selection, made.dialer)
+	if err != nil {
+		made.forget()
 		return nil, err
 	}
 	if !strings.Contains(c.dsn, "connect_timeout") {
@@ -151,8 +171,6 @@ func (c *Connector) dial(ctx context.Context, selection Selection) (*conn, error
 		ctx, cancel = context.WithTimeout(ctx, dialTime)
 		defer cancel()
 	}
-	made := newConn(c.watcher, selection)
-	made.dialer.install(connector)
 	if err := made.connect(ctx, connector); err != nil {
 		made.forget()
 		return nil, err

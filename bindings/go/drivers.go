@@ -5,7 +5,6 @@ import (
 	"database/sql/driver"
 	"net"
 	"reflect"
-	"strconv"
 	"sync"
 	"time"
 
@@ -116,21 +115,36 @@ type dialer struct {
 }
 
 func newDialer(selection Selection) *dialer {
-	return &dialer{address: net.JoinHostPort(selection.Host, strconv.Itoa(selection.Port))}
+	return &dialer{address: selection.dialAddress()}
 }
 
-// install sets this dialer in the connector, unless the program has set its own.
-func (d *dialer) install(connector driver.Connector) {
+// install sets this dialer in the connector, unless the program has set its own. It returns false if the driver will not use it.
+func (d *dialer) install(connector driver.Connector) bool {
 	value := reflect.ValueOf(connector)
 	set := value.MethodByName("Dialer")
 	if !set.IsValid() || set.Type().NumIn() != 1 || value.Kind() != reflect.Pointer || value.Elem().Kind() != reflect.Struct {
-		return
+		return false
 	}
 	current, parameter := value.Elem().FieldByName("dialer"), set.Type().In(0)
 	isDefault := current.Kind() == reflect.Interface && !current.IsNil() && current.Elem().Type().PkgPath() == value.Elem().Type().PkgPath()
-	if isDefault && parameter.Kind() == reflect.Interface && reflect.TypeOf(d).Implements(parameter) {
-		set.Call([]reflect.Value{reflect.ValueOf(d)})
+	if !isDefault || parameter.Kind() != reflect.Interface || !reflect.TypeOf(d).Implements(parameter) {
+		return false
 	}
+	set.Call([]reflect.Value{reflect.ValueOf(d)})
+	return true
+}
+
+// withLookup returns a copy of a connector from stdlib.GetConnector of pgx that finds the host at this IP address, or nil for any other connector.
+func withLookup(connector driver.Connector, ip string) driver.Connector {
+	changed := reflect.New(reflect.TypeOf(connector))
+	changed.Elem().Set(reflect.ValueOf(connector))
+	lookUp := reflect.ValueOf(func(context.Context, string) ([]string, error) { return []string{ip}, nil })
+	place := field(changed.Interface(), "LookupFunc")
+	if !place.CanSet() || !lookUp.Type().AssignableTo(place.Type()) {
+		return nil
+	}
+	place.Set(lookUp)
+	return changed.Elem().Interface().(driver.Connector)
 }
 
 func (d *dialer) Dial(network, address string) (net.Conn, error) {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"strconv"
 	"sync"
 	"syscall"
 	"time"
@@ -54,7 +53,7 @@ func (w *Watcher) NewHangGuard(selection Selection, dial func(context.Context) (
 	if selection.maxHang <= 0 {
 		return nil
 	}
-	address, interval := net.JoinHostPort(selection.Host, strconv.Itoa(selection.Port)), selection.maxHang/2
+	address, interval := selection.dialAddress(), selection.maxHang/2
 	last, _ := w.probes.LoadOrStore(probeKey{selection.pool.clusterKey, address, interval}, new(lastProbe))
 	if dial == nil {
 		dial = func(ctx context.Context) (net.Conn, error) { return new(net.Dialer).DialContext(ctx, "tcp", address) }

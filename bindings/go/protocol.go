@@ -46,7 +46,7 @@ type request struct {
 	Names       []string          `json:"names,omitempty"`
 	OrPrimary   *bool             `json:"or_primary,omitempty"`
 	Wait        *float64          `json:"wait,omitempty"` // Seconds.
-	Postgres    *Address          `json:"postgres,omitempty"`
+	Postgres    *server           `json:"postgres,omitempty"`
 	Generation  *uint64           `json:"generation,omitempty"`
 	SQLState    string            `json:"sqlstate,omitempty"`
 	Command     []string          `json:"command,omitempty"`
@@ -59,9 +59,15 @@ type request struct {
 	maxHang time.Duration // Not sent.
 }
 
+// server is the field postgres of a selection.
+type server struct {
+	Address
+	IP string `json:"ip,omitempty"`
+}
+
 // requestAbout names the pool and the server of a connection.
 func requestAbout(ask string, selection Selection) request {
-	r := request{Ask: ask, Target: Replica, Scope: selection.pool.scope, Postgres: &Address{selection.Host, selection.Port}}
+	r := request{Ask: ask, Target: Replica, Scope: selection.pool.scope, Postgres: &server{Address{selection.Host, selection.Port}, selection.IP}}
 	if selection.pool.isForWrites {
 		r.Target = Primary
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"net"
+	"strconv"
 	"time"
 )
 
@@ -73,6 +75,9 @@ type Selection struct {
 	Member     Member
 	Scope      string
 	Group      *int // Of a Citus cluster.
+	// If IP is not empty, connect to it, and use Host only to check the certificate. Host is then the name of a pod, which other namespaces cannot
+	// resolve.
+	IP string
 
 	run     uint64 // The number of the process. Each process has its own generations.
 	pool    poolKey
@@ -80,6 +85,14 @@ type Selection struct {
 	cluster *lifetime
 
 	checksIdentity bool // False with an older patctl, a fake cluster or a single server.
+}
+
+// dialAddress returns the address for net.Dial.
+func (s Selection) dialAddress() string {
+	if s.IP != "" {
+		return net.JoinHostPort(s.IP, strconv.Itoa(s.Port))
+	}
+	return net.JoinHostPort(s.Host, strconv.Itoa(s.Port))
 }
 
 const (
@@ -142,11 +155,11 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 		return Selection{}, err
 	}
 	var selected struct {
-		Scope      string  `json:"scope"`
-		Group      *int    `json:"group"`
-		Postgres   Address `json:"postgres"`
-		Generation uint64  `json:"generation"`
-		Member     Member  `json:"member"`
+		Scope      string `json:"scope"`
+		Group      *int   `json:"group"`
+		Postgres   server `json:"postgres"`
+		Generation uint64 `json:"generation"`
+		Member     Member `json:"member"`
 
 		ChecksIdentity bool `json:"checks_identity"`
 	}
@@ -158,7 +171,7 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 	}
 	return Selection{
 		Host: selected.Postgres.Host, Port: selected.Postgres.Port, Generation: selected.Generation, Member: selected.Member,
-		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), r.Target == Primary, selected.Postgres},
-		maxHang: r.maxHang, checksIdentity: selected.ChecksIdentity,
+		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), r.Target == Primary, selected.Postgres.Address},
+		IP: selected.Postgres.IP, maxHang: r.maxHang, checksIdentity: selected.ChecksIdentity,
 	}, nil
 }

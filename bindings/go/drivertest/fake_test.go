@@ -71,7 +71,11 @@ func follow(members []string) {
 				address := net.TCPAddr{}
 				fmt.Sscanf(member, "127.0.0.1:%d", &address.Port)
 				if (i == 0) == (request.Target == patroni.Primary) && !unreachable[address.Port] {
-					answer = map[string]any{"scope": "demo", "postgres": patroni.Address{Host: "127.0.0.1", Port: address.Port}, "generation": request.ID,
+					postgres := map[string]any{"host": "127.0.0.1", "port": address.Port}
+					if pod := os.Getenv("FAKE_POD"); pod != "" {
+						postgres["host"], postgres["ip"] = pod, "127.0.0.1"
+					}
+					answer = map[string]any{"scope": "demo", "postgres": postgres, "generation": request.ID,
 						"member": map[string]any{"name": member}}
 					failure = nil
 					break

@@ -63,7 +63,7 @@ func installForReads(config *pgconn.Config, first *session, next func(context.Co
 
 func (l *readLogin) lookUp(ctx context.Context, host string) ([]string, error) {
 	if l.spares[host] == nil {
-		addresses, err := l.original.LookupFunc(ctx, host)
+		addresses, err := l.hooks.LookupFunc(ctx, host)
 		l.isResolved = l.isResolved || err == nil
 		return addresses, err
 	}
@@ -86,9 +86,9 @@ func (l *readLogin) dial(ctx context.Context, network, address string) (net.Conn
 	return l.dialMember(ctx, network)
 }
 
-// dialMember uses the program's resolver, as pgx does for the first member.
+// dialMember finds the address as pgx does for the first member.
 func (l *readLogin) dialMember(ctx context.Context, network string) (net.Conn, error) {
-	addresses, err := l.original.LookupFunc(ctx, l.member.Host)
+	addresses, err := l.hooks.LookupFunc(ctx, l.member.Host)
 	if err != nil {
 		return nil, err
 	}

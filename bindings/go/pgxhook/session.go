@@ -62,6 +62,9 @@ func isUsable(conn *pgx.Conn) bool {
 // install sets the hooks in the config of this connection.
 func (s *session) install(config *pgconn.Config) {
 	dial, afterConnect, onError := config.DialFunc, config.AfterConnect, config.OnPgError
+	if ip := s.selection.IP; ip != "" {
+		config.LookupFunc = func(context.Context, string) ([]string, error) { return []string{ip}, nil }
+	}
 	config.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
 		connect := func(ctx context.Context) (net.Conn, error) { return dial(ctx, network, address) }
 		if s.isOpen.Load() {

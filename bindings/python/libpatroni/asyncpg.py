@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, Any, Callable
 
 import asyncpg
 
+from .asyncpg_address import asyncpg_address
 from .errors import PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, SELECT_WAIT, WAIT, Guard, check_arguments
 from .pool_selector import PoolSelector
@@ -88,7 +89,7 @@ class Pool(asyncpg.Pool):
                 wait = max(0.0, min(SELECT_WAIT, deadline - time.monotonic()))
                 guard = Guard(self._monitor, await self._selector.select_async(wait))
                 with guard.connecting():
-                    connection = await self._own_connect(*args, **{**kwargs, "host": guard.selection.host, "port": guard.selection.port})
+                    connection = await self._own_connect(*args, **{**kwargs, **asyncpg_address(guard.selection)})
                 await self._selector.admit_async(guard, connection, deadline - time.monotonic())
             except Exception as error:
                 self._last_error = error

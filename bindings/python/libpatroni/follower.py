@@ -210,7 +210,7 @@ class Follower:
             self._permission.on_selected((response["scope"], response["group"]))
         return Selection(response["postgres"]["host"], response["postgres"]["port"], response["generation"], Member.from_fields(response["member"]),
                          response["scope"], response["group"], is_for_writes, self.run, self.lifetimes.of(response["scope"]),
-                         response.get("checks_identity", False))
+                         response.get("checks_identity", False), response["postgres"].get("ip"))
 
     def identity_check(self, selection: Selection, identifier: str) -> Request[None]:
         """Returns a request that fails unless a new connection may be used."""
@@ -221,7 +221,7 @@ class Follower:
 
         scope, group, target = selection.pool
         return Request("check_identity", read, scope=scope, group=group, target=target,
-                       postgres={"host": selection.host, "port": selection.port}, system_identifier=identifier)
+                       postgres=_address_of(selection), system_identifier=identifier)
 
     def is_current(self, selection: Selection) -> bool:
         """Whether a connection is still valid, by the rules in docs/contributors/follow-protocol.md, "A pool"."""
@@ -252,7 +252,7 @@ class Follower:
         if selection.run == self.run and not self._has_run_ended:  # A later process does not know this generation.
             with contextlib.suppress(PatroniError):  # This error must not hide the reported one.
                 self.send(Request("report", lambda _: None, is_repeatable=False, scope=scope, group=group, target=target, sqlstate=sqlstate,
-                                  postgres={"host": selection.host, "port": selection.port}, generation=generation))
+                                  postgres=_address_of(selection), generation=generation))
 
     def _check_links(self) -> None:
         while not self._closing.wait(LINK_CHECK_INTERVAL):
@@ -453,6 +453,12 @@ class Follower:
     def _all(self, objects: weakref.WeakSet[Any]) -> list[Any]:
         with self._lock:
             return list(objects)
+
+
+def _address_of(selection: Selection) -> dict[str, Any]:
+    """`postgres` as in the response to `select`."""
+    address = {"host": selection.host, "port": selection.port}
+    return {**address, "ip": selection.ip} if selection.ip else address
 
 
 def _is_forgotten(selection: Selection) -> bool:

@@ -177,6 +177,9 @@ class Selection:
     _lifetime: Lifetime = dataclasses.field(default_factory=Lifetime, repr=False, compare=False)
     #: False with an older patctl, a fake cluster or a single server.
     _checks_identity: bool = dataclasses.field(default=False, repr=False, compare=False)
+    #: If it is set, connect to this IP address, and use `host` only to check the certificate. `host` is then the name of a pod, which other
+    #: namespaces cannot resolve.
+    ip: str | None = None
 
     @property
     def pool(self) -> tuple[str | None, int | None, str]:
@@ -185,15 +188,16 @@ class Selection:
 
     @property
     def parameters(self) -> dict[str, Any]:
-        """The address for drivers that use libpq: `psycopg.connect(**selection.parameters, dbname="app")`. The empty `hostaddr` overrides
-        $PGHOSTADDR and service files, which would take precedence over `host`."""
-        return {"host": self.host, "port": self.port, "hostaddr": ""}
+        """The address for drivers that use libpq: `psycopg.connect(**selection.parameters, dbname="app")`. `hostaddr` is `ip`. Even if
+        it is empty, it overrides $PGHOSTADDR and service files, which would take precedence over `host`."""
+        return {"host": self.host, "port": self.port, "hostaddr": self.ip or ""}
 
     @property
     def conninfo(self) -> str:
-        """`parameters` as a string: `psycopg.connect(selection.conninfo, dbname="app")`. Has `hostaddr` only if the environment could set it."""
+        """`parameters` as a string: `psycopg.connect(selection.conninfo, dbname="app")`. Has an empty `hostaddr` only if the environment could
+        set it."""
         host = self.host.replace("\\", "\\\\").replace("'", "\\'")
-        override = " hostaddr=''" if {"PGHOSTADDR", "PGSERVICE"} & os.environ.keys() else ""
+        override = f" hostaddr='{self.ip or ''}'" if self.ip or {"PGHOSTADDR", "PGSERVICE"} & os.environ.keys() else ""
         return f"host='{host}' port={self.port}{override}"
 
 

@@ -22,6 +22,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import create_engine, event, exc
 from sqlalchemy.util import await_only
 
+from .asyncpg_address import asyncpg_address
 from .errors import sqlstate_of
 from .guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
 from .pool_selector import PoolSelector
@@ -79,7 +80,7 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         def connect_to(selection: Selection) -> Any:
             # A new dictionary, because before SQLAlchemy 2.0.48 all threads share `parameters`.
             if is_asyncpg:
-                return dialect.connect(*arguments, **{"timeout": CONNECT_TIMEOUT, **parameters, "host": selection.host, "port": selection.port})
+                return dialect.connect(*arguments, **{"timeout": CONNECT_TIMEOUT, **parameters, **asyncpg_address(selection)})
             return dialect.connect(*arguments, **{"connect_timeout": CONNECT_TIMEOUT, **parameters, **selection.parameters})
 
         guard, connection = connect_to_member(monitor, select_member, wait, connect_to, admit, dialect.loaded_dbapi.OperationalError, sleep)

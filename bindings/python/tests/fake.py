@@ -31,6 +31,8 @@ send(event="alive")
 if KIND == "hangs":
     time.sleep(60)
 postgres = {"host": "127.0.0.1", "port": int(os.environ.get("FAKE_PORT", "5432"))}
+if "FAKE_POD" in os.environ:
+    postgres |= {"host": os.environ["FAKE_POD"], "ip": "127.0.0.1"}
 member = {"name": f"pg{STARTS}", "postgres": postgres, "writable": True, "new_field": 1}
 cluster = {"kind": "with_leader", "writable": member["name"], "members": [member], "new_field": [1]}
 send(event="current", scope="demo", cluster=cluster, new_field={})

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"net"
 	"net/url"
+	"os"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -35,3 +37,15 @@ func WithAddress(dsn, host string, port int) (string, error) {
 	user := authority[:strings.LastIndex(authority, "@")+1]
 	return scheme + "://" + user + net.JoinHostPort(host, strconv.Itoa(port)) + "/" + database + "?" + strings.Join(kept, "&"), nil
 }
+
+// MayVerifyHost is false if neither the data source name nor the environment can demand a certificate for the name of the host.
+func MayVerifyHost(dsn string) bool {
+	if decoded, err := url.PathUnescape(dsn); err == nil {
+		dsn = decoded
+	}
+	return verifyingSetting.MatchString(dsn) || os.Getenv("PGSSLMODE") == "verify-full" || os.Getenv("PGSSLROOTCERT") == "system" ||
+		os.Getenv("PGSERVICE") != ""
+}
+
+// sslrootcert=system implies verify-full, and a service file can have any setting.
+var verifyingSetting = regexp.MustCompile(`verify-full|\bsslrootcert\s*=\s*'?system\b|\bservice\s*=`)

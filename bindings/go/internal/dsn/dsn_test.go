@@ -24,3 +24,21 @@ func TestAddress(t *testing.T) {
 		}
 	}
 }
+
+func TestMayVerifyHost(t *testing.T) {
+	for _, name := range []string{"PGSSLMODE", "PGSSLROOTCERT", "PGSERVICE"} {
+		t.Setenv(name, "")
+	}
+	for dsn, expected := range map[string]bool{
+		"postgres://app@/service?sslmode=verify-ca": false, "sslmode=verify-full": true, "postgres://app@/shop?sslmode=verify%2Dfull": true,
+		"sslrootcert = 'system'": true, "service=shop": true,
+	} {
+		if MayVerifyHost(dsn) != expected {
+			t.Error(dsn, "is not", expected)
+		}
+	}
+	t.Setenv("PGSSLMODE", "verify-full")
+	if !MayVerifyHost("dbname=shop") {
+		t.Error("the environment is ignored")
+	}
+}

@@ -59,11 +59,11 @@ class DatabaseClient(client.DatabaseClient):
     @classmethod
     def settings_to_cmd_args_env(cls, settings_dict: dict[str, Any], parameters: Sequence[str]) -> tuple[list[str], dict[str, str]]:
         arguments, variables = super().settings_to_cmd_args_env(settings_dict, parameters)
-        return arguments, {**(variables or {}), "PGHOSTADDR": ""}  # It would take precedence over the host.
+        return arguments, {**(variables or {}), "PGHOSTADDR": settings_dict.get("HOSTADDR", "")}  # It takes precedence over the host.
 
     def runshell(self, parameters: Sequence[str]) -> None:
         selection = self.connection.select_member()
-        self.connection.settings_dict.update(HOST=selection.host, PORT=selection.port)
+        self.connection.settings_dict.update(HOST=selection.host, PORT=selection.port, HOSTADDR=selection.ip or "")
         super().runshell(parameters)
 
 
