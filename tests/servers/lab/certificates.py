@@ -18,13 +18,16 @@ class Authority:
         self._openssl("req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2",
                       "-subj", f"/CN={name}", "-keyout", self._key, "-out", self.certificate)
 
-    def issue(self, name, days=2, address="127.0.0.1"):
-        """Returns the files (certificate, key) for a server or a client. The certificate has expired if `days` is negative."""
+    def issue(self, name, days=2, address="127.0.0.1", host=None):
+        """Returns the files (certificate, key) for a server or a client. The certificate has expired if `days` is negative.
+
+        With `host`, it is valid for that name instead of the address."""
         certificate, key = self.folder / f"{name}.crt", self.folder / f"{name}.key"
         request, extensions = self.folder / f"{name}.csr", self.folder / f"{name}.ext"
         self._openssl("req", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
                       "-subj", f"/CN={name}", "-keyout", key, "-out", request)
-        extensions.write_text(f"subjectAltName=IP:{address}\nextendedKeyUsage=serverAuth,clientAuth\n")
+        subject = f"DNS:{host}" if host else f"IP:{address}"
+        extensions.write_text(f"subjectAltName={subject}\nextendedKeyUsage=serverAuth,clientAuth\n")
         self._openssl("x509", "-req", "-days", days, "-in", request, "-CA", self.certificate, "-CAkey", self._key,
                       "-CAcreateserial", "-extfile", extensions, "-out", certificate)
         self.workspace.give(certificate, 0o644)
