@@ -26,6 +26,8 @@ constexpr milliseconds k_max_login_delay{20000};
 constexpr milliseconds k_search_limit{10000};
 constexpr milliseconds k_read_limit{60000};
 constexpr milliseconds k_probe_limit{5000};
+/// A probe is not repeated with less time.
+constexpr milliseconds k_min_probe_time{500};
 /// From the first byte of a response to the last.
 constexpr milliseconds k_transfer_limit{30000};
 /// Between two reads of everything. A server may forget its history as fast as it is read.
@@ -58,6 +60,18 @@ void WatchRunner::start() {
     try_endpoint_after(milliseconds(0));
 }
 
+void WatchRunner::probe_now() {
+    if (is_stream_open_ && !stopped_) {
+        probe(k_probe_limit);
+    }
+}
+
+void WatchRunner::reconnect(Error reason) {
+    if ((served_ || is_stream_open_) && !stopped_) {
+        on_failed({std::move(reason), true});
+    }
+}
+
 void WatchRunner::cancel() {
     if (stopped_) {
         return;
@@ -83,7 +97,8 @@ void WatchRunner::drop() {
 
 void WatchRunner::cancel_requests() {
     ++generation_;
-    probing_ = false;
+    is_stream_open_ = false;
+    probe_started_at_.reset();
     silence_timer_.stop();
     turn_timer_.stop();
     std::exchange(call_, {}).cancel();
@@ -281,6 +296,7 @@ void WatchRunner::open_stream(protocol::Request request) {
     call.sink->head = while_current<const protocol::Response&>(
         [](WatchRunner& self, const protocol::Response& head) {
             self.last_data_at_ = steady_now();
+            self.is_stream_open_ = true;
             self.start_silence_timer();
             self.handle(self.dialogue_->on_opened(head));
         });
@@ -320,24 +336,39 @@ void WatchRunner::on_silence_timer() {
 }
 
 void WatchRunner::probe(milliseconds limit) {
-    if (std::exchange(probing_, true)) {
-        return;
+    if (!probe_started_at_) {
+        probe_started_at_ = steady_now();
+        send_probe(limit);
     }
+}
+
+void WatchRunner::send_probe(milliseconds limit) {
     // The token may have expired, and the silence does not limit a login.
     StoreAccess access = access_.only(index_);
     access.silence = k_silence;
+    access.has_alternatives = access.has_alternatives || repeats_probes_;
     if (access.has_password) {
         limit = std::max(limit, k_login_silence);
     }
-    probe_ =
-        read_store(http_, std::move(access), dialogue_->probe(), steady_now() + limit,
-                   while_current<Result<Snapshot>>([](WatchRunner& self, Result<Snapshot> now) {
-                       self.probing_ = false;
-                       if (!now) {
-                           return self.on_failed(from_transport(std::move(now).error()));
-                       }
-                       self.handle(self.dialogue_->on_probed(*now));
-                   }));
+    const auto on_result = [limit](WatchRunner& self, Result<Snapshot> now) {
+        if (!now) {
+            return self.on_probe_failed(std::move(now).error(), limit);
+        }
+        self.probe_started_at_.reset();
+        self.handle(self.dialogue_->on_probed(*now));
+    };
+    probe_ = read_store(http_, std::move(access), dialogue_->probe(), *probe_started_at_ + limit,
+                        while_current<Result<Snapshot>>(on_result));
+}
+
+void WatchRunner::on_probe_failed(Error error, milliseconds limit) {
+    const bool is_unconnected =
+        error.kind == ErrorKind::timeout && error.delivery == Delivery::not_sent;
+    if (repeats_probes_ && is_unconnected &&
+        steady_now() - *probe_started_at_ < k_probe_limit - k_min_probe_time) {
+        return send_probe(limit);
+    }
+    on_failed(from_transport(std::move(error)));
 }
 
 void WatchRunner::on_failed(Refusal refusal) {

@@ -29,7 +29,14 @@ public:
         first_retry_ = std::chrono::milliseconds(200);
         max_retry_ = std::chrono::seconds(3);
     }
+    /// For an address with several servers behind it. A probe that gets no connection is repeated,
+    /// because the next connection may reach another server.
+    void repeat_probes() { repeats_probes_ = true; }
     void start();
+    /// Probes the endpoint, if a stream is open and no probe is running.
+    void probe_now();
+    /// Treats the endpoint as failed, unless the watch is already reconnecting.
+    void reconnect(Error reason);
     /// For one of several streams of a watch, after its first snapshot. A new snapshot follows.
     void on_gap() { handle(dialogue_->on_gap()); }
     /// The last event, WatchEnded with `cancelled`, comes from the loop.
@@ -52,6 +59,8 @@ private:
     void open_stream(protocol::Request request);
     void on_stream_ended(Result<protocol::Response> result);
     void probe(std::chrono::milliseconds limit);
+    void send_probe(std::chrono::milliseconds limit);
+    void on_probe_failed(Error error, std::chrono::milliseconds limit);
     void start_silence_timer();
     void on_silence_timer();
     void on_failed(Refusal refusal);
@@ -85,7 +94,8 @@ private:
     bool stopped_ = false;
     bool dropped_ = false;
     bool served_ = false;
-    bool probing_ = false;
+    bool is_stream_open_ = false;
+    bool repeats_probes_ = false;
     bool has_snapshot_ = false;
     const DcsCredentials* credentials_ = nullptr;  ///< Those of the last attempt.
     bool was_rejected_ = false;  ///< The last attempt has failed because of the credentials.
@@ -94,6 +104,8 @@ private:
     std::chrono::milliseconds max_retry_{2000};
     std::size_t other_services_ = 0;  ///< Configured endpoints in a row that are another service.
     std::chrono::steady_clock::time_point last_data_at_{};
+    /// Set while a probe is running.
+    std::optional<std::chrono::steady_clock::time_point> probe_started_at_;
     std::chrono::steady_clock::time_point next_read_{};  ///< The earliest time.
     std::chrono::milliseconds read_delay_{0};
     /// Set until the endpoint serves the watch, if a password may have been sent.

@@ -5,9 +5,23 @@ import os
 import unittest
 
 import test_store_conformance
+from lab.relay import Relay, copy, pieces
 from lab.status_checks import member_names
 from lab.testcase import LabTestCase
 from test_store_conformance import MEMBER
+
+
+class StallingRelay(Relay):
+    """After `stall`, the connections that were open deliver no more responses. New ones work."""
+
+    stalls = 0
+
+    def stall(self):
+        self.stalls += 1
+
+    def carry(self, client, server):
+        before = self.stalls
+        copy(client, pieces(client), server, (data for data in pieces(server) if self.stalls == before))
 
 
 class InObjects(test_store_conformance.Conformance):
@@ -55,6 +69,21 @@ class InObjects(test_store_conformance.Conformance):
             watcher.wait("the timeout is reported", lambda one: one.of("lost"), 60)
         self.put("config", '{"ttl":31}')
         watcher.wait("the watch continues", lambda one: one.state().get(self.path + "config") == '{"ttl":31}', 60)
+        self.assertEqual(watcher.of("gap"), [])
+
+    def test_silent_watches_are_opened_again(self):
+        self.slow()
+        self.fill()
+        with StallingRelay(self.served.server.port) as relay:
+            watcher = self.watcher(address=relay.address).wait_current()
+            self.put("config", '{"ttl":31}')
+            watcher.wait("the watch is open", lambda one: one.state().get(self.path + "config") == '{"ttl":31}')
+            relay.stall()
+            self.put("config", '{"ttl":32}')
+            self.served.server.delete("pods", "pg2")
+            watcher.wait("the missed change", lambda one: one.state().get(self.path + "config") == '{"ttl":32}', 60)
+            watcher.wait("the missed deletion", lambda one: member_names(one.of("cluster")[-1]) == ["pg1"], 60)
+        self.assertNotEqual(watcher.of("lost"), [])
         self.assertEqual(watcher.of("gap"), [])
 
     def test_a_deleted_pod_removes_its_member(self):

@@ -133,7 +133,7 @@ class StoryKubernetes(test_changes.Changes):
                 self.addCleanup(member.signal, signal.SIGCONT)
             cut = follower.wait("the end of the sessions", lambda one: one.of("cut"), 90)
         self.assertEqual([event["member"] for event in cut], [leader.name])
-        self.assertEqual(follower.of("lock_moved"), [])
+        self.assertEqual((follower.of("lock_moved"), follower.of("store_lost")), ([], []))
 
 
 class StoryKubernetesEndpoints(StoryKubernetes):

@@ -22,6 +22,7 @@ using dcs::kubernetes::Access;
 using dcs::kubernetes::Kind;
 using dcs::kubernetes::LeaderClock;
 using dcs::kubernetes::ReadObjects;
+using dcs::kubernetes::SeenObjects;
 using dcs::kubernetes::WatchObjects;
 using dcs::kubernetes::WriteKey;
 using protocol::Request;
@@ -121,8 +122,7 @@ TEST(KubernetesTables, HaveTheAddressesOfAService) {
 
 class KubernetesWatch : public ::testing::Test {
 protected:
-    std::shared_ptr<LeaderClock> clock = std::make_shared<LeaderClock>();
-    WatchObjects watch{"/default/demo/", {access(), Kind::state}, clock};
+    WatchObjects watch{"/default/demo/", {access(), Kind::state}, std::make_shared<SeenObjects>()};
 
     void begin() {
         EXPECT_EQ(wants(watch.start("a")), "read");
@@ -163,29 +163,63 @@ TEST_F(KubernetesWatch, ALineThatIsNoEventEndsTheTurn) {
     EXPECT_EQ(wants(watch.on_received("{}\n")), "refuse");
 }
 
-TEST(KubernetesLeaderClock, ALeaderWithoutRenewalIsDead) {
+class KubernetesLeaderClock : public ::testing::Test {
+protected:
+    static LeaderClock::Time at(int second) { return LeaderClock::Time(seconds(second)); }
+
+    /// `written` is the time on the leader's clock.
+    void see(const std::string& leader, int written, int now,
+             LeaderClock::Arrival arrival = LeaderClock::Arrival::on_time) {
+        clock.on_lease({.key = "k",
+                        .state = leader + " " + std::to_string(written),
+                        .ttl = seconds(20),
+                        .renewed = WallTime(seconds(written))},
+                       "default/demo", arrival, at(now));
+    }
+
     LeaderClock clock;
-    const LeaderClock::Time begin{};
-    const dcs::kubernetes::Lease lease{.key = "k", .state = "pg1 1", .ttl = seconds(20)};
-    clock.on_lease(lease, begin);
-    clock.on_lease(lease, begin + seconds(15));
-    EXPECT_THAT(clock.expire(begin + seconds(20)), IsEmpty());
-    EXPECT_THAT(clock.expire(begin + seconds(21)), ElementsAre("k"));
-    EXPECT_THAT(clock.expire(begin + seconds(22)), IsEmpty()) << "it is reported once";
-    clock.on_lease(lease, begin + seconds(22));
-    EXPECT_THAT(clock.expire(begin + seconds(22)), ElementsAre("k")) << "who reads anew finds him";
-    clock.on_lease({.key = "k", .state = "pg2 1", .ttl = seconds(20)}, begin + seconds(22));
-    EXPECT_THAT(clock.expire(begin + seconds(43)), ElementsAre("k"));
+};
+
+TEST_F(KubernetesLeaderClock, ALeaderWithoutRenewalIsDead) {
+    see("pg1", 1, 0);
+    see("pg1", 1, 15);
+    clock.confirm(at(17));
+    EXPECT_THAT(clock.expire(at(19)), IsEmpty());
+    EXPECT_THAT(clock.expire(at(20)), ElementsAre("k"));
+    EXPECT_THAT(clock.expire(at(22)), IsEmpty()) << "it is reported once";
+    see("pg1", 1, 22);
+    EXPECT_THAT(clock.expire(at(22)), ElementsAre("k")) << "a new read has found it again";
+    see("pg2", 1, 22);
+    clock.confirm(at(40));
+    EXPECT_THAT(clock.expire(at(42)), ElementsAre("k"));
 }
 
-TEST(KubernetesLeaderClock, KnowsTheEndOfTheNextLease) {
-    LeaderClock clock;
-    const LeaderClock::Time begin{};
-    clock.on_lease({.key = "a", .state = "pg1 1", .ttl = seconds(30)}, begin);
-    clock.on_lease({.key = "b", .state = "pg1 1", .ttl = seconds(20)}, begin);
-    EXPECT_EQ(clock.next_end(), begin + seconds(20));
-    clock.expire(begin + seconds(21));
-    EXPECT_EQ(clock.next_end(), begin + seconds(30));
+TEST_F(KubernetesLeaderClock, OnlyARecentReadOfTheLeaseConfirmsIt) {
+    see("pg1", 1, 0);
+    clock.confirm(at(14));
+    clock.confirm(at(18), "default/other");
+    EXPECT_THAT(clock.expire(at(21)), IsEmpty());
+    EXPECT_TRUE(clock.is_in_doubt(at(21)));
+    clock.confirm(at(21), "default/demo");
+    EXPECT_THAT(clock.expire(at(21)), ElementsAre("k"));
+}
+
+TEST_F(KubernetesLeaderClock, KnowsWhenALeaseIsReadAndWhenItEnds) {
+    see("pg1", 1, 0);
+    EXPECT_EQ(clock.next_due(at(0)), at(17));
+    EXPECT_EQ(clock.next_due(at(17)), at(20));
+    EXPECT_EQ(clock.next_due(at(20)), LeaderClock::Time::max());
+}
+
+TEST_F(KubernetesLeaderClock, OnlyOneClockDatesALateRenewal) {
+    const auto late = LeaderClock::Arrival::late;
+    see("pg1", 500, 0);
+    see("pg1", 505, 12, late);
+    EXPECT_EQ(clock.next_due(at(24)), at(25));
+    see("pg1", 400, 13, late);
+    EXPECT_EQ(clock.next_due(at(32)), at(33)) << "the leader's clock was set back";
+    see("pg2", 401, 30, late);
+    EXPECT_EQ(clock.next_due(at(49)), at(50));
 }
 
 TEST(KubernetesWrite, APatchDependsOnTheRevision) {

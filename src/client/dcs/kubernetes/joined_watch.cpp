@@ -9,7 +9,7 @@ namespace patroni::dcs::kubernetes {
 namespace {
 
 /// No `ttl` is shorter, so a new lease never ends before the next check.
-constexpr std::chrono::seconds k_lease_interval{1};
+constexpr std::chrono::seconds k_check_interval{1};
 
 }  // namespace
 
@@ -24,7 +24,7 @@ JoinedWatch::JoinedWatch(transport::HttpClient& http, const Seeds& seeds, const 
 
 void JoinedWatch::start() {
     choose_streams();
-    expire_leaders();
+    check_streams();
 }
 
 /// One cluster needs only the streams for its labels. Pods follow when those are known.
@@ -51,13 +51,17 @@ void JoinedWatch::choose_streams() {
 
 void JoinedWatch::open(ListedObjects::Part& part) {
     const auto stream = streams_.emplace_back(std::make_shared<Stream>(Stream{&part}));
+    StoreAccess store = store_;
+    store.lane = part.listing.kind == Kind::state ? 0 : 1;  // Pods must not delay a lease's probe.
     const auto runner = std::make_shared<WatchRunner>(
-        http_, store_, std::make_unique<WatchObjects>(request_.prefix, part.listing, stream->clock),
+        http_, std::move(store),
+        std::make_unique<WatchObjects>(request_.prefix, part.listing, stream->seen),
         request_.silence, [self = shared_from_this(), stream](WatchEvent event) {
             self->on_stream_event(*stream, std::move(event));
         });
     stream->runner = runner;
     runner->share_retries();
+    runner->repeat_probes();
     runner->start();
 }
 
@@ -112,12 +116,14 @@ void JoinedWatch::on_lost(Stream& stream, WatchLost event) {
     }
 }
 
-/// A stream that has read everything again reports its snapshot right after this event.
+/// A stream that has read everything again reports its snapshot right after this event. A lease may
+/// have ended while the stream was lost.
 void JoinedWatch::on_connected(Stream& stream) {
     stream.is_connected = true;
     transport::post(http_.context(), [weak = weak_from_this()] {
         if (const auto self = weak.lock()) {
             self->settle();
+            self->check_streams();
         }
     });
 }
@@ -145,6 +151,9 @@ void JoinedWatch::on_snapshot(Stream& stream, WatchSnapshot snapshot) {
     for (Entry& entry : std::exchange(snapshot.now.entries, {})) {
         std::string key = entry.key;
         stream.part->entries.emplace(std::move(key), std::move(entry));
+    }
+    for (const std::string& key : stream.seen->expire(steady_now())) {
+        stream.part->entries.erase(key);
     }
     if (snapshot.gap && stream.part->listing.kind == Kind::state && are_all(&Stream::is_complete)) {
         read_others_again(stream);
@@ -260,20 +269,42 @@ void JoinedWatch::on_changes(Stream& stream, WatchChanges changes) {
     }
 }
 
-/// On time, because the replicas can stop following a third of a second later.
-void JoinedWatch::expire_leaders() {
-    auto next = steady_now() + k_lease_interval;
+/// Probes a stream before a lease ends, and replaces it if it cannot be trusted. That is a loss of
+/// the DCS, which lasts until a new stream has caught up.
+void JoinedWatch::check_streams() {
+    if (is_cancelled_) {
+        return;
+    }
+    const auto now = steady_now();
+    auto next = now + k_check_interval;
     for (const auto& stream : std::vector(streams_)) {
-        for (std::string& key : stream->clock->expire(steady_now())) {
-            on_changes(*stream, {{Change{Entry{std::move(key), "", 0}, true}}, 0});
+        const auto runner = stream->runner.lock();
+        if (!runner || !(stream->is_connected || stream->seen->is_behind())) {
+            continue;
         }
-        next = std::min(next, stream->clock->next_end());
+        expire_leaders(*stream, now);
+        if (auto failure = stream->seen->failure(now)) {
+            runner->reconnect(*std::move(failure));
+        } else if (stream->seen->needs_probe(now)) {
+            runner->probe_now();
+        }
+        next = std::min(next, stream->seen->leases().next_due(now));
+    }
+    if (is_cancelled_) {  // By a callback.
+        return;
     }
     timer_.start(next, [weak = weak_from_this()] {
         if (const auto self = weak.lock()) {
-            self->expire_leaders();
+            self->check_streams();
         }
     });
+}
+
+/// On time, because the replicas can stop following a third of a second later.
+void JoinedWatch::expire_leaders(Stream& stream, SeenObjects::Time now) {
+    for (std::string& key : stream.seen->expire(now)) {
+        on_changes(stream, {{Change{Entry{std::move(key), "", 0}, true}}, 0});
+    }
 }
 
 /// The callback may end the watch, and destroy everything around it.

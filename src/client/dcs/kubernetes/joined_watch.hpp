@@ -29,7 +29,7 @@ public:
 private:
     struct Stream {
         ListedObjects::Part* part;
-        std::shared_ptr<LeaderClock> clock = std::make_shared<LeaderClock>();
+        std::shared_ptr<SeenObjects> seen = std::make_shared<SeenObjects>();
         std::weak_ptr<WatchRunner> runner = {};
         bool is_connected = false;
         std::optional<WatchLost> loss = {};  ///< The last one.
@@ -48,7 +48,8 @@ private:
     void settle();
     void publish_snapshot();
     void update(const std::string& path, std::vector<Change>& changes);
-    void expire_leaders();
+    void check_streams();
+    void expire_leaders(Stream& stream, SeenObjects::Time now);
     void end(WatchEnded event);
     bool are_all(bool Stream::* state) const;
     void notify(WatchEvent event);

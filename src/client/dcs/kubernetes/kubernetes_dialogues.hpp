@@ -3,11 +3,11 @@
 #include "dcs/kubernetes/listed_objects.hpp"
 #include "dcs/kubernetes/object_keys.hpp"
 #include "dcs/kubernetes/object_table.hpp"
+#include "dcs/kubernetes/seen_objects.hpp"
 #include "dcs/line_watch.hpp"
 
 #include <chrono>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,33 +16,13 @@
 
 namespace patroni::dcs::kubernetes {
 
-/// Detects dead leaders. Kubernetes does not remove their names; members take over when the lease
-/// has not changed for its `ttl`.
-class LeaderClock {
-public:
-    using Time = std::chrono::steady_clock::time_point;
-
-    void on_lease(const Lease& lease, Time now);
-    void forget(const std::string& key) { leaders_.erase(key); }
-    /// The keys of dead leaders. Each is returned once after its on_lease().
-    std::vector<std::string> expire(Time now);
-    /// When `expire` returns the next key, unless its lease is renewed.
-    Time next_end() const;
-
-private:
-    struct Leader {
-        std::string state;
-        Time end;
-        bool is_reported = false;
-    };
-    std::map<std::string, Leader> leaders_;
-};
+inline constexpr int k_page_size = 500;
 
 /// Reads one listing, in pages.
 class ReadObjects final : public ReadDialogue {
 public:
-    /// `clock` gets the leases. `moment` is the requested revision; 0: the current one.
-    ReadObjects(std::string prefix, Listing listing, std::shared_ptr<LeaderClock> clock = nullptr,
+    /// `seen` gets the objects. `moment` is the requested revision; 0: the current one.
+    ReadObjects(std::string prefix, Listing listing, std::shared_ptr<SeenObjects> seen = nullptr,
                 std::uint64_t moment = 0);
 
     protocol::Request start() override;
@@ -60,7 +40,7 @@ private:
     Kind kind_;
     std::string continue_;     ///< The token of the next page.
     bool is_expired_ = false;  ///< The server no longer has the requested revision.
-    std::shared_ptr<LeaderClock> clock_;
+    std::shared_ptr<SeenObjects> seen_;
     std::uint64_t moment_;
     Snapshot snapshot_;
     PatronisObjects objects_;
@@ -140,9 +120,11 @@ private:
 /// Watches one listing. Each event contains a whole object, and so all of its keys.
 class WatchObjects final : public LineWatch {
 public:
-    /// `clock` gets the leases.
-    WatchObjects(std::string prefix, Listing listing, std::shared_ptr<LeaderClock> clock);
+    /// `seen` gets the objects, and the results of probes.
+    WatchObjects(std::string prefix, Listing listing, std::shared_ptr<SeenObjects> seen);
 
+    WatchStep start(const std::string& endpoint) override;
+    WatchStep on_read(Snapshot snapshot) override;
     WatchStep on_response(const protocol::Response& response) override;
     WatchStep on_opened(const protocol::Response& head) override;
     WatchStep on_probed(const Snapshot& now) override;
@@ -154,13 +136,18 @@ private:
     std::unique_ptr<ReadDialogue> make_probe() const override;
     WatchStep on_stream_closed() override;
     void add_object(const Value& object, bool is_deleted, WatchStep& step);
-    std::string target() const;
+    std::string target(const std::string& name_space) const;
+    std::string target_of(const Probe& probe) const;
 
     std::string prefix_;
     KeyPath path_;
     Access access_;
     Kind kind_;
-    std::shared_ptr<LeaderClock> clock_;
+    std::shared_ptr<SeenObjects> seen_;
+    std::shared_ptr<Probe> probe_ = std::make_shared<Probe>();  ///< The last one.
+    /// The cursor of the last stream that was replaced because it was behind.
+    std::optional<std::uint64_t> stalled_at_;
+    std::chrono::steady_clock::time_point last_event_at_{};  ///< Or when the stream was opened.
     ObjectTable table_;
     std::chrono::steady_clock::time_point opened_at_{};
     int early_ends_ = 0;  ///< Streams in a row that ended immediately.

@@ -11,7 +11,6 @@
 namespace patroni::dcs::kubernetes {
 namespace {
 
-constexpr int k_page_size = 500;
 /// The clocks of the leader and the API server may differ by this.
 constexpr std::chrono::seconds k_skew{5};
 
@@ -21,13 +20,13 @@ bool has_expired(const Lease& lease, const std::optional<WallTime>& now) {
 
 }  // namespace
 
-ReadObjects::ReadObjects(std::string prefix, Listing listing, std::shared_ptr<LeaderClock> clock,
+ReadObjects::ReadObjects(std::string prefix, Listing listing, std::shared_ptr<SeenObjects> seen,
                          std::uint64_t moment)
     : prefix_(std::move(prefix)),
       path_(parse_key(prefix_)),
       access_(std::move(listing.access)),
       kind_(listing.kind),
-      clock_(std::move(clock)),
+      seen_(std::move(seen)),
       moment_(moment) {
     if (!listing.name_space.empty()) {
         path_.name_space = std::move(listing.name_space);
@@ -38,6 +37,9 @@ protocol::Request ReadObjects::start() {
     continue_.clear();
     snapshot_ = {};
     objects_ = {};
+    if (seen_) {
+        seen_->on_read_started(steady_now());
+    }
     return next_page();
 }
 
@@ -82,8 +84,8 @@ Step ReadObjects::on_list(const protocol::Response& response) {
 
 void ReadObjects::add_object(const Value& object, const std::optional<WallTime>& now) {
     const auto lease = lease_of(object, access_);
-    if (lease && clock_) {
-        clock_->on_lease(*lease, steady_now());
+    if (seen_) {
+        seen_->add(object, lease, steady_now());
     }
     ObjectKeys keys = keys_of(object, kind_, access_);
     if (kind_ == Kind::state) {
