@@ -14,6 +14,8 @@ Version: %{package_version}
 Release: 1
 Summary: %{package_summary}
 License: Apache-2.0
+# Loaded at run time. The name of its package differs between distributions.
+Recommends: libpq.so.5()(64bit)
 
 %description
 %{package_description}
