@@ -1,5 +1,5 @@
 # patroni-router for one cluster, as a Service of its own. See docs/operations/kubernetes.md for when to use it. Before use, replace the names
-# `demo` (cluster) and `apps` (namespace), the section `kubernetes` in patroni-router.yml, and the image.
+# `demo` (cluster) and `apps` (namespace), and the image. The settings are for Zalando's operator; patroni-router-sidecar.yaml has those for PGO.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -43,7 +43,7 @@ data:
           namespace: apps
           labels: {application: spilo} # Zalando's operator 2.0
           use_endpoints: false # as in Patroni's configuration: true for PGO, and by default before Zalando's 2.0
-          # PGO: scope_label: postgres-operator.crunchydata.com/patroni, labels: {postgres-operator.crunchydata.com/cluster: demo}
+        # ctl: {cacert: /etc/operator-ca/ca.crt} # if Patroni's REST API uses HTTPS, as with PGO
         ports:
           primary: {listen: "0.0.0.0:5000", role: primary}
           replica: {listen: "0.0.0.0:5001", role: replica}
@@ -73,6 +73,8 @@ spec:
         - name: patroni-router
           image: patctl # built from the Dockerfile; add your registry
           command: [patroni-router, -c, /etc/patroni-router/patroni-router.yml]
+          env: # With its cache of the members, a restarted container works while the API server is down.
+            - {name: XDG_CACHE_HOME, value: /tmp}
           ports:
             - {name: primary, containerPort: 5000}
             - {name: replica, containerPort: 5001}
@@ -81,9 +83,9 @@ spec:
             httpGet: {path: /live, port: status}
           lifecycle: # until Kubernetes routes no new connection to this pod
             preStop: {exec: {command: [sleep, "5"]}}
-          # Not /ready/primary: clients wait in the router while there is no primary.
-          readinessProbe:
-            httpGet: {path: /live, port: status}
+          readinessProbe: # not /ready/primary, because clients wait in the router while there is no primary
+            httpGet: {path: /ready, port: status}
+            timeoutSeconds: 3
           resources:
             requests: {cpu: 50m, memory: 32Mi}
             limits: {memory: 256Mi}
@@ -93,12 +95,25 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: settings, mountPath: /etc/patroni-router, readOnly: true}
+            - {name: operator-ca, mountPath: /etc/operator-ca, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: settings
           configMap: {name: patroni-router}
+        - name: operator-ca # PGO's name. The Secret also has a private key, which `items` leaves out.
+          secret: {secretName: demo-cluster-cert, optional: true, items: [{key: ca.crt, path: ca.crt}]}
         - name: tmp
           emptyDir: {}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: patroni-router
+  namespace: apps
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: patroni-router}
 ---
 apiVersion: v1
 kind: Service
@@ -126,3 +141,8 @@ spec:
       ports:
         - {port: primary}
         - {port: replica}
+    - from: # Label the namespace of Prometheus, which reads /metrics.
+        - namespaceSelector:
+            matchLabels: {patctl-access: "true"}
+      ports:
+        - {port: status}

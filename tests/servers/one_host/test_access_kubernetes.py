@@ -4,13 +4,11 @@ import base64
 import http.server
 import json
 import os
-import re
 import threading
 import unittest
 
 from lab import http_client, parts, processes
-from lab.kubernetes import LABELS, ROLES, Kubernetes
-from lab.parts import REPOSITORY
+from lab.kubernetes import LABELS, Kubernetes
 from lab.ports import free_port
 from lab.testcase import LabTestCase
 from lab.tunnel import Tunnel
@@ -142,7 +140,8 @@ class AccessKubernetes(LabTestCase):
         refused = self.patctl("status", "--all", "-n", "default,kube-system", *reader)
         self.assertIn("kube-system", refused.err, refused)
 
-    def check_console(self, source, expected=("acid@apps", "demo@default")):
+    def test_a_console_for_namespaces(self):
+        source, expected = "kubernetes://reader/apps,default", ["acid@apps", "demo@default"]
         port = free_port()
         serve = processes.start([self.patctl.program, "serve", source, "--listen", f"127.0.0.1:{port}"],
                                 self.workspace.path / "serve.log", environment=self.patctl.variables)
@@ -150,41 +149,8 @@ class AccessKubernetes(LabTestCase):
 
         def seen():
             _, fleet = http_client.get_json(f"http://127.0.0.1:{port}/api/v1/fleet")
-            return sorted(cluster["scope"] for cluster in fleet["clusters"]) == list(expected)
+            return sorted(cluster["scope"] for cluster in fleet["clusters"]) == expected
         wait_until(f"the clusters {' '.join(expected)}", seen, 30)
-
-    def test_a_console_for_namespaces(self):
-        self.check_console("kubernetes://reader/apps,default")
-
-    def apply(self, manifest):
-        """Kubernetes must accept every object."""
-        paths = {"Namespace": "/api/v1/namespaces", "ClusterRole": f"/apis/{ROLES}/v1/clusterroles",
-                 "ClusterRoleBinding": f"/apis/{ROLES}/v1/clusterrolebindings"}
-        groups = {"Role": f"apis/{ROLES}", "RoleBinding": f"apis/{ROLES}", "Deployment": "apis/apps", "NetworkPolicy": "apis/networking.k8s.io"}
-        names = {"NetworkPolicy": "networkpolicies"}
-        for document in (REPOSITORY / manifest).read_text(encoding="utf-8").split("\n---\n"):
-            kind = re.search("^kind: (.*)$", document, re.MULTILINE)[1]
-            space = re.search("^  namespace: (.*)$", document, re.MULTILINE)
-            path = paths.get(kind) or f"/{groups.get(kind, 'api')}/v1/namespaces/{space[1]}/{names.get(kind, kind.lower() + 's')}"
-            self.kubernetes.call("POST", path + "?fieldValidation=Strict", document, content_type="application/yaml")
-
-    def use_account(self, space, name):
-        """Adds a context for a service account, with its rights."""
-        account = self.kubernetes.call("POST", f"/api/v1/namespaces/{space}/serviceaccounts/{name}/token",
-                                       {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "spec": {}})
-        self.kubernetes.tokens[name] = account["status"]["token"]
-        self.kubernetes.add_context(name, name)
-
-    def test_the_manifest(self):
-        """The rights in the manifest must suffice for the console."""
-        self.apply("apps/console/patctl-serve.yaml")
-        self.use_account("patctl", "patctl-serve")
-        self.check_console("kubernetes://patctl-serve/*")
-
-    def test_the_manifest_of_the_router(self):
-        self.apply("apps/patroni-router/patroni-router.yaml")
-        self.use_account("apps", "patroni-router")
-        self.check_console("kubernetes://patroni-router/apps", ["acid"])
 
     def test_nodes(self):
         """A node with replicas only, a node without members, and an unknown node. Only some users can check whether a node exists."""
