@@ -85,10 +85,10 @@ TEST_F(PodRouteTest, WithoutARouteTheApiServerForwardsTheRequest) {
 }
 
 TEST_F(PodRouteTest, TheDetourSaysNothingAboutPostgresOnceThatWasReached) {
-    send(closed);
+    EXPECT_TRUE(send(closed));
     EXPECT_TRUE(may_lack_route_to_postgres(origin));
     note_postgres_reached(origin);
-    send(closed);
+    EXPECT_TRUE(send(closed));
     EXPECT_TRUE(is_behind_proxy(origin));
     EXPECT_FALSE(may_lack_route_to_postgres(origin));
 }
