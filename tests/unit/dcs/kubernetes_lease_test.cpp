@@ -1,5 +1,6 @@
 // A lease expires only for a client that would have seen its renewal. The Monitor of these tests
 // usually reaches no REST API, so it has only the watch.
+#include "base/random_engine.hpp"
 #include "base/wall_now.hpp"
 #include "codec/json.hpp"
 #include "support/scripted_server.hpp"
@@ -9,7 +10,6 @@
 
 #include <gmock/gmock.h>
 
-#include <random>
 #include <set>
 
 namespace patroni::testing::kubernetes_lease {
@@ -246,8 +246,7 @@ TEST_F(KubernetesLease, OneOfTwoApiServersIsFrozen) {
     start();
     server.stall_watches("endpoints");
     server.stall_watches("pods");
-    std::mt19937 random(1);
-    server.is_frozen = [&random] { return random() % 2 == 0; };
+    server.is_frozen = [] { return random_engine()() % 2 == 0; };
     int lost_seconds = 0;
     while (world.now() < 30min) {
         world.run_for(1s);
