@@ -4,6 +4,8 @@ import (
 	"context"
 	"database/sql/driver"
 	"errors"
+	"fmt"
+	"net"
 	"strings"
 	"sync"
 	"time"
@@ -110,6 +112,9 @@ func (c *Connector) connect(ctx context.Context) (driver.Conn, error) {
 				return connection, nil
 			}
 			connection.Close() // Its server is unconfirmed, or it has become stale in the meantime.
+		} else if isUnresolvedPod(selection, err) { // The member is not at fault, and other pools can reach it.
+			err = fmt.Errorf("patroni: this driver cannot check the certificate for %s at the IP address of its pod. "+
+				"With pgx, pass a function that calls stdlib.GetConnector to NewConnector: %w", selection.Host, err)
 		} else {
 			if ctx.Err() == nil || time.Since(start) >= minLoginTime(selection) {
 				selection.Generation = 0
@@ -131,6 +136,12 @@ func (c *Connector) connect(ctx context.Context) (driver.Conn, error) {
 			}
 		}
 	}
+}
+
+// isUnresolvedPod is true if the driver had to resolve the name of a pod, and failed. In the pod's namespace, that passes.
+func isUnresolvedPod(selection Selection, err error) bool {
+	var lookup *net.DNSError
+	return selection.IP != "" && errors.As(err, &lookup)
 }
 
 func (c *Connector) connectorFor(host string, port int) (driver.Connector, error) {

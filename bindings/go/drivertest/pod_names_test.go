@@ -44,3 +44,16 @@ func TestPgxKeepsTheNameOfThePodForTheCertificate(t *testing.T) {
 		t.Error("the driver got ", last)
 	}
 }
+
+func TestUnresolvedPodStopsNoOtherPool(t *testing.T) {
+	t.Setenv("FAKE_POD", podName)
+	watcher := watch(t, serve(t))
+	open := new(stdlib.Driver).OpenConnector
+	err := connect(t, watcher, open, "postgres://app@/shop?sslmode=verify-full", patroni.Primary)(within(t, time.Second), "")
+	if err == nil || !strings.Contains(err.Error(), "stdlib.GetConnector") {
+		t.Error("no advice: ", err)
+	}
+	if err := connect(t, watcher, open, simpleDSN, patroni.Primary)(within(t, 10*time.Second), ""); err != nil {
+		t.Error(err)
+	}
+}
