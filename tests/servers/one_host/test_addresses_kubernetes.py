@@ -203,8 +203,8 @@ class AddressesKubernetes(LabTestCase):
         with self.policy("drop"):
             result = self.run_patctl("status", "--sql", "-f", "json", user="remote")
             self.assertEqual(result.cluster()["write_evidence"], "login", result)
-            sessions = "SELECT sessions FROM pg_stat_database WHERE datname = 'postgres'"
-            self.assertNotIn("could not translate", self.run_patctl("doctor", user="remote").out, self.primary().sql(sessions))
+            result = self.run_patctl("doctor", user="remote")
+            self.assertEqual(result.out.count("which only a superuser may read"), 2, f"it has logged in to both members\n{result}")
 
     def test_2_a_hung_primary_is_noticed(self):
         postmaster = processes.postmaster(self.primary().data)
