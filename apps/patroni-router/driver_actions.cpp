@@ -38,7 +38,10 @@ std::vector<std::string> environment_for(const DriverSettings& settings, const P
     add("CUT", joined(cut, ","));
     add_of_all("MEMBER", [](const Server& server) { return server.member; });
     add_of_all("HOST", [](const Server& server) { return server.address.host; });
-    add_of_all("HOSTADDR", [](const Server& server) { return server.address.ip; });
+    const auto ip_of = [](const Server& server) { return server.address.ip; };
+    if (!std::ranges::all_of(state.servers, &std::string::empty, ip_of)) {
+        add_of_all("HOSTADDR", ip_of);
+    }
     add_of_all("PGPORT", [](const Server& server) { return std::to_string(server.address.port); });
     add("REASON", first_line(state.why));
     return variables;

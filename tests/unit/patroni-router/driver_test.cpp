@@ -75,6 +75,23 @@ TEST(Hook, GetsTheStateInItsEnvironment) {
               "PATRONI_PORT=demo/replica\nPATRONI_REASON=\nPATRONI_STATE=open\n");
 }
 
+TEST(Hook, GetsTheAddressOfAPod) {
+    const std::string file = own_file("hook-of-pod");
+    const DriverSettings settings{
+        .port = "demo/replica",
+        .exec = {"sh", "-c", "echo $PATRONI_HOST $PATRONI_HOSTADDR > " + file},
+        .haproxy = {},
+        .servers = {},
+        .master = {}};
+    const HostPort pod{"pg2.pods", 5432, "127.0.0.7"};
+    const PortState state{
+        PortState::Kind::open, {{"pg1", k_first, k_first}, {"pg2", pod, pod}}, ""};
+    EXPECT_EQ(route::run_hook(settings, state, {}), std::nullopt);
+    std::stringstream text;
+    text << std::ifstream(file).rdbuf();
+    EXPECT_EQ(text.str(), "10.0.0.1,pg2.pods ,127.0.0.7\n");
+}
+
 TEST(Hook, ReturnsWhyItFailed) {
     const auto run = [](std::vector<std::string> words) {
         return route::run_hook({.port = "a",
