@@ -23,7 +23,9 @@ double seconds_since(steady_clock::time_point begin) {
 Port::Port(Relay& relay, std::shared_ptr<transport::Resolver> resolver, PortSetup setup, Log log)
     : relay_(relay),
       log_(std::move(log)),
-      servers_(relay.poller(), std::move(resolver), setup_, route_, [this] { update(); }),
+      servers_(
+          relay.poller(), std::move(resolver), setup_, route_, [this] { update(); },
+          [this](const PoolClear& hung) { terminate_hung_sessions(hung); }),
       sessions_(context(), setup_, route_, counters_, log_),
       health_timer_(context()) {
     change(std::move(setup));
@@ -217,6 +219,13 @@ void Port::terminate_diverged_sessions() {
             sessions_.terminate_on(member.name, "diverged", "it has diverged from the primary");
         }
     }
+}
+
+/// Its kernel acknowledges all data, so a running statement would wait indefinitely.
+void Port::terminate_hung_sessions(const PoolClear& hung) {
+    sessions_.terminate_if(
+        [&](const ClientSession& session) { return session.server()->published == hung.endpoint; },
+        "silent", hung.reason);
 }
 
 std::size_t Port::terminate_sessions(const std::string& name) {

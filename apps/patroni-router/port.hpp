@@ -71,6 +71,7 @@ private:
     void schedule_health_check();
     void terminate_stalled_sessions();
     void terminate_diverged_sessions();
+    void terminate_hung_sessions(const PoolClear& hung);
     void wait_for_drivers();
     void revalidate_sessions();
     void log_change(const PortState& before);

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <sys/socket.h>
+#include <tuple>
 #include <utility>
 
 namespace patroni::route {
@@ -42,17 +43,36 @@ struct CancelRequest : std::enable_shared_from_this<CancelRequest> {
 
 PortServers::PortServers(Poller& poller, std::shared_ptr<transport::Resolver> resolver,
                          const PortSetup& setup, PortRoute& route,
-                         std::function<void()> on_route_changed)
+                         std::function<void()> on_route_changed, OnHung on_hung)
     : poller_(poller),
       resolver_(std::move(resolver)),
       setup_(setup),
       route_(route),
       on_route_changed_(std::move(on_route_changed)),
+      on_hung_(std::move(on_hung)),
       pooler_timer_(poller.context()) {}
 
 void PortServers::on_setup_changed() {
     guard_.emplace(*setup_.monitor, setup_.settings.selector);
     is_current_ = std::make_shared<bool>(true);
+    if (setup_.settings.selector.target == Selector::Target::primary) {
+        return;
+    }
+    guard_->on_clear([this](const PoolClear& clear) {
+        if (clear.cut_in_use) {
+            on_hung_(clear);
+        }
+    });
+    for (const auto& known : in_use_) {
+        if (const auto server = known.lock()) {
+            watch_for_hang(*server);
+        }
+    }
+}
+
+/// A guard for reads probes the servers for which it has given out a generation.
+void PortServers::watch_for_hang(const Server& server) {
+    std::ignore = guard_->generation(server.published);
 }
 
 std::shared_ptr<const Server> PortServers::server_for(const Selection& selection) {
@@ -61,6 +81,7 @@ std::shared_ptr<const Server> PortServers::server_for(const Selection& selection
     if (const Server* other = is_avoided(member.name) ? alternative_to(member.name) : nullptr) {
         server = *other;
     }
+    watch_for_hang(server);
     std::erase_if(in_use_, [](const auto& known) { return known.expired(); });
     for (const auto& known : in_use_) {
         if (auto same = known.lock(); same && *same == server) {

@@ -21,9 +21,13 @@ namespace patroni::route {
 /// Connects to the servers of a port, and reports their failures to the monitor.
 class PortServers {
 public:
-    /// `on_route_changed` is called when a pooler has failed or come back.
+    using OnHung = std::function<void(const PoolClear&)>;
+
+    /// `on_route_changed` is called when a pooler has failed or come back, and `on_hung` when a
+    /// server with read sessions is hung.
     PortServers(Poller& poller, std::shared_ptr<transport::Resolver> resolver,
-                const PortSetup& setup, PortRoute& route, std::function<void()> on_route_changed);
+                const PortSetup& setup, PortRoute& route, std::function<void()> on_route_changed,
+                OnHung on_hung);
 
     /// The previous monitor must still exist.
     void on_setup_changed();
@@ -54,6 +58,7 @@ public:
     void on_encrypted_login_failed(const Server& server);
 
 private:
+    void watch_for_hang(const Server& server);
     void check_identity(const Server& server, Descriptor connection,
                         Callback<void(Result<Descriptor>)> done) const;
     void note_result(const HostPort& address, bool is_connected);
@@ -68,6 +73,7 @@ private:
     const PortSetup& setup_;
     PortRoute& route_;
     std::function<void()> on_route_changed_;
+    OnHung on_hung_;
     transport::LoopTimer pooler_timer_;
     std::vector<std::weak_ptr<const Server>> in_use_;
     std::map<std::string, std::chrono::steady_clock::time_point> avoided_until_;  ///< By member.

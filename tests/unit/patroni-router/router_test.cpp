@@ -209,6 +209,34 @@ TEST_F(RouterWithPostgres, DoesNotBufferWhatTheClientDoesNotRead) {
     EXPECT_EQ(client.receive(std::size_t{64} << 20).size(), std::size_t{64} << 20);
 }
 
+TEST_F(RouterWithPostgres, ASessionOnAHungReplicaIsTerminated) {
+    target_ = Selector::Target::replica;
+    reload();
+    // A health check can take a script too.
+    postgres_.set_scripts(std::vector<ScriptedPostgres::Script>(5, [&](BlockingSocket& socket) {
+        socket.receive(k_startup_message.size());
+        socket.send(k_authentication_ok);
+        postgres_.keep(socket);
+    }));
+    BlockingSocket client(port_);
+    client.send(k_startup_message);
+    ASSERT_EQ(client.receive(k_authentication_ok.size()), k_authentication_ok);
+    sim_.hang_postgres("pg2");
+    sim_.hang_postgres("pg3");
+    const auto is_terminated = [this] {
+        const std::lock_guard lock(log_mutex_);
+        return std::ranges::any_of(log_, [](const std::string& line) {
+            return line.find("terminated 1 session") != std::string::npos &&
+                   line.ends_with("is not responding");
+        });
+    };
+    for (int i = 0; i < 12'000 && !is_terminated(); ++i) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+    EXPECT_TRUE(is_terminated());
+    EXPECT_EQ(client.receive(1), "");
+}
+
 TEST_F(RouterWithPostgres, ACancelRequestReachesServersWithSessions) {
     std::promise<std::string> received;
     postgres_.set_scripts({[&](BlockingSocket& socket) {

@@ -72,6 +72,7 @@ protected:
         settings.control = ::testing::TempDir() + "router-" + std::to_string(port_) + "/control";
         auto ports = route::default_ports("batman");
         ports.pop_back();
+        ports[0].selector.target = target_;
         ports[0].listen = {{{"127.0.0.1", port_}, ""}};
         ports[0].wait = std::chrono::milliseconds(1500);
         ports[0].backend_port = postgres_.port();
@@ -98,6 +99,7 @@ protected:
 
     std::atomic<std::size_t> max_sessions_ = 100;
     std::atomic<std::size_t> max_logins_ = 100;
+    std::atomic<Selector::Target> target_ = Selector::Target::primary;
     std::mutex log_mutex_;
     std::vector<std::string> log_;
     Simulator sim_;
