@@ -4,6 +4,7 @@
 #include "base/own_name.hpp"
 #include "base/proxy.hpp"
 #include "base/random_engine.hpp"
+#include "observe/member_kind.hpp"
 #include "routing/selection.hpp"
 
 #include <algorithm>
@@ -93,8 +94,8 @@ std::vector<Need> MemberNeeds::update(const Facts& facts, Time now) {
         add_samples(facts, now, needs);
     }
     for (const TopologyMember& member : facts.live.topology()->members) {
-        if (member.unreachable) {  // It usually accepts connections again soon.
-            add_connection(member, {.interval = k_recheck_interval}, needs);
+        if (member.unreachable) {
+            add_recheck(facts, member, needs);
         }
     }
     return needs;
@@ -390,6 +391,19 @@ void MemberNeeds::add_port_check(const Facts& facts, const TopologyMember& membe
     } else if (contact.open_since) {
         const Time late_at = *contact.open_since + topology::k_late_response;
         add_connection(member, {.since = std::max(since, late_at)}, needs);
+    }
+}
+
+/// An unreachable member usually accepts connections again soon. A hung one does so all the time,
+/// and in Kubernetes it remains a member.
+void MemberNeeds::add_recheck(const Facts& facts, const TopologyMember& member,
+                              Needs& needs) const {
+    if (facts.live.pods() && topology::is_replica(member.role) && member.api &&
+        facts.contacts.at(member.api).seen.notes.is_postgres_hung) {
+        needs.push_back(status_of(*member.api, member.postgres, Time()));
+        needs.back().interval = k_recheck_interval;
+    } else {
+        add_connection(member, {.interval = k_recheck_interval}, needs);
     }
 }
 

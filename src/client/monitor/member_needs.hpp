@@ -69,6 +69,7 @@ private:
     void add_measurements(const Facts& facts, Time now, Needs& needs);
     void add_port_check(const Facts& facts, const TopologyMember& member, Time since,
                         Needs& needs) const;
+    void add_recheck(const Facts& facts, const TopologyMember& member, Needs& needs) const;
     void add_connection(const TopologyMember& member, Need need, Needs& needs) const;
     bool is_watched() const noexcept { return source_ == topology::RouteRules::Source::store; }
 

@@ -288,6 +288,11 @@ void LiveCluster::on_contact(TopologyMember& member, const Contact& contact, Tim
     const MemberStatus* response = contact.response();
     key_grace_.on_result(member.name,
                          response != nullptr && other_identity(member, *response).empty());
+    // R14. No member key will expire, so reads would wait for this replica indefinitely.
+    if (pods_ && contact.seen.notes.is_postgres_hung && is_replica(member.role) &&
+        (!member.round_trip || !pods_->is_ready(member.name))) {
+        member.unreachable = true;
+    }
     if (response == nullptr) {
         return rules_.on_probe_failed(member.name, contact.seen.answer.error(), contact.sign, now);
     }

@@ -165,7 +165,7 @@ void ConformancePlayer::change_world(const Phase& phase) {
         const HostPort postgres = ScriptedMembers::postgres_of(name);
         if (is_word(value, "accepted")) {
             deliver({false, postgres}, monitoring::Query::connect, monitoring::Connected{});
-        } else {
+        } else if (is_word(value, "refused")) {
             watcher_->report_refused({}, postgres, ErrorKind::connect_refused);
         }
     }

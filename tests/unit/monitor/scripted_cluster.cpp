@@ -153,7 +153,8 @@ void ScriptedMembers::apply(const Value& phase) {
         set_answer(name, answer);
     }
     for (const auto& [name, value] : fields(phase.find("connections"))) {
-        set_postgres(name, is_word(value, "accepted"));
+        set_postgres(name, !is_word(value, "refused"));
+        world_.port(postgres_of(name)).set_accepting(!is_word(value, "silent"));
     }
 }
 
