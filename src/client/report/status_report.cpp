@@ -14,6 +14,8 @@
 #include "report/commit_path.hpp"
 #include "report/container_problems.hpp"
 
+#include <patroni/seeds.hpp>
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
