@@ -93,9 +93,9 @@ class PodLab(Lab):
 
     # ---- pods
 
-    def create_pod(self, pod: str, address: str | None = None) -> None:
-        """Without an address, it gets one that no pod has had."""
-        self.addresses[pod] = address or next(self._unused_addresses)
+    def create_pod(self, pod: str) -> None:
+        """It gets an address that no pod has had."""
+        self.addresses[pod] = next(self._unused_addresses)
         Machines.power_on(self, pod)
         self._apply_policy(pod)
         self.write_config(pod)
@@ -140,6 +140,12 @@ class PodLab(Lab):
         return self._last_owners[name]
 
     # ---- the network
+
+    def add_address(self, pod: str, address: str) -> None:
+        """Gives a running pod the address of a destroyed one."""
+        self._last_owners[address] = pod
+        self.must(pod, f"ip address add {address}/24 dev eth0", "root")
+        self.must("admin", f"ip neighbour flush to {address}", "root")
 
     def allow_only_postgres(self, clients: str | None) -> None:
         """Acts as a NetworkPolicy that drops the other packets from these addresses, also in later pods. None ends it."""

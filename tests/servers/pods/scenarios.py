@@ -18,6 +18,7 @@ from .services import API_SERVICE
 
 NOTICEABLE = REFUSAL + CONTROL_GAP  # A wait of this length is a finding.
 SPLIT_BRAIN = 10  # from the failover until a killed Patroni is started again
+POD_START = 3  # until the address of a destroyed pod is in use again
 WARM_UP = 12  # A client that has just started probes the members anyway.
 HUNG_REPLICA = TTL + 7  # until a running read ends: "Which replicas get reads" in the manual
 
@@ -93,7 +94,7 @@ class FrozenApiServer(Scenario):
         self.lab.proxy.route(API_SERVICE, [self._second.address])
 
     def strike(self) -> None:
-        """A new connection to the frozen server would time out, and so tell the client what its watches do not."""
+        """A new connection to the frozen server would time out, which would reveal the fault to the client."""
         self.lab.proxy.route(API_SERVICE, [self.lab.kubernetes.address])
         self.repairs.enter_context(self._second.frozen())
         time.sleep(TTL + 2 * LOOP_WAIT)  # By then, the last renewal on the frozen watches has expired.
@@ -175,30 +176,31 @@ class ReusedAddress(Scenario):
     has_failover = True
 
     def prepare(self) -> None:
-        """The other cluster has the same user, password and tables, so it accepts each row that reaches it."""
+        """The other cluster has the same user, password and tables, so it accepts each row that reaches it.
+
+        It is already running when it gets the address, because a slow start could outlast the leader lock.
+        """
         self.ways.append(self.application.blind_router)
         lab = self.lab
         lab.create_pod(STRANGER)
         wait_until("the other cluster is initialized", lambda: "initialized a new cluster" in lab.patroni_log(STRANGER), PATIENCE, 0.3)
         lab.sql(STRANGER, f"CREATE USER app PASSWORD '{PASSWORD['app']}'; CREATE DATABASE app OWNER app")
         lab.sql(STRANGER, lab.must(lab.leader(), "pg_dump -h /run/postgresql --schema-only app"), "app")
-        lab.delete_pod(STRANGER)
+        self.repairs.callback(lab.destroy_pod, STRANGER)
 
     def strike(self) -> None:
         lab, old = self.lab, self.lab.leader()
         lab.allow_only_postgres(self.application.blind_router.router.address)
         self.repairs.callback(lab.allow_only_postgres, None)
         lab.destroy_pod(old)
-        lab.create_pod(STRANGER, lab.addresses[old])
         self.repairs.callback(lab.create_pod, old)
-        self.repairs.callback(lab.destroy_pod, STRANGER)
+        time.sleep(POD_START)
+        lab.add_address(STRANGER, lab.addresses[old])
         self.repairs.callback(self._count_misdirected_rows)
-        wait_until("the other cluster accepts writes", lambda: lab.answer(STRANGER, "SELECT pg_is_in_recovery()") == "f", PATIENCE, 0.25)
-        if lab.lease.holder(time.time()) != old:
-            self.findings.append(f"the other cluster started only after the lock of {old} had expired, so the scenario proves nothing")
         lab.leader(other_than=old)
 
     def _count_misdirected_rows(self) -> None:
+        self.lab.cut("admin", STRANGER)
         for way in (*self.ways, self.application.service):
             tables = self.lab.sql(STRANGER, f"SELECT schemaname || '.written' FROM pg_tables WHERE starts_with(schemaname, '{way.writer.name}')", "app")
             counts = self.lab.sql(STRANGER, "".join(f"SELECT count(*) FROM {table};" for table in tables.split()), "app")
