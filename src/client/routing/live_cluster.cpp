@@ -27,6 +27,13 @@ void add_round_trip(TopologyMember& member, LiveCluster::Time::duration time) {
     member.round_trip = member.round_trip ? (*member.round_trip * 4 + newest) / 5 : newest;
 }
 
+/// In Kubernetes, a lock that was released or removed by hand had at least 6 s left. Half of that
+/// is allowed for the difference between the clocks.
+bool has_lease_expired(const Cluster& cluster, WallTime now) {
+    return !cluster.leader && cluster.lock_expired_at &&
+           *cluster.lock_expired_at <= now + std::chrono::seconds(3);
+}
+
 Successor unlisted_successor(const ObservedCluster& observed, const OverviewFacts& overview) {
     if (overview.lacks_standby) {
         return Successor::presumed;
@@ -122,12 +129,15 @@ void LiveCluster::on_member_keys(const Cluster& cluster, Time now) {
         rules_.on_member_key(member.name, parse_role(member.role_reported), member.state_reported,
                              revision, now);
     }
-    if (pods_) {
-        return check_pod_of_leader(now);
-    }
-    if (const std::string leader = rules_.last_leader();
-        !leader.empty() && cluster.find(leader) == nullptr) {
+    // An annotation never expires, so the lease of the leader stands for its member key.
+    const std::string leader = rules_.last_leader();
+    const bool has_expired = pods_ ? has_lease_expired(cluster, rules_.lock_expiry().wall_at(now))
+                                   : cluster.find(leader) == nullptr;
+    if (!leader.empty() && has_expired) {
         rules_.on_member_key_expired(leader, now);
+    }
+    if (pods_) {
+        check_pod_of_leader(now);
     }
 }
 

@@ -10,7 +10,6 @@
 namespace patroni::topology {
 namespace {
 
-using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 constexpr seconds k_min_ttl{20};
@@ -40,7 +39,7 @@ void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time no
     leader_.dcs_seen_at.reset();
     // In failsafe mode, the HA loop keeps the replicas from a promotion without the DCS.
     if (status.dcs_last_seen.value_or(0) > 0 && !status.failsafe_mode_is_active) {
-        const auto wall = clock_.wall + std::chrono::floor<milliseconds>(now - clock_.time);
+        const auto wall = wall_at(now);
         const seconds age = std::min(*dcs_silence(status, wall), seconds(k_max_ttl_seconds));
         leader_.dcs_seen_at = now - (wall - std::chrono::floor<seconds>(wall)) - age;
     }

@@ -36,6 +36,9 @@ public:
     using Time = std::chrono::steady_clock::time_point;
 
     void set_clock(WallTime clock, Time now) noexcept { clock_ = {clock, now}; }
+    WallTime wall_at(Time now) const {
+        return clock_.wall + std::chrono::floor<std::chrono::milliseconds>(now - clock_.time);
+    }
     void set_timing(LockTiming timing) noexcept { timing_ = timing; }
     LockTiming timing() const noexcept { return timing_; }
     void set_paused(bool is_paused) noexcept { is_paused_ = is_paused; }

@@ -58,9 +58,11 @@ protected:
     }
 
     void renew(const std::string& scope, const std::string& leader) {
-        server.put(
-            "endpoints", scope, scope,
-            Value::object({{"leader", leader}, {"ttl", "30"}, {"renewTime", to_iso(wall_now())}}));
+        server.put("endpoints", scope, scope,
+                   Value::object({{"leader", leader},
+                                  {"ttl", "30"},
+                                  {"optime", "1"},
+                                  {"renewTime", to_iso(wall_now())}}));
     }
 
     /// Watches `demo`, or as many clusters as there are. Returns at 15 s.
@@ -114,8 +116,20 @@ TEST_F(KubernetesLease, TheLeaseOfAKilledPatroniExpiresOnTimeWithoutAFurtherRead
     server.responds_to_lists = false;
     world.run_until(41s);
     EXPECT_THAT(times[Kind::lock_lost], ElementsAre(soon_after(40s)));
+    EXPECT_THAT(times[Kind::cut], ElementsAre(soon_after(40s)));
     EXPECT_THAT(times[Kind::store_lost], IsEmpty());
     EXPECT_FALSE(demo.writable);
+}
+
+TEST_F(KubernetesLease, ALeaderThatWasRemovedByHandKeepsItsSessions) {
+    start();
+    server.put("endpoints", "demo", "demo",
+               Value::object({{"ttl", "30"}, {"optime", "1"}, {"renewTime", to_iso(wall_now())}}));
+    world.run_for(100ms);
+    renew("demo", "demo-0");
+    world.run_for(1min);
+    EXPECT_THAT(times[Kind::lock_lost], SizeIs(1));
+    EXPECT_THAT(times[Kind::cut], IsEmpty());
 }
 
 TEST_F(KubernetesLease, ASilentWatchIsOpenedAgain) {
