@@ -122,9 +122,7 @@ Refusal Access::explain(const protocol::Response& response, const std::string& a
 }
 
 std::string Access::name_of(const Value& object) const {
-    const Value metadata = codec::object_field(object, "metadata");
-    return (layout().uses_endpoints ? "Endpoints " : "ConfigMap ") +
-           codec::text_field(metadata, "namespace") + "/" + codec::text_field(metadata, "name");
+    return (layout().uses_endpoints ? "Endpoints " : "ConfigMap ") + id_of(object);
 }
 
 std::string Access::selector(const std::string& scope, std::optional<int> group, Kind kind) const {
@@ -184,6 +182,11 @@ protocol::Request Access::read(Kind kind, std::string target, Form form) const {
         read.target += "&includeObject=Object";
     }
     return read;
+}
+
+std::string id_of(const Value& object) {
+    const Value metadata = codec::object_field(object, "metadata");
+    return codec::text_field(metadata, "namespace") + "/" + codec::text_field(metadata, "name");
 }
 
 std::string reason_of(const protocol::Response& response) {

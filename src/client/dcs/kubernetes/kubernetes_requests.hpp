@@ -118,6 +118,9 @@ private:
 /// How often a write is repeated after other clients have changed the object.
 inline constexpr int k_max_conflicts = 5;
 
+/// Identifies an object among those of its kind: "default/demo-leader".
+std::string id_of(const Value& object);
+
 /// The `reason` of a Status, such as "AlreadyExists".
 std::string reason_of(const protocol::Response& response);
 

@@ -70,8 +70,11 @@ WatchObjects::WatchObjects(std::string prefix, Listing listing, std::shared_ptr<
 
 /// If a second stream lacks the same changes, the server does not have them as events.
 WatchStep WatchObjects::start(const std::string& endpoint) {
-    const bool has_stalled_again =
-        seen_->is_behind() && std::exchange(stalled_at_, cursor()) == cursor();
+    bool has_stalled_again = false;
+    if (seen_->is_behind()) {
+        has_stalled_again = stalled_at_ == cursor();
+        stalled_at_ = cursor();
+    }
     seen_->on_resumed();
     const WatchStep step = LineWatch::start(endpoint);
     return has_stalled_again ? read_again() : step;

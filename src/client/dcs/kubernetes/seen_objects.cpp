@@ -1,7 +1,5 @@
 #include "dcs/kubernetes/seen_objects.hpp"
 
-#include "codec/fields.hpp"
-
 #include <algorithm>
 #include <utility>
 
@@ -12,11 +10,6 @@ namespace {
 constexpr std::chrono::seconds k_delivery_limit{2};
 
 }  // namespace
-
-std::string id_of(const Value& object) {
-    const Value metadata = codec::object_field(object, "metadata");
-    return codec::text_field(metadata, "namespace") + "/" + codec::text_field(metadata, "name");
-}
 
 void SeenObjects::on_read_started(Time now) {
     on_resumed();

@@ -12,9 +12,6 @@
 
 namespace patroni::dcs::kubernetes {
 
-/// Identifies an object among those of its kind: "default/demo-leader".
-std::string id_of(const Value& object);
-
 /// A read that shows whether a stream has missed changes, and its result.
 struct Probe {
     enum class Extent {
