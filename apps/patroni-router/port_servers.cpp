@@ -95,22 +95,13 @@ std::shared_ptr<const Server> PortServers::server_for(const Selection& selection
 
 void PortServers::connect(const Server& server, Callback<void(Result<Descriptor>)> done) {
     route::connect(poller_, resolver_, server.address, setup_.tcp,
-                   [this, address = server.address, current = std::weak_ptr(is_current_),
+                   [this, current = std::weak_ptr(is_current_),
                     done = std::move(done)](Result<Descriptor> connection) mutable {
-                       if (!current.expired()) {
-                           note_result(address, connection.has_value());
+                       if (connection && !current.expired()) {
+                           setup_.on_server_reached();
                        }
                        done(std::move(connection));
                    });
-}
-
-void PortServers::note_result(const HostPort& address, bool is_connected) {
-    if (is_connected) {
-        reached_.insert(address);
-        setup_.on_server_reached();
-    } else {
-        reached_.erase(address);
-    }
 }
 
 void PortServers::open(const Server& server, Callback<void(Result<Descriptor>)> done) {
@@ -141,9 +132,6 @@ void PortServers::check_identity(const Server& server, Descriptor connection,
 }
 
 void PortServers::check_health() {
-    std::erase_if(reached_, [this](const HostPort& address) {
-        return std::ranges::count(route_.state().servers, address, &Server::address) == 0;
-    });
     for (const Server& server : route_.state().servers) {
         open(server, [](const Result<Descriptor>&) {});
     }

@@ -11,7 +11,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,8 +37,6 @@ public:
     /// Like `connect`, for a session. It reports a failure, and fails too if another cluster has
     /// the address. `done` may be dropped when the setup changes.
     void open(const Server& server, Callback<void(Result<Descriptor>)> done);
-    /// True if the last connection to this server has succeeded.
-    bool was_reached(const Server& server) const { return reached_.contains(server.address); }
     /// Finds unreachable servers, which a port without clients would not notice.
     void check_health();
     /// Sends a cancel request to every server with sessions, because only one knows the key. `done`
@@ -61,7 +58,6 @@ private:
     void watch_for_hang(const Server& server);
     void check_identity(const Server& server, Descriptor connection,
                         Callback<void(Result<Descriptor>)> done) const;
-    void note_result(const HostPort& address, bool is_connected);
     void on_unreachable(const Server& server, const Error& why);
     void set_pooler_error(const Server& server, const std::string& error);
     void check_failed_poolers();
@@ -78,7 +74,6 @@ private:
     std::vector<std::weak_ptr<const Server>> in_use_;
     std::map<std::string, std::chrono::steady_clock::time_point> avoided_until_;  ///< By member.
     std::map<std::string, int> failed_logins_;  ///< In a row, by member.
-    std::set<HostPort> reached_;
     std::optional<PoolGuard> guard_;
     std::shared_ptr<const bool> is_current_;  ///< Late results of `open` are ignored.
 };

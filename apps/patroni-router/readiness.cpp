@@ -78,15 +78,12 @@ void check_port(Port& port, Reply reply) {
     if (state.kind != PortState::Kind::open) {
         return reply(respond(503, why_text(port)));
     }
-    protocol::Response ready = respond(200, why_text(port));
     std::vector<ServerOfPort> candidates;
+    candidates.reserve(state.servers.size());
     for (const Server& server : state.servers) {
-        if (port.servers().was_reached(server)) {
-            return reply(std::move(ready));
-        }
         candidates.push_back({&port, server});
     }
-    try_servers(candidates, std::move(ready),
+    try_servers(candidates, respond(200, why_text(port)),
                 port.settings().name + " reaches none of its members\n", std::move(reply));
 }
 

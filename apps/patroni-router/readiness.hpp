@@ -7,8 +7,8 @@
 #include <vector>
 
 /// The pages below /ready. The source of a cluster cannot show whether a firewall lets this router
-/// through, so only a connection to a server is evidence. Without one, these functions connect
-/// before they reply. They select no member, because that would make the monitor poll from then on.
+/// through. Only a connection to a server is evidence. So these functions connect before they
+/// reply. They select no member, because that would make the monitor poll from then on.
 namespace patroni::route {
 
 using Reply = std::function<void(protocol::Response)>;
@@ -19,7 +19,7 @@ protocol::Response ready_router();
 /// For a router that has reached no member yet. One member of any cluster is enough, in any role.
 void check_router(const std::vector<Port*>& ports, Reply reply);
 
-/// A port is ready if it is open, and the last connection to one of its servers has succeeded.
+/// A port is ready if it is open, and one of its servers accepts a connection.
 void check_port(Port& port, Reply reply);
 
 }  // namespace patroni::route

@@ -185,7 +185,7 @@ TEST_F(RouterReadiness, OfAPortEndsWhileADeadPrimaryHasTheLock) {
     start();
     ASSERT_THAT(await("GET /ready/primary", k_ready), StartsWith(k_ready));
     sim_.kill("pg1");
-    EXPECT_THAT(await("GET /ready/primary", k_not_ready), StartsWith(k_not_ready));
+    EXPECT_THAT(request("GET /ready/primary"), StartsWith(k_not_ready));
 }
 
 }  // namespace
