@@ -132,24 +132,43 @@ private:
         }
     }
 
-    static void use_pod(const ObjectFacts& object, PublishedMember& member) {
+    /// Other namespaces cannot resolve "demo-0.demo-pods", so such a name gets the pod's IP
+    /// address.
+    void use_pod(const ObjectFacts& object, PublishedMember& member) const {
         member.pod = object.pod;
         if (member.api) {
             member.api->proxy = object.proxy;
-            member.api->ip = pod_ip_for(member.api->address.host, member);
         }
-        if (member.postgres) {
-            member.postgres->ip = pod_ip_for(member.postgres->host, member);
+        if (!object.pod || address_bytes(object.pod->ip).empty()) {
+            return;
         }
-        if (member.pooler) {
-            member.pooler->ip = pod_ip_for(member.pooler->host, member);
+        // The REST API may have any domain, because the proxy reaches it if the IP address fails.
+        if (member.api && member.api->address.host.starts_with(member.name + ".")) {
+            member.api->ip = object.pod->ip;
+        }
+        if (member.postgres && is_name_of_pod(member.postgres->host, member.name, object)) {
+            member.postgres->ip = object.pod->ip;
+        }
+        if (member.pooler && is_name_of_pod(member.pooler->host, member.name, object)) {
+            member.pooler->ip = object.pod->ip;
         }
     }
 
-    /// Other namespaces cannot resolve "demo-0.demo-pods". Empty unless `host` is such a name.
-    static std::string pod_ip_for(const std::string& host, const PublishedMember& member) {
-        const bool is_name_of_pod = member.pod && host.starts_with(member.name + ".");
-        return is_name_of_pod && !address_bytes(member.pod->ip).empty() ? member.pod->ip : "";
+    /// True for POD.SERVICE[.NAMESPACE[.svc[.DOMAIN]]]. Any other name can belong to a load
+    /// balancer, whose clients have no route to the pod.
+    bool is_name_of_pod(std::string_view host, const std::string& pod,
+                        const ObjectFacts& object) const {
+        if (!host.starts_with(pod + ".")) {
+            return false;
+        }
+        const auto labels = split(host.substr(pod.size() + 1), '.');
+        if (labels.empty() || labels[0].empty()) {
+            return false;
+        }
+        const bool has_service = object.subdomain.empty() || labels[0] == object.subdomain;
+        const bool has_namespace =
+            labels.size() < 2 || cluster_.path.starts_with("/" + std::string(labels[1]) + "/");
+        return has_service && has_namespace && (labels.size() < 3 || labels[2] == "svc");
     }
 
     void decode_members() {

@@ -22,7 +22,8 @@ struct ObjectFacts {
     std::optional<WallTime> lock_expires_at = {};
     std::optional<WallTime> lock_renewed_at = {};    ///< See Cluster.
     std::map<std::string, std::string> labels = {};  ///< Of a pod.
-    std::string uid = {};  ///< Of a pod. Its predecessor had the same name.
+    std::string uid = {};        ///< Of a pod. Its predecessor had the same name.
+    std::string subdomain = {};  ///< Of a pod: the headless Service that gives it a name.
 };
 
 /// A key in the form that all kinds of DCS share.

@@ -1,5 +1,6 @@
 #include "codec/known_document.hpp"
 
+#include "base/host.hpp"
 #include "base/wall_now.hpp"
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
@@ -38,6 +39,11 @@ FactSource source_field(const Value& row, std::string_view key) {
         }
     }
     return FactSource::none;
+}
+
+std::string ip_field(const Value& row, std::string_view key) {
+    const std::string text = text_field(row, key);
+    return address_bytes(text).empty() ? "" : text;
 }
 
 MemberMemory memory_in(const Value& row) {
@@ -88,9 +94,11 @@ RosterEntry known_member(const Value& row) {
     member.scope = if_any(text_field(row, "scope"));
     if (auto api = parse_origin(text_field(row, "api_url"), 8008)) {
         member.api = *std::move(api);
+        member.api->ip = ip_field(row, "api_ip");
     }
     if (auto postgres = parse_host_port(text_field(row, "postgres"), 5432)) {
         member.postgres = *std::move(postgres);
+        member.postgres->ip = ip_field(row, "postgres_ip");
     }
     member.seen_at = past_time_field(row, "seen_at");
     if (const std::string id = text_field(row, "registrator_id"); !id.empty()) {
@@ -102,7 +110,7 @@ RosterEntry known_member(const Value& row) {
 }
 
 Value known_row(const RosterEntry& member) {
-    constexpr std::size_t k_max_fields = 18;
+    constexpr std::size_t k_max_fields = 20;
     Value::Object row;
     row.reserve(k_max_fields);
     row.emplace_back("name", member.name.value_or(""));
@@ -110,6 +118,12 @@ Value known_row(const RosterEntry& member) {
     row.emplace_back("api_url", or_null(member.api));
     row.emplace_back("postgres", member.postgres ? Value(member.postgres->text()) : Value());
     row.emplace_back("seen_at", or_null(member.seen_at));
+    if (member.api && !member.api->ip.empty()) {
+        row.emplace_back("api_ip", member.api->ip);
+    }
+    if (member.postgres && !member.postgres->ip.empty()) {
+        row.emplace_back("postgres_ip", member.postgres->ip);
+    }
     if (!member.registrator_id.empty()) {
         row.emplace_back("registrator_id", member.registrator_id);
     }

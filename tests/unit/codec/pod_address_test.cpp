@@ -1,5 +1,7 @@
 // The addresses of a member that publishes the name of its pod.
 #include "codec/cluster_decoder.hpp"
+#include "codec/fields.hpp"
+#include "codec/known_document.hpp"
 #include "rest/address_map.hpp"
 
 #include <gtest/gtest.h>
@@ -7,9 +9,11 @@
 namespace patroni::testing {
 namespace {
 
-Cluster cluster_with(const std::string& host, const std::string& pod_ip = "127.0.0.7") {
+Cluster cluster_with(const std::string& host, const std::string& pod_ip = "127.0.0.7",
+                     const std::string& subdomain = "") {
     codec::ObjectFacts object;
     object.pod.emplace().ip = pod_ip;
+    object.subdomain = subdomain;
     const std::string value =
         R"({"conn_url":"postgres://)" + host + R"(:5432/postgres","proxy_url":"postgres://)" +
         host + R"(:6432/postgres","api_url":"http://demo-0.demo-pods:8008/patroni"})";
@@ -26,9 +30,44 @@ TEST(PodAddress, EachAddressWithTheNameOfThePodGetsItsIp) {
 }
 
 TEST(PodAddress, AnyOtherHostIsUsedAsPublished) {
-    for (const char* host : {"demo.apps.svc", "demo-01.demo-pods", "127.0.0.8"}) {
+    for (const char* host :
+         {"demo.apps.svc", "demo-01.demo-pods", "127.0.0.8", "demo-0.db.example.com",
+          "demo-0.example.com", "demo-0.default.svc", "demo-0.default.svc.cluster.local",
+          "demo-0.demo-pods.other.svc", "demo-0.db.default.example.com", "demo-0."}) {
         EXPECT_EQ(cluster_with(host).members.at(0).postgres, (HostPort{host, 5432}));
+        EXPECT_EQ(cluster_with(host).members.at(0).pooler, (HostPort{host, 6432}));
     }
+}
+
+TEST(PodAddress, TheNameCanHaveTheNamespaceAndTheDomain) {
+    for (const char* host : {"demo-0.demo-pods.default", "demo-0.demo-pods.default.svc",
+                             "demo-0.demo-pods.default.svc.cluster.local"}) {
+        EXPECT_EQ(cluster_with(host).members.at(0).postgres->ip, "127.0.0.7") << host;
+    }
+}
+
+TEST(PodAddress, TheServiceMustBeTheSubdomainOfThePod) {
+    EXPECT_EQ(cluster_with("demo-0.lan", "127.0.0.7", "demo-pods").members.at(0).postgres->ip, "");
+    EXPECT_EQ(cluster_with("demo-0.lan", "127.0.0.7", "lan").members.at(0).postgres->ip,
+              "127.0.0.7");
+}
+
+TEST(PodAddress, TheKnownMembersKeepTheIp) {
+    const PublishedMember member = cluster_with("demo-0.demo-pods").members.at(0);
+    RosterEntry entry;
+    entry.api = member.api;
+    entry.postgres = member.postgres;
+    const Value row = codec::known_row(entry);
+    EXPECT_EQ(codec::text_field(row, "postgres"), "demo-0.demo-pods:5432");
+    EXPECT_EQ(codec::known_member(row).postgres, member.postgres);
+    EXPECT_EQ(codec::known_member(row).api->ip, "127.0.0.7");
+}
+
+TEST(PodAddress, AKnownMemberNeedsNoValidIp) {
+    Value row = Value::object({{"postgres", "demo-0.demo-pods:5432"}});
+    EXPECT_EQ(codec::known_member(row).postgres, (HostPort{"demo-0.demo-pods", 5432}));
+    row.set("postgres_ip", "127.0.0.7 sslmode=disable");
+    EXPECT_EQ(codec::known_member(row).postgres->ip, "");
 }
 
 TEST(PodAddress, OnlyAnIpAddressReachesTheDrivers) {

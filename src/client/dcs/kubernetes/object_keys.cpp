@@ -251,10 +251,12 @@ ObjectKeys keys_of(const Value& object, Kind kind, const Access& access) {
     if (kind == Kind::pods) {
         add(std::string(k_members) + name, member_status(metadata, access));
         if (!keys.entries.empty()) {
-            ObjectFacts facts{.pod = pod_of(object),
-                              .managed_by = manager_of(metadata),
-                              .labels = labels_in(metadata),
-                              .uid = codec::text_field(metadata, "uid")};
+            ObjectFacts facts{
+                .pod = pod_of(object),
+                .managed_by = manager_of(metadata),
+                .labels = labels_in(metadata),
+                .uid = codec::text_field(metadata, "uid"),
+                .subdomain = codec::text_field(codec::object_field(object, "spec"), "subdomain")};
             const std::string name_space = codec::text_field(metadata, "namespace");
             facts.proxy = make_pod_route(access.routes(), {name_space, name, facts.pod->container,
                                                            codec::is_down(facts.pod)});
