@@ -1,6 +1,7 @@
 #include "patroni-router/port.hpp"
 
 #include "base/text.hpp"
+#include "routing/member_address.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -142,7 +143,9 @@ void Port::revalidate_sessions() {
     if (settings().selector.target == Selector::Target::primary) {
         const HostPort primary = route_.state().servers.front().published;
         sessions_.terminate_if(
-            [&](const ClientSession& session) { return session.server()->published != primary; },
+            [&](const ClientSession& session) {
+                return !topology::is_same_server(session.server()->published, primary);
+            },
             "lead_moved", "another member is the primary");
     }
 }

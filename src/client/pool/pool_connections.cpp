@@ -4,6 +4,7 @@
 #include "base/deadline_after.hpp"
 #include "base/earlier.hpp"
 #include "monitor/monitor_impl.hpp"
+#include "routing/member_address.hpp"
 #include "routing/selection.hpp"
 
 #include <algorithm>
@@ -209,7 +210,7 @@ bool PoolConnections::has_failed_server(const PoolEntry& entry) const {
 bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) const {
     const auto now = monitor_.topology(selector.scope, selector.group);
     const auto is_its_server = [&](const TopologyMember* member) {
-        return member->postgres == entry.endpoint;
+        return topology::is_same_server(member->postgres, entry.endpoint);
     };
     return now && std::ranges::any_of(topology::matching_members(*now, selector), is_its_server);
 }

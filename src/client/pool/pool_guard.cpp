@@ -3,8 +3,9 @@
 #include "monitor/monitor_impl.hpp"
 #include "monitor/read_moves.hpp"
 #include "monitor/read_servers.hpp"
+#include "pool/error_meaning.hpp"
 #include "pool/pool_guard_access.hpp"
-#include "pool/pool_sqlstate.hpp"
+#include "routing/member_address.hpp"
 #include "routing/selection.hpp"
 
 #include <patroni/pool_guard.hpp>
@@ -23,59 +24,12 @@ namespace {
 
 using std::chrono::steady_clock;
 
-enum class Meaning {
-    nothing,
-    cannot_connect,  ///< It accepts no connections now.
-    full,            ///< Reads should connect elsewhere.
-    session_ended,   ///< It has ended only this session.
-    terminated,      ///< It has ended this session, and perhaps all others.
-    lost,            ///< It is down or accepts no writes.
-};
-
-/// A write in a read-only transaction also fails with 25006. So that error closes no session in
-/// use: a read-only session cannot lose writes.
-Meaning meaning_of(std::uint64_t generation, std::string_view sqlstate, bool is_for_writes) {
-    if (sqlstate == "25006") {
-        return is_for_writes ? Meaning::lost : Meaning::nothing;
-    }
-    if (is_server_full(sqlstate)) {
-        return generation == 0 && !is_for_writes ? Meaning::full : Meaning::nothing;
-    }
-    // idle_in_transaction_session_timeout, transaction_timeout, database_dropped,
-    // idle_session_timeout
-    if (sqlstate == "25P03" || sqlstate == "25P04" || sqlstate == "57P04" || sqlstate == "57P05") {
-        return Meaning::session_ended;
-    }
-    // 57P01 admin_shutdown, 57P02 crash_shutdown, 57P03 cannot_connect_now; 08: connections.
-    const bool is_connection = sqlstate.empty() || sqlstate.starts_with("08");
-    const bool is_shutdown = sqlstate == "57P01" || sqlstate == "57P02" || sqlstate == "57P03";
-    if (!is_connection && !is_shutdown) {
-        return Meaning::nothing;
-    }
-    if (generation == 0) {
-        return Meaning::cannot_connect;
-    }
-    return sqlstate == "57P01" ? Meaning::terminated : Meaning::lost;
-}
-
 /// A shutdown ends all sessions with 57P01, pg_terminate_backend only one. Two within this time
 /// count as a shutdown.
 constexpr std::chrono::seconds k_shutdown_time{10};
 constexpr std::size_t k_max_ended = 1000;
 
 }  // namespace
-
-const HostPort& with_ip(const Topology* cluster, const HostPort& endpoint) {
-    if (cluster == nullptr || !endpoint.ip.empty()) {
-        return endpoint;
-    }
-    for (const TopologyMember& member : cluster->members) {
-        if (member.postgres && has_same_name(*member.postgres, endpoint)) {
-            return *member.postgres;
-        }
-    }
-    return endpoint;
-}
 
 /// Shared by the guard and its callbacks. The generations of one server from `first` to `last` are
 /// current. Without `generation_per_connection`, that is always one generation.
@@ -90,7 +44,7 @@ public:
     std::uint64_t generation(const HostPort& named, const Selector& selector) {
         const std::lock_guard lock(mutex_);
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
-        const HostPort& endpoint = with_ip(topology.get(), named);
+        const HostPort endpoint = topology::with_ip(topology.get(), named);
         const TopologyMember* member = find(topology.get(), endpoint);
         const bool is_draining = member != nullptr && !member->draining.empty();
         if (is_draining || (is_for_writes() && (member == nullptr || !member->writable))) {
@@ -100,13 +54,13 @@ public:
             return 0;
         }
         Connections& connections = connections_to(member, endpoint);
-        if (!endpoint.ip.empty()) {
-            skip_generations_of_former_pods(connections);
-        }
+        skip_generations_of_former_pods(connections);
         if (options_.generation_per_connection) {
             ++connections.last;
         }
-        if (!is_for_writes() && member != nullptr) {
+        if (is_for_writes()) {
+            connections.last_by_ip[endpoint.ip] = connections.last;
+        } else if (member != nullptr) {
             add_read_connection(endpoint, connections.last, selector);
         }
         return connections.last;
@@ -115,7 +69,7 @@ public:
     bool is_current(const HostPort& named, std::uint64_t generation) {
         const std::lock_guard lock(mutex_);
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
-        const HostPort& endpoint = with_ip(topology.get(), named);
+        const HostPort endpoint = topology::with_ip(topology.get(), named);
         const Connections* connections = find_connections(endpoint, generation);
         if (connections == nullptr || connections->ended.contains(generation)) {
             return false;
@@ -214,7 +168,7 @@ public:
     /// Returns the last stale generation if the error affects more than its own connection. Errors
     /// of stale connections are ignored.
     std::optional<std::uint64_t> on_error(const HostPort& endpoint, std::uint64_t generation,
-                                          Meaning meaning) {
+                                          ErrorMeaning meaning) {
         const std::lock_guard lock(mutex_);
         Connections* connections = find_connections(endpoint, generation);
         if (connections == nullptr) {
@@ -225,9 +179,9 @@ public:
             return generation;
         }
         const bool is_first_error = connections->ended.insert(generation).second;
-        bool is_server_down = meaning == Meaning::lost && is_first_error;
+        bool is_server_down = meaning == ErrorMeaning::lost && is_first_error;
         std::uint64_t stale = connections->last;
-        if (meaning == Meaning::terminated) {
+        if (meaning == ErrorMeaning::terminated) {
             // A session is terminated only once, so the second error comes from another session,
             // even with the same generation.
             auto& before = connections->terminated;
@@ -247,9 +201,14 @@ public:
     }
 
     void notify(const PoolClear& cleared) {
+        const std::set<std::string> ips = take_ips_of(cleared);
         const std::lock_guard lock(calling_);
-        if (clear_) {
-            clear_(cleared);
+        PoolClear one = cleared;
+        for (const std::string& ip : ips) {
+            one.endpoint.ip = ip;
+            if (clear_) {
+                clear_(one);
+            }
         }
     }
 
@@ -276,7 +235,34 @@ private:
         std::uint64_t last = 0;
         std::set<std::uint64_t> ended;  ///< Since `first` was opened.
         std::optional<Termination> terminated;
+        /// Only in a guard for writes: the last generation for each `HostPort::ip` that was used.
+        std::map<std::string, std::uint64_t> last_by_ip;
     };
+
+    /// Write sessions continue when the IP address becomes known or unknown. After a real move, the
+    /// member has a new generation.
+    HostPort key_of(const HostPort& endpoint) const {
+        return is_for_writes() ? HostPort{endpoint.host, endpoint.port} : endpoint;
+    }
+
+    /// A pool knows each connection by the address with which it was opened. So it gets one
+    /// PoolClear for each IP address, until the connections with that address are cut.
+    std::set<std::string> take_ips_of(const PoolClear& cleared) {
+        const std::lock_guard lock(mutex_);
+        std::set<std::string> ips{cleared.endpoint.ip};
+        if (const auto known = connections_.find(key_of(cleared.endpoint));
+            known != connections_.end()) {
+            auto& last_by_ip = known->second.last_by_ip;
+            for (const auto& [ip, last] : last_by_ip) {
+                ips.insert(ip);
+            }
+            if (cleared.cut_in_use) {
+                std::erase_if(last_by_ip,
+                              [&](const auto& one) { return one.second <= cleared.generation; });
+            }
+        }
+        return ips;
+    }
 
     void on_forgotten() {
         forgotten.request_stop();
@@ -307,16 +293,19 @@ private:
         }
     }
 
-    /// The sessions of a member whose address has changed are on the old one.
+    /// The sessions of a member whose host or port has changed are on the old one.
     void cut_former_address(const TopologyMember& member, const TopologyEvent& event) {
         const TopologyMember* before = event.before->find(member.name);
-        if (before == nullptr || !before->postgres || before->postgres == member.postgres) {
+        if (before == nullptr || !before->postgres) {
+            return;
+        }
+        if (member.postgres && has_same_name(*before->postgres, *member.postgres)) {
             return;
         }
         std::uint64_t stale = 0;
         {
             const std::lock_guard lock(mutex_);
-            const auto known = connections_.find(*before->postgres);
+            const auto known = connections_.find(key_of(*before->postgres));
             if (known == connections_.end() || known->second.member != member.name) {
                 return;
             }
@@ -349,10 +338,10 @@ private:
 
     /// All connections are stale if the address has another member, or that has a new generation.
     Connections& connections_to(const TopologyMember* member, const HostPort& endpoint) {
-        const auto [entry, is_new] = connections_.try_emplace(endpoint);
+        const auto [entry, is_new] = connections_.try_emplace(key_of(endpoint));
         Connections& connections = entry->second;
         if (is_new) {
-            connections.endpoint = endpoint;
+            connections.endpoint = entry->first;
         }
         if (is_for_writes() && member != nullptr) {
             follow_member(connections, *member);
@@ -408,12 +397,13 @@ private:
         if (member == nullptr || member->writable) {
             return member;
         }
-        const auto known = connections_.find(endpoint);
+        const auto known = connections_.find(key_of(endpoint));
         if (known == connections_.end() || !known->second.member) {
             return member;
         }
         const TopologyMember* earlier = cluster->find(*known->second.member);
-        return earlier != nullptr && earlier->postgres == endpoint ? earlier : member;
+        return earlier != nullptr && topology::is_same_server(earlier->postgres, endpoint) ? earlier
+                                                                                           : member;
     }
 
     OwningProcess owner_;
@@ -482,29 +472,29 @@ void PoolGuard::on_clear(Callback<void(const PoolClear&)> clear) {
 
 void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
                              std::string_view sqlstate) {
-    const Meaning meaning = meaning_of(generation, sqlstate, state_->is_for_writes());
-    if (meaning == Meaning::nothing || state_->owner().is_inherited() ||
+    const ErrorMeaning meaning = meaning_of(generation, sqlstate, state_->is_for_writes());
+    if (meaning == ErrorMeaning::nothing || state_->owner().is_inherited() ||
         state_->forgotten.stop_requested()) {
         return;
     }
     const auto cluster = monitor_->topology(state_->selector().scope, state_->selector().group);
-    const HostPort server = with_ip(cluster.get(), endpoint);
-    if (meaning == Meaning::full) {
+    const HostPort server = topology::with_ip(cluster.get(), endpoint);
+    if (meaning == ErrorMeaning::full) {
         return monitor_->post([pool = state_->selector(), server](ClusterWatcher& watcher) {
             watcher.report_full(pool, server);
         });
     }
-    if (meaning != Meaning::session_ended) {
+    if (meaning != ErrorMeaning::session_ended) {
         state_->on_failure(server);
     }
-    if (meaning == Meaning::cannot_connect) {
+    if (meaning == ErrorMeaning::cannot_connect) {
         const auto kind = sqlstate == "08001" ? ErrorKind::timeout : ErrorKind::connect_refused;
         return monitor_->post([pool = state_->selector(), server, kind](ClusterWatcher& watcher) {
             watcher.report_refused(pool, server, kind);
         });
     }
     const auto cleared = state_->on_error(server, generation, meaning);
-    if (meaning == Meaning::session_ended && !cleared) {
+    if (meaning == ErrorMeaning::session_ended && !cleared) {
         return;
     }
     monitor_->post([weak = std::weak_ptr(state_), pool = state_->selector(), server, cleared,

@@ -7,10 +7,6 @@
 
 namespace patroni {
 
-/// Programs that do not know `HostPort::ip` name a server by host and port. Returns the address of
-/// that member, or else `endpoint`. `cluster` can be nullptr.
-const HostPort& with_ip(const Topology* cluster, const HostPort& endpoint);
-
 /// What only our own pools need from a guard.
 struct PoolGuardAccess {
     /// Like `PoolGuard::generation`, with the selector of this connection. When it becomes stale,

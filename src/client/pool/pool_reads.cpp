@@ -5,6 +5,7 @@
 #include "observe/member_kind.hpp"
 #include "pool/pool_position.hpp"
 #include "pool/pool_use.hpp"
+#include "routing/member_address.hpp"
 #include "routing/selection.hpp"
 
 #include <algorithm>
@@ -158,7 +159,7 @@ std::optional<PoolReads::Primary> PoolReads::identify_primary(PoolCall& call,
     supply_.connections().release(*entry);
 
     const std::optional<Term> term = current_term();
-    if (!term || term->postgres != endpoint) {
+    if (!term || !topology::is_same_server(term->postgres, endpoint)) {
         return std::nullopt;
     }
     const std::lock_guard lock(mutex_);
@@ -222,7 +223,7 @@ PoolEntry* PoolReads::find_standby(PoolCall& call, PoolQueue::Turn& turn, const 
             return nullptr;
         }
         std::erase_if(untried.names, [&](const std::string& name) {
-            return now->find(name)->postgres == entry->endpoint;
+            return topology::is_same_server(now->find(name)->postgres, entry->endpoint);
         });
         if (entry->replayed < *needed) {
             const auto replayed = query(call, *entry, k_query_replayed);

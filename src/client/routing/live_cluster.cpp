@@ -11,6 +11,7 @@
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
 #include "routing/key_facts.hpp"
+#include "routing/member_address.hpp"
 #include "routing/possible_successor.hpp"
 #include "routing/topology_members.hpp"
 
@@ -148,7 +149,7 @@ void LiveCluster::set_members_of_pods(const Cluster& cluster, Time now) {
     std::erase_if(members, [this](const auto& one) { return !pods_->absence(one.name).empty(); });
     for (const TopologyMember& member : members) {
         TopologyMember* before = find(member.name);
-        if (before != nullptr && before->postgres != member.postgres) {
+        if (before != nullptr && !is_same_server(before->postgres, member.postgres)) {
             rules_.on_address_lost(member.name, "its pod has a new address", now);
             *before = member;
         }

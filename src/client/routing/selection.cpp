@@ -5,6 +5,7 @@
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "observe/member_kind.hpp"
+#include "routing/member_address.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -136,7 +137,8 @@ const TopologyMember* member_at(const Topology& topology, const HostPort& postgr
     };
     const TopologyMember* found = nullptr;
     for (const TopologyMember& member : topology.members) {
-        if (member.postgres == postgres && (found == nullptr || rank(member) > rank(*found))) {
+        if (is_same_server(member.postgres, postgres) &&
+            (found == nullptr || rank(member) > rank(*found))) {
             found = &member;
         }
     }
