@@ -118,9 +118,9 @@ void set_verdicts_from_pods(const Census& discovery, WallTime now, StatusReport&
         report.problems.push_back(
             {"not_queried", "pods",
              "not queried: " + reason +
-                 ". This is what they have published. Not checked: whether PostgreSQL accepts "
-                 "connections and commits, a second primary, the current lag, failover "
-                 "candidates"});
+                 ". This is what they have published. Not checked: a second primary, the current "
+                 "lag, failover candidates. Only an SQL check shows whether PostgreSQL accepts "
+                 "connections and commits"});
     }
 }
 

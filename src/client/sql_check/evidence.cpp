@@ -1,7 +1,6 @@
 #include "sql_check/evidence.hpp"
 
 #include "base/host.hpp"
-#include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "observe/member_identity.hpp"
@@ -136,8 +135,7 @@ Target target_of(const MemberHealth& primary, const ClusterStatus& cluster) {
     Target target{.member = primary.name,
                   .system_identifier = cluster.system_identifier.value_or("")};
     const auto& api = primary.discovered.api;
-    if (!primary.postgres || may_lack_route_to_postgres(api) ||
-        (api && is_local_to_other_host(*primary.postgres, *api))) {
+    if (!primary.postgres || (api && is_local_to_other_host(*primary.postgres, *api))) {
         return target;
     }
     target.address = primary.postgres;

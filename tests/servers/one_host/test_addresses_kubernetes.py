@@ -93,9 +93,12 @@ class AddressesKubernetes(LabTestCase):
                               timeout=60, check=False)
         return int(done.stdout) if done.returncode == 0 else done.stderr
 
-    @contextlib.contextmanager
     def policy(self, action, blocks_postgres=False):
         ports = [one.rest_port for one in self.cluster.members] + [one.postgres_port for one in self.cluster.members if blocks_postgres]
+        return self.blocked(ports, action)
+
+    @contextlib.contextmanager
+    def blocked(self, ports, action):
         rule = f"meta skuid 0 tcp dport {{ {', '.join(map(str, ports))} }} {action}"
         subprocess.run(["nft", "-f", "-"], input=f"table ip np {{\nchain out {{\ntype filter hook output priority 0\n{rule}\n}}\n}}\n", text=True, check=True)
         try:
@@ -189,6 +192,57 @@ class AddressesKubernetes(LabTestCase):
                     generation = selection["generation"]
             ask(ask="check_identity", target="replica", postgres={"host": name_of(replica), "port": replica.postgres_port})
 
+    # ---- a start while the API server is down
+
+    @contextlib.contextmanager
+    def follow_from_cache(self, cache, resolves=False):
+        """Yields a function that selects the primary and returns the selection, and the lines that came before."""
+        def start():
+            if resolves:
+                use_hosts_file(self.workspace.path / "hosts")
+            return subprocess.Popen([parts.patctl(), "follow", SOURCE, "demo"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+                                    env=os.environ | self.environment() | {"XDG_CACHE_HOME": str(cache)})
+
+        def select():
+            print(json.dumps({"id": 1, "ask": "select", "wait": 20}), file=running.stdin, flush=True)
+            for line in map(json.loads, running.stdout):
+                if line["event"] == "answer":
+                    self.assertIsNone(line["error"])
+                    return line["answer"]
+                lines.append(line)
+            return self.fail("follow has ended")
+
+        lines = []
+        with concurrent.futures.ThreadPoolExecutor(1) as in_namespace, in_namespace.submit(start).result() as running:
+            try:
+                yield select, lines
+            finally:
+                running.kill()
+
+    def filled_cache(self, name):
+        cache = self.workspace.path / name
+        self.assert_exit(self.patctl("dsn", SOURCE, "demo", environment=self.environment() | {"XDG_CACHE_HOME": str(cache)}), 0)
+        return cache
+
+    def test_1_the_cache_has_the_ip_addresses(self):
+        cache = self.filled_cache("cache-with-ip")
+        with self.blocked([self.kubernetes.port], "reject with tcp reset"), self.follow_from_cache(cache) as (select, _):
+            self.assertEqual(select()["postgres"].get("ip"), ip_of(self.primary()))
+
+    def test_1_learning_the_ip_address_closes_no_session(self):
+        cache = self.filled_cache("cache-without-ip")
+        for file in cache.rglob("*.json"):
+            known = json.loads(file.read_text())
+            known["members"] = [{key: value for key, value in row.items() if not key.endswith("_ip")} for row in known["members"]]
+            file.write_text(json.dumps(known))
+        with contextlib.ExitStack() as stack:
+            with self.blocked([self.kubernetes.port], "reject with tcp reset"):
+                select, lines = stack.enter_context(self.follow_from_cache(cache, resolves=True))
+                self.assertNotIn("ip", select()["postgres"])
+            wait_until("the IP address is known", lambda: "ip" in select()["postgres"], 60)
+            select()
+            self.assertEqual([line for line in lines if line["event"] in ("cut", "clear")], [])
+
     # ---- a NetworkPolicy
 
     def test_2_only_postgres_is_allowed(self):
@@ -205,6 +259,13 @@ class AddressesKubernetes(LabTestCase):
             self.assertEqual(result.cluster()["write_evidence"], "login", result)
             result = self.run_patctl("doctor", user="remote")
             self.assertEqual(result.out.count("which only a superuser may read"), 2, f"it has logged in to both members\n{result}")
+
+    def test_2_sql_check_needs_no_rest_api(self):
+        for action in ("drop", "reject with tcp reset"):
+            with self.subTest(action), self.policy(action):
+                result = self.run_patctl("status", "--sql", "-f", "json")
+                self.assertEqual(result.cluster()["write_evidence"], "login", result)
+                self.assertNotIn("Not checked: whether PostgreSQL accepts", result.out)
 
     def test_2_a_hung_primary_is_noticed(self):
         postmaster = processes.postmaster(self.primary().data)
