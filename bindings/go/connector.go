@@ -138,7 +138,7 @@ func (c *Connector) connect(ctx context.Context) (driver.Conn, error) {
 	}
 }
 
-// isUnresolvedPod is true if the driver had to resolve the name of a pod, and failed. In the pod's namespace, that passes.
+// isUnresolvedPod is true if the driver had to resolve the name of a pod, and failed. Only the pod's namespace can resolve it.
 func isUnresolvedPod(selection Selection, err error) bool {
 	var lookup *net.DNSError
 	return selection.IP != "" && errors.As(err, &lookup)

@@ -214,9 +214,9 @@ int run_dsn(const Options& options, Terminal& terminal) {
     }
     const patroni::HostPort& address =
         options.pooler ? *selection->member.pooler : selection->postgres;
-    const std::string& ip = address.ip;
     terminal.out(options.uri ? uri(*selection, selector, options.pooler) + "\n"
-                             : "host=" + address.host + (ip.empty() ? "" : " hostaddr=" + ip) +
+                             : "host=" + address.host +
+                                   (address.ip.empty() ? "" : " hostaddr=" + address.ip) +
                                    " port=" + std::to_string(address.port) + "\n");
     return exit_done;
 }
