@@ -82,6 +82,10 @@ std::optional<HostParts> split_host_port(std::string_view text) {
     return parts;
 }
 
+const std::string& ip_or_host(const Origin& origin) noexcept {
+    return origin.ip.empty() ? origin.address.ip_or_host() : origin.ip;
+}
+
 bool has_same_name(const HostPort& one, const HostPort& other) noexcept {
     return one.port == other.port && one.host == other.host;
 }

@@ -29,6 +29,9 @@ bool is_local_host(std::string_view host) noexcept;
 /// The 4 or 16 bytes of an IP address; empty for any other text.
 std::string address_bytes(const std::string& host);
 
+/// Where a socket for this origin goes.
+const std::string& ip_or_host(const Origin& origin) noexcept;
+
 /// True if they differ at most in `HostPort::ip`.
 bool has_same_name(const HostPort& one, const HostPort& other) noexcept;
 

@@ -33,7 +33,7 @@ public:
     virtual bool is_in_use() const = 0;
 
     /// True until this client has connected to a host of this network, on any port.
-    virtual bool may_lack_route() const { return false; }
+    virtual bool is_network_unconfirmed() const { return false; }
     /// The port of a PostgreSQL has accepted a connection of this client.
     virtual void on_postgres_reached() const {}
 };
@@ -47,7 +47,7 @@ inline bool is_behind_proxy(const std::optional<Origin>& api) {
 /// True while nothing shows that this client can connect to the PostgreSQL of this member at all,
 /// as on a laptop. A connection that fails then proves nothing about the server.
 inline bool may_lack_route_to_postgres(const std::optional<Origin>& api) {
-    return is_behind_proxy(api) && api->proxy->may_lack_route();
+    return is_behind_proxy(api) && api->proxy->is_network_unconfirmed();
 }
 
 inline void note_postgres_reached(const std::optional<Origin>& api) {

@@ -3,6 +3,7 @@
 #include "base/clock.hpp"
 #include "base/proxy.hpp"
 #include "discovery/discover.hpp"
+#include "requests/port_connection.hpp"
 #include "requests/port_probe.hpp"
 #include "rest/member_api.hpp"
 #include "rest/member_caller.hpp"
@@ -344,12 +345,8 @@ void Dispatcher::connect(const Request& request) {
         finish(request, Connected{failure}, Reach::not_reached);
     });
     const Duration limit = request.need.connect_timeout;
-    connections_[request.need.server] = std::make_unique<transport::RawConnection>(
-        http_, request.need.server, nullptr, limit, request.sent_at + limit,
-        transport::RawConnection::Handlers{
-            .opened = [end]() mutable { end(std::nullopt); },
-            .received = [](std::string_view) {},
-            .ended = [end](const Error& error) mutable { end(error.kind); }});
+    connections_[request.need.server] =
+        connect_to_port(http_, request.need.server, limit, request.sent_at + limit, end);
 }
 
 void Dispatcher::probe(const Request& request, PortRequest kind) {

@@ -128,7 +128,7 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
             probe_primary(http, *postgres, std::move(seen), deadline, *step, std::move(then));
         };
     }
-    if (can_probe && api->proxy && api->proxy->may_lack_route()) {
+    if (can_probe && api->proxy && api->proxy->is_network_unconfirmed()) {
         done = [attempt = try_route_to_postgres(http, *api, *postgres, deadline),
                 then = std::move(done)](topology::Observation&& seen) mutable {
             attempt.cancel();

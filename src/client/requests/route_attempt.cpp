@@ -3,11 +3,11 @@
 #include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/proxy.hpp"
-#include "transport/raw_connection.hpp"
+#include "requests/port_connection.hpp"
 
 #include <chrono>
 #include <memory>
-#include <string_view>
+#include <optional>
 #include <utility>
 
 namespace patroni {
@@ -39,20 +39,18 @@ public:
 private:
     void connect(transport::HttpClient& http, transport::SteadyTime deadline) {
         const auto left = std::chrono::ceil<milliseconds>(deadline - steady_now());
-        if (is_cancelled_ || left <= milliseconds(0) || !api_.proxy->may_lack_route()) {
+        if (is_cancelled_ || left <= milliseconds(0) || !api_.proxy->is_network_unconfirmed()) {
             return;
         }
         // The timer keeps this object, and with it the connection, until the end of the attempt.
         timer_ = http.wait(left, [self = shared_from_this()] { self->connection_.reset(); });
-        connection_ = std::make_unique<RawConnection>(
-            http, Origin{false, postgres_}, nullptr, left, deadline,
-            RawConnection::Handlers{.opened =
-                                        [this] {
-                                            note_postgres_reached(api_);
-                                            cancel();
-                                        },
-                                    .received = [](std::string_view) {},
-                                    .ended = [this](const Error&) { cancel(); }});
+        connection_ = connect_to_port(http, Origin{false, postgres_}, left, deadline,
+                                      [this](std::optional<ErrorKind> failure) {
+                                          if (!failure) {
+                                              note_postgres_reached(api_);
+                                          }
+                                          cancel();
+                                      });
     }
 
     Origin api_;

@@ -61,8 +61,8 @@ public:
     bool is_in_use() const override { return next_ && next_->is_in_use(); }
 
     /// The user has chosen a mapped address for this host. It is no evidence about other members.
-    bool may_lack_route() const override {
-        return next_ && !facts().replaces_postgres && next_->may_lack_route();
+    bool is_network_unconfirmed() const override {
+        return next_ && !facts().replaces_postgres && next_->is_network_unconfirmed();
     }
 
     void on_postgres_reached() const override {

@@ -1,5 +1,6 @@
 #include "transport/connector.hpp"
 
+#include "base/host.hpp"
 #include "base/system.hpp"
 #include "transport/network_error.hpp"
 #include "transport/tls_error.hpp"
@@ -54,8 +55,7 @@ const HostPort& Connector::next_peer() const {
 void Connector::start(Callback<void(Result<std::unique_ptr<Stream>>)> done) {
     done_ = std::move(done);
     const HostPort& address = next_peer();
-    const std::string& host =
-        is_at_proxy_ || origin_.ip.empty() ? address.ip_or_host() : origin_.ip;
+    const std::string& host = is_at_proxy_ ? address.host : ip_or_host(origin_);
     if (const auto endpoint = numeric_endpoint(host, address.port)) {
         endpoints_ = {*endpoint};
         connect_next();

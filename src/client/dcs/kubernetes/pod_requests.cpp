@@ -1,6 +1,7 @@
 #include "dcs/kubernetes/pod_requests.hpp"
 
 #include "base/clock.hpp"
+#include "base/host.hpp"
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "codec/fields.hpp"
@@ -133,14 +134,10 @@ std::vector<std::string> exec_command(const transport::Call& call) {
     using std::chrono::seconds;
     const auto left = std::chrono::ceil<seconds>(call.deadlines.total - steady_now());
     const Origin& api = call.origin;
-    return {"python3",
-            "-c",
-            k_get_in_pod,
-            api.tls ? "https" : "http",
-            api.ip.empty() ? api.address.host : api.ip,
-            std::to_string(api.address.port),
-            call.request.target,
-            std::to_string(std::clamp(left, seconds(1), seconds(30)).count())};
+    return {"python3",           "-c",
+            k_get_in_pod,        api.tls ? "https" : "http",
+            ip_or_host(api),     std::to_string(api.address.port),
+            call.request.target, std::to_string(std::clamp(left, seconds(1), seconds(30)).count())};
 }
 
 Result<protocol::Response> exec_response(const std::string& output) {

@@ -261,7 +261,7 @@ public:
         return routes_->seeds.kubernetes.through_api_server || routes_->reach == Reach::detour;
     }
 
-    bool may_lack_route() const override {
+    bool is_network_unconfirmed() const override {
         return routes_->reach != Reach::direct && !routes_->has_reached_postgres;
     }
 
