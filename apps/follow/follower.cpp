@@ -13,8 +13,8 @@
 #include "follow/output_lines.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "patctl/failure.hpp"
+#include "pool/member_ip.hpp"
 #include "pool/pool_guard_access.hpp"
-#include "routing/member_address.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -203,7 +203,7 @@ void Follower::handle(const Value& id, CheckIdentity check) {
     const auto cluster = followed_.monitor.impl()->topology(check.pool.scope, check.pool.group);
     followed_.monitor.impl()->start_identity_check(
         {.pool = std::move(check.pool),
-         .postgres = patroni::topology::with_ip(cluster.get(), check.postgres),
+         .postgres = patroni::with_ip(cluster.get(), check.postgres),
          .system_identifier = std::move(check.system_identifier)},
         while_alive(on_result));
 }

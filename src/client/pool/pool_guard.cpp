@@ -4,6 +4,7 @@
 #include "monitor/read_moves.hpp"
 #include "monitor/read_servers.hpp"
 #include "pool/error_meaning.hpp"
+#include "pool/member_ip.hpp"
 #include "pool/pool_guard_access.hpp"
 #include "routing/member_address.hpp"
 #include "routing/selection.hpp"
@@ -44,7 +45,7 @@ public:
     std::uint64_t generation(const HostPort& named, const Selector& selector) {
         const std::lock_guard lock(mutex_);
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
-        const HostPort endpoint = topology::with_ip(topology.get(), named);
+        const HostPort endpoint = with_ip(topology.get(), named);
         const TopologyMember* member = find(topology.get(), endpoint);
         const bool is_draining = member != nullptr && !member->draining.empty();
         if (is_draining || (is_for_writes() && (member == nullptr || !member->writable))) {
@@ -69,7 +70,7 @@ public:
     bool is_current(const HostPort& named, std::uint64_t generation) {
         const std::lock_guard lock(mutex_);
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
-        const HostPort endpoint = topology::with_ip(topology.get(), named);
+        const HostPort endpoint = with_ip(topology.get(), named);
         const Connections* connections = find_connections(endpoint, generation);
         if (connections == nullptr || connections->ended.contains(generation)) {
             return false;
@@ -478,7 +479,7 @@ void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
         return;
     }
     const auto cluster = monitor_->topology(state_->selector().scope, state_->selector().group);
-    const HostPort server = topology::with_ip(cluster.get(), endpoint);
+    const HostPort server = with_ip(cluster.get(), endpoint);
     if (meaning == ErrorMeaning::full) {
         return monitor_->post([pool = state_->selector(), server](ClusterWatcher& watcher) {
             watcher.report_full(pool, server);
