@@ -1,6 +1,7 @@
 #include "patroni-router/port_route.hpp"
 
 #include "base/text.hpp"
+#include "monitor/monitor_impl.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -11,6 +12,11 @@ PortState PortRoute::update() {
     const PortSettings& settings = setup_.settings;
     const auto newest = is_released_ ? released_topology() : topology();
     PortState next = without_failed_poolers(newest ? port_state(*newest, settings) : PortState());
+    if (!newest || newest->members.empty()) {
+        if (std::string problem = source_problem(); !problem.empty()) {
+            next.why = std::move(problem);
+        }
+    }
     if (newest && is_other_cluster(*newest)) {
         next = {PortState::Kind::refuse,
                 {},
@@ -28,6 +34,10 @@ PortState PortRoute::update() {
 bool PortRoute::is_other_cluster(const Topology& cluster) const {
     const std::string& scope = setup_.settings.scope;
     return !cluster.scope.empty() && !scope.empty() && cluster.scope != scope;
+}
+
+std::string PortRoute::source_problem() const {
+    return setup_.monitor->impl()->watcher().source_problem(setup_.settings.selector);
 }
 
 std::vector<Server> PortRoute::all_servers() const {

@@ -21,7 +21,8 @@ struct PortSetup {
     PortSettings settings;
     Limits limits;
     TcpSettings tcp;
-    std::function<void()> on_server_reached;  ///< Called for each connection to a server.
+    /// Called for each connection to a server, unless `PortRoute::source_problem` has one.
+    std::function<void()> on_server_reached;
 };
 
 /// Decides where a port routes: to the members that the monitor reports, unless the port is held.
@@ -42,6 +43,8 @@ public:
     const std::vector<Server>& failed_poolers() const noexcept { return failed_poolers_; }
     /// The servers of all members, including those that the port does not route to.
     std::vector<Server> all_servers() const;
+    /// Why the source does not provide the state of the cluster. Empty if there is no such problem.
+    std::string source_problem() const;
     bool is_held() const noexcept { return is_held_; }
     /// Returns nullptr if nothing is known yet.
     std::shared_ptr<const Topology> topology() const;

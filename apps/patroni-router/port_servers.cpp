@@ -97,7 +97,7 @@ void PortServers::connect(const Server& server, Callback<void(Result<Descriptor>
     route::connect(poller_, resolver_, server.address, setup_.tcp,
                    [this, current = std::weak_ptr(is_current_),
                     done = std::move(done)](Result<Descriptor> connection) mutable {
-                       if (connection && !current.expired()) {
+                       if (connection && !current.expired() && route_.source_problem().empty()) {
                            setup_.on_server_reached();
                        }
                        done(std::move(connection));

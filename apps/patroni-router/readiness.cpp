@@ -61,6 +61,10 @@ void check_router(const std::vector<Port*>& ports, Reply reply) {
     std::string why_not = "the router has reached no member yet\n";
     for (Port* port : ports) {
         port->update();
+        if (const std::string problem = port->route().source_problem(); !problem.empty()) {
+            why_not += "  " + port->settings().name + ": " + first_line(problem) + "\n";
+            continue;
+        }
         const std::vector<Server> servers = port->route().all_servers();
         if (servers.empty()) {
             why_not +=

@@ -71,6 +71,10 @@ void WatchedClusters::use(ByName clusters) {
             cluster.on_store_warning = std::make_shared<monitoring::StoreWarning::Listener>(
                 std::bind_front(&WatchedClusters::on_store_warning, this, name));
             cluster.monitor->impl()->watcher().store_warning().add(cluster.on_store_warning);
+            cluster.monitor->impl()->watcher().set_rest_api_log(
+                {LogLevel::warning, [this, cluster_name = name](const LogEvent& event) {
+                     log_(cluster_name + ": " + std::string(event.message));
+                 }});
             if (!cluster.has_store) {
                 log_silent_members(name, *cluster.monitor);
             }
@@ -106,8 +110,11 @@ void WatchedClusters::on_event(const std::string& cluster, const TopologyEvent& 
     } else if (event.kind == Kind::current && !event.why.empty()) {
         log_(name + event.why);
     } else if (event.kind == Kind::current && event.now->kind == Topology::Kind::unknown) {
+        const auto found = clusters_.find(cluster);
+        const std::string labels =
+            found != clusters_.end() ? found->second.monitor->impl()->watcher().label_hint() : "";
         log_(name + "the source has no cluster " + in_quotes(shown_word(event.now->scope)) +
-             " yet. Check the name");
+             " yet. Check the name" + labels);
     } else if (event.kind == Kind::lock_moved) {
         log_(name + shown_word(event.member) + " now holds the leader lock");
     } else if (event.kind == Kind::store_back && event.before->members.empty()) {

@@ -4,6 +4,7 @@
 #include "base/wall_now.hpp"
 #include "codec/seeds_url.hpp"
 #include "dcs/find_endpoints.hpp"
+#include "discovery/kubernetes_advice.hpp"
 
 #include <map>
 
@@ -34,7 +35,7 @@ std::string not_found(const Seeds& seeds, const std::string& prefix) {
                (is_namespace_list(seeds.name_space)
                     ? " (with several namespaces, names are like demo@default"
                     : " (for all namespaces, use \"*\"") +
-               "; CloudNativePG does not use Patroni: kubectl cnpg status)";
+               "; CloudNativePG does not use Patroni: kubectl cnpg status)" + label_hint(seeds);
     }
     return "no Patroni cluster has keys " + std::string(seeds.scope.empty() ? "below " : "at ") +
            prefix + " (check the namespace)";
@@ -109,12 +110,8 @@ Result<Discovery> members_of_snapshot(const Seeds& seeds, dcs::Snapshot snapshot
     for (auto& [name, keys] : split_clusters(seeds.scope, std::move(snapshot), prefix)) {
         Cluster cluster =
             decode_keys(seeds.name_space, name, std::move(keys), codec::RawKeys::dropped);
-        // With the wrong kind of objects, only the pods are found.
-        if (seeds.kind == Seeds::Kind::kubernetes && !cluster.initialize && !cluster.leader &&
-            cluster.config.is_null()) {
-            discovery.problems.push_back({"no_state", cluster.path,
-                                          "there are pods, but no object with the state of their "
-                                          "cluster. Set use_endpoints as on the members"});
+        if (std::string text = missing_state_text(seeds, cluster); !text.empty()) {
+            discovery.problems.push_back({"no_state", cluster.path, std::move(text)});
         }
         add_cluster(discovery, std::move(cluster));
     }

@@ -3,6 +3,7 @@
 #include "base/clock.hpp"
 #include "base/proxy.hpp"
 #include "base/wall_now.hpp"
+#include "discovery/kubernetes_advice.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 #include "routing/selection.hpp"
@@ -188,6 +189,7 @@ void ClusterWatcher::on_cluster_changed(const Name& name,
     if (is_catching_up_ && stored && has_older_leader(*stored, *cluster.live.topology())) {
         return;  // The DCS repeats what it has missed; see `on_store_caught_up`.
     }
+    cluster.live.set_missing_state(stored ? discovery::missing_state_text(seeds_, *stored) : "");
     cluster.live.on_cluster_changed(rest::with_mapped_addresses(seeds_, stored).get(),
                                     steady_now());
     publish_changes(cluster);
@@ -383,6 +385,7 @@ void ClusterWatcher::publish_changes(WatchedCluster& cluster) {
         cluster.live.start_events();
     }
     clusters_.publish(cluster.live);
+    const auto published = cluster.live.topology();
     for (TopologyEvent& event : cluster.live.take_events()) {
         if (event.kind == TopologyEvent::Kind::store_lost ||
             event.kind == TopologyEvent::Kind::current) {
@@ -390,6 +393,7 @@ void ClusterWatcher::publish_changes(WatchedCluster& cluster) {
         }
         notify_listeners(event);
     }
+    warn_without_rest_api(*published);
     retry_selections();
 }
 
@@ -414,6 +418,10 @@ std::string ClusterWatcher::source_remark(const Topology& now) const {
     if (const auto choice = clusters_.choices.find({now.scope, now.group});
         choice != clusters_.choices.end() && !choice->second.remark().empty()) {
         return choice->second.remark();
+    }
+    if (const auto* live = live_cluster(now.scope, now.group);
+        live != nullptr && !live->missing_state().empty()) {
+        return live->missing_state();
     }
     return now.store_lost && store_error_ ? to_line(*store_error_) : members_->problem();
 }

@@ -111,6 +111,13 @@ public:
         const WatchedCluster* cluster = clusters_.find(scope, group);
         return cluster != nullptr ? &cluster->live : nullptr;
     }
+    /// Why the source does not provide the state of this cluster. Empty if it does, or if its first
+    /// response is still to come.
+    std::string source_problem(const Selector& selector);
+    /// See `discovery::label_hint`.
+    std::string label_hint() const;
+    /// Receives the one warning that no REST API responds.
+    void set_rest_api_log(Log log) { rest_api_log_ = std::move(log); }
     /// Returns nullptr if the cluster is not known yet.
     Result<monitoring::WatchedCluster*> find_cluster(const Selector& selector);
 
@@ -144,6 +151,7 @@ private:
     void on_clusters_listed() override { is_complete_ = true; }
     void on_cluster_unlisted(const Name& name) override { on_cluster_changed(name, nullptr); }
     void drop_unused_contacts();
+    void warn_without_rest_api(const Topology& now);
     std::vector<monitoring::MemberWitness::Expected> members_on(const std::string& host);
 
     // Clusters
@@ -202,6 +210,7 @@ private:
     monitoring::ClusterTable clusters_;
     std::optional<monitoring::MemberWatcher> members_;  ///< From `start` on.
     std::size_t kept_contacts_ = 0;
+    Log rest_api_log_;          ///< Reset by the warning.
     bool is_complete_ = false;  ///< The initial state of all clusters is known.
 
     bool refuses_selections_ = false;

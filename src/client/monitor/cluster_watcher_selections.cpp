@@ -1,9 +1,11 @@
 // The part of ClusterWatcher that selects members.
 #include "base/clock.hpp"
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "base/text.hpp"
 #include "codec/member_names.hpp"
 #include "dcs/find_endpoints.hpp"
+#include "discovery/kubernetes_advice.hpp"
 #include "monitor/address_advice.hpp"
 #include "monitor/cluster_watcher.hpp"
 #include "observe/published_addresses.hpp"
@@ -32,13 +34,13 @@ void measure_unused(monitoring::WatchedCluster& cluster, monitoring::ReadChoice&
     }
 }
 
-/// Registrator and Patroni's keys can show a cluster whose members have all failed from the start.
-std::optional<Error> error_of_all_members(const Topology& cluster,
-                                          const topology::Contacts& contacts) {
+/// Returns the error of a REST API, unless one has ever responded.
+std::optional<Error> error_of_rest_apis(const Topology& cluster,
+                                        const topology::Contacts& contacts) {
     std::optional<Error> last;
     for (const TopologyMember& member : cluster.members) {
         const topology::Contact& contact = contacts.at(member.api);
-        if (contact.last_response || cluster.writable) {
+        if (contact.last_response) {
             return std::nullopt;
         }
         if (contact.has_result() && !contact.seen.answer) {
@@ -46,6 +48,12 @@ std::optional<Error> error_of_all_members(const Topology& cluster,
         }
     }
     return last;
+}
+
+/// Registrator and Patroni's keys can show a cluster whose members have all failed from the start.
+std::optional<Error> error_of_all_members(const Topology& cluster,
+                                          const topology::Contacts& contacts) {
+    return cluster.writable ? std::nullopt : error_of_rest_apis(cluster, contacts);
 }
 
 }  // namespace
@@ -287,6 +295,45 @@ std::optional<Error> ClusterWatcher::why_awaited(const std::string& scope) {
     return error_of_all_members(*(*cluster)->live.topology(), dispatcher_->contacts());
 }
 
+std::string ClusterWatcher::source_problem(const Selector& selector) {
+    if (watch_error_) {
+        return to_line(*watch_error_);
+    }
+    if (!members_) {  // It has not been started.
+        return "";
+    }
+    const auto cluster = find_cluster(selector);
+    if (!cluster) {
+        return "";
+    }
+    if (*cluster != nullptr) {
+        return (*cluster)->live.missing_state();
+    }
+    if (!is_complete_ && !store_error_ && !members_->error()) {
+        return "";
+    }
+    return to_line(source_check_->explained(selector.scope, selection_timeout(selector)));
+}
+
+/// Without a writable primary, the cluster may simply be down.
+void ClusterWatcher::warn_without_rest_api(const Topology& now) {
+    if (is_stopped_ || source_ != Source::store || !now.writable ||
+        !rest_api_log_.is_enabled(LogLevel::warning)) {
+        return;
+    }
+    if (const auto error = error_of_rest_apis(now, dispatcher_->contacts())) {
+        write_log(std::exchange(rest_api_log_, {}), LogLevel::warning,
+                  "no REST API of " + shown_word(now.scope) +
+                      " has responded, so commits can be lost in a failover while the DCS is "
+                      "unreachable. Check its port and its CA: " +
+                      to_line(*error));
+    }
+}
+
+std::string ClusterWatcher::label_hint() const {
+    return discovery::label_hint(seeds_);
+}
+
 std::string ClusterWatcher::missing_cluster_text(const Selector& selector) const {
     const std::string& usual =
         clusters_.default_scope().empty() ? seeds_.scope : clusters_.default_scope();
@@ -304,7 +351,7 @@ std::string ClusterWatcher::missing_cluster_text(const Selector& selector) const
         return text + ", only " + topology::some_scopes({others.begin(), others.end()}) +
                ". Check its name";
     }
-    return store_ ? text + ". Check the namespace" : text;
+    return store_ ? text + ". Check the namespace" + label_hint() : text;
 }
 
 Error ClusterWatcher::selection_timeout(const Selector& selector) {

@@ -89,6 +89,7 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
             }
         });
     watcher_->store_warning().add(store_log_);
+    watcher_->set_rest_api_log(warnings);
     post([warnings](ClusterWatcher& watcher) { watcher.start(warnings); });
     if (own_) {
         own_->impl().on_discarded_exception = [this, is_logging = false]() mutable {

@@ -524,6 +524,9 @@ Topology LiveCluster::build() const {
     topology.split = route.split;
     topology.writable = route.writable;
     topology.why_not_writable = route.why_not_writable;
+    if (!route.writable && !missing_state().empty()) {
+        topology.why_not_writable = missing_state();
+    }
     if (is_outlived_ && !route.writable) {
         topology.why_not_writable =
             "no member responds, and the other cluster of this name has another system identifier. "

@@ -56,6 +56,13 @@ public:
     /// See `ReplicaWatch::set_lag_limit`.
     void set_lag_limit(std::optional<std::uint64_t> bytes, Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
+    /// Why the DCS does not show the leader lock; empty: it does. It takes effect with the next
+    /// event.
+    void set_missing_state(std::string reason) { missing_state_ = std::move(reason); }
+    /// Empty while the members are queried instead of the DCS.
+    std::string missing_state() const {
+        return source_ == RouteRules::Source::store ? missing_state_ : "";
+    }
     void on_cluster_changed(const Cluster* cluster, Time now);
     /// The last call: all sessions are stale, and no member is writable.
     void on_forgotten(Time now);
@@ -121,6 +128,7 @@ private:
     KeyGrace key_grace_;
     std::optional<PodEvidence> pods_;
     RouteRules::Source source_ = RouteRules::Source::store;
+    std::string missing_state_;
     std::string system_identifier_;
     Value config_;  ///< The dynamic configuration; null: unknown.
     bool protects_writes_ = false;

@@ -19,6 +19,7 @@ from lab.workspace import Workspace
 CONSOLE = "apps/console/patctl-serve.yaml"
 ROUTER = "apps/patroni-router/patroni-router.yaml"
 SIDECAR = "apps/patroni-router/patroni-router-sidecar.yaml"
+SIDECAR_SETTINGS = "etc/patroni-router/patroni-router.yml"
 MEMBER_ADDRESSES = ["192.0.2.1", "192.0.2.2"]
 POD_ADDRESS = "192.0.2.100"
 PGO = "postgres-operator.crunchydata.com"
@@ -61,6 +62,7 @@ class Manifests(LabTestCase):
 
     def make_secret(self, name_space, name, files):
         self.kubernetes.call("POST", f"/api/v1/namespaces/{name_space}/secrets", {"metadata": {"name": name}, "stringData": files})
+        self.addCleanup(self.kubernetes.call, "DELETE", f"/api/v1/namespaces/{name_space}/secrets/{name}")
 
     def make_cluster(self, scope, names, settings, authority=None):
         """Returns a cluster that has not been started. `settings` is Patroni's section `kubernetes`. With an authority, the REST API uses HTTPS."""
@@ -135,7 +137,7 @@ class Manifests(LabTestCase):
         self.check_routes(cluster)
         routes = router.run("patroni-router", "status", "--control", "/tmp/control")
         self.assertRegex(routes.stdout, f"batman/primary .* {cluster.primary().name} ", routes.stderr)
-        status = ["patctl", "status", "batman-ha", "-n", "apps", "--cacert", "/etc/operator-ca/ca.crt"]
+        status = ["patctl", "status", "batman-ha", "-n", "apps", "--cacert", "/etc/operator-ca/ca.crt", "-f", "pretty"]
         wait_until("the cluster is healthy", lambda: router.run(*status).returncode == 0, 60)
 
         # Without the API server, a restarted router needs its cache of the members, and the CA for their REST API.
@@ -145,3 +147,44 @@ class Manifests(LabTestCase):
         router.restart()
         router.wait_until_ready()
         self.check_routes(cluster)
+
+    def restart_with(self, router, settings):
+        (router.root / SIDECAR_SETTINGS).write_text(settings)
+        router.log.write_text("")
+        router.restart()
+
+    def check_not_ready(self, router, reason):
+        def body():
+            return http_client.request("GET", f"http://{POD_ADDRESS}:8012/ready")[1] if router.probe("livenessProbe") == 200 else ""
+        wait_until(f"/ready reports {reason}", lambda: reason in body(), 30)
+        self.assertEqual(router.probe("readinessProbe"), 503)
+        self.assertIn(reason, router.run("patroni-router", "status", "--control", "/tmp/control").stdout)
+        self.assertIn(reason, router.log.read_text())
+
+    def test_mistakes_with_the_sidecar(self):
+        authority = certificates.Authority(self.workspace, "mistakes")
+        self.make_secret("apps", "batman-cluster-cert", {"ca.crt": authority.certificate.read_text()})
+        settings = {"labels": {f"{PGO}/cluster": "batman"}, "scope_label": f"{PGO}/patroni", "use_endpoints": True}
+        cluster = self.start(self.make_cluster("batman-ha", ["batman-a-0", "batman-b-0"], settings, authority))
+        router = self.start(self.apply(SIDECAR))
+        right = (router.root / SIDECAR_SETTINGS).read_text()
+        self.check_routes(cluster)
+        self.assertNotIn("no REST API", router.log.read_text())
+
+        with self.subTest("use_endpoints"):
+            self.restart_with(router, right.replace("use_endpoints: true", ""))
+            wait_until("a replica serves reads", lambda: psql.ask(5001, "SELECT 1").returncode == 0, 60)
+            self.check_not_ready(router, "set use_endpoints: true")
+        with self.subTest("labels"):
+            self.restart_with(router, right.replace("cluster: batman}", "cluster: robin}"))
+            self.check_not_ready(router, f"labels {PGO}/cluster=robin and scope_label {PGO}/patroni")
+        with self.subTest("no Role in the namespace"):
+            self.restart_with(router, right.replace("namespace: apps", "namespace: default"))
+            self.check_not_ready(router, "not allowed to list")
+        with self.subTest("wrong CA"):
+            other = "/var/run/secrets/kubernetes.io/serviceaccount/ca.crt"
+            self.restart_with(router, right.replace("/etc/operator-ca/ca.crt", other))
+            wait_until("the router warns", lambda: "no REST API of batman-ha" in router.log.read_text(), 30)
+            self.check_routes(cluster)
+            self.assertEqual(router.log.read_text().count("no REST API"), 1)
+            self.assertIn("certificate", router.run("patctl", "status", "batman-ha", "-n", "apps", "--cacert", other, "-f", "pretty").stdout)

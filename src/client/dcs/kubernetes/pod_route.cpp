@@ -215,7 +215,8 @@ private:
         const bool is_down = error.kind == ErrorKind::connect_refused && how().context.empty();
         if (routes_->reach != Reach::direct && !is_cancelled_ && !is_down) {
             error.http_status = 403;
-            error.message += ", and " + *refusal_;
+            error.message +=
+                " (port " + std::to_string(call_.origin.address.port) + "), and " + *refusal_;
         }
         finish(std::move(error));
     }
