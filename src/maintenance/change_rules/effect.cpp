@@ -28,8 +28,10 @@ public:
             seen.reason = Reason::none;
             seen.error.reset();
             seen.message = "confirmed in the cluster";
-            // A hung member carries out the request when it recovers.
-            if (plan_.leader_request && !plan_.requests.empty()) {
+            // A hung member handles the request when it recovers. It then refuses a switchover,
+            // because that names the former leader.
+            if (std::holds_alternative<FailOver>(plan_.action) && outcome_.http_status == 0 &&
+                !plan_.requests.empty()) {
                 seen.message += ", but " + in_quotes(plan_.requests.front().member) +
                                 " has not responded and may still carry out the request";
             }

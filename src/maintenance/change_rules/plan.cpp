@@ -3,6 +3,7 @@
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "change_rules/plan_parts.hpp"
+#include "change_rules/stored_spelling.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "rest/command_outcome.hpp"
@@ -56,9 +57,14 @@ void warn(OperationPlan& plan, std::string text) {
     plan.warnings.push_back(std::move(text));
 }
 
-void add_effect(OperationPlan& plan, std::string text) {
-    plan.findings.push_back({.severity = Finding::Severity::note, .message = text});
-    warn(plan, std::move(text));
+void warn(OperationPlan& plan, Finding finding) {
+    warn(plan, finding.message);
+    plan.findings.push_back(std::move(finding));
+}
+
+void add_effect(OperationPlan& plan, std::string text, Finding::Kind kind) {
+    warn(plan,
+         Finding{.kind = kind, .severity = Finding::Severity::note, .message = std::move(text)});
 }
 
 void request_any_member(OperationPlan& plan, const char* call, std::string summary) {
@@ -123,6 +129,9 @@ OperationPlan make_plan(const Cluster& seen, Action action) {
     plan.group = seen.group;
     plan.seen = seen;
     resolve_aliases(plan);
+    if (auto* edit = std::get_if<ChangeConfig>(&plan.action)) {
+        keep_stored_spelling(edit->patch, seen.config);
+    }
     if (seen.keys.empty() && seen.members.empty() && !seen.leader) {
         refuse(plan, Reason::no_cluster,
                "there is no cluster " + in_quotes(plan.scope) +

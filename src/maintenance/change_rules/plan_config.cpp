@@ -6,6 +6,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/upstream.hpp"
 #include "codec/dcs_values.hpp"
+#include "report/commit_path.hpp"
 #include "setting_checks/config_rules.hpp"
 #include "setting_checks/slot_rules.hpp"
 
@@ -132,6 +133,48 @@ void warn_of_operator(OperationPlan& plan, const std::vector<std::string>& setti
     }
 }
 
+std::string fault_text(const settings::ConfigFault& fault, const ChangeConfig& action) {
+    const auto place = action.places.find(fault.setting);
+    return (place != action.places.end() ? place->second + ": " : "") +
+           escape_untrusted(fault.setting, 128) + ": " + fault.problem;
+}
+
+/// A finding with the name of the leader announces that its commits can stay blocked.
+void warn_of_blocked_commits(OperationPlan& plan, const ChangeConfig& action, const Value& before,
+                             const Value& config) {
+    const std::string leader = plan.seen.leader.value_or("");
+    if (const auto fault = standby_names_fault(config, before, plan.seen)) {
+        const bool blocks =
+            topology::CommitPath(plan.seen, config).with_primary(leader).is_blocked();
+        warn(plan, Finding{.kind = blocks ? Finding::Kind::no_standby : Finding::Kind::plan,
+                           .member = leader,
+                           .message = fault_text(*fault, action)});
+    }
+    if (settings::is_truthy(config.find("synchronous_mode_strict")) &&
+        !settings::is_truthy(before.find("synchronous_mode_strict"))) {
+        warn(plan, Finding{.kind = Finding::Kind::no_standby,
+                           .member = leader,
+                           .message = "synchronous_mode_strict blocks commits while there is no "
+                                      "synchronous standby"});
+    }
+}
+
+/// Leaves out a map that is only empty before its first setting is added, or after its last one is
+/// removed.
+std::string summary_of(const std::vector<settings::ConfigChange>& changes) {
+    std::vector<std::string> texts;
+    for (const settings::ConfigChange& change : changes) {
+        const bool is_empty_map = change.before == Value::object() || change.now == Value::object();
+        const auto is_below = [&](const settings::ConfigChange& other) {
+            return other.setting.starts_with(change.setting + ".");
+        };
+        if (!is_empty_map || std::ranges::none_of(changes, is_below)) {
+            texts.push_back(change.text());
+        }
+    }
+    return "change " + joined(texts);
+}
+
 struct ConfigReview {
     std::vector<std::string> faults;
     std::vector<std::string> remarks;  ///< No reason to refuse the change.
@@ -147,15 +190,9 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
     if (auto fault = settings::wal_level_fault(config, before, versions_of(seen))) {
         found.push_back(*std::move(fault));
     }
-    if (auto fault = standby_names_fault(config, before, seen)) {
-        found.push_back(*std::move(fault));
-    }
     ConfigReview review;
     for (const settings::ConfigFault& fault : found) {
-        const auto place = action.places.find(fault.setting);
-        (fault.is_harmless ? review.remarks : review.faults)
-            .push_back((place != action.places.end() ? place->second + ": " : "") +
-                       escape_untrusted(fault.setting, 128) + ": " + fault.problem);
+        (fault.is_harmless ? review.remarks : review.faults).push_back(fault_text(fault, action));
     }
     if (auto ignored = settings::ignored_reason(config);
         !ignored.empty() && review.faults.empty()) {
@@ -253,17 +290,14 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
         warn(plan, "it replaces the whole configuration: " + unknown);
     }
     request_any_member(plan, action.replaces ? "PUT /config" : "PATCH /config",
-                       "change " + joined(changes, ", ", &settings::ConfigChange::text));
+                       summary_of(changes));
     if (plan.requests.empty() && !plan.seen.path.empty()) {
         warn(plan, "the DCS has no member, so the configuration is written there directly");
     }
     std::ranges::copy(review.faults, std::back_inserter(plan.warnings));
     std::ranges::copy(review.remarks, std::back_inserter(plan.warnings));
     warn_of_new_role(plan, config);
-    if (settings::is_truthy(config.find("synchronous_mode_strict")) &&
-        !settings::is_truthy(before.find("synchronous_mode_strict"))) {
-        warn(plan, "synchronous_mode_strict blocks commits while there is no synchronous standby");
-    }
+    warn_of_blocked_commits(plan, action, before, config);
     warn_of_restart(plan, config, changes);
     std::vector<std::string> settings;
     std::ranges::transform(changes, std::back_inserter(settings), &settings::ConfigChange::setting);

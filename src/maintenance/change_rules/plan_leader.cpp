@@ -116,6 +116,7 @@ void check_switchover(OperationPlan& plan, const SwitchLeader& action) {
 void warn_of_leader_restart(OperationPlan& plan) {
     add_effect(plan,
                "all connections to the leader " + in_quotes(*plan.seen.leader) + " are closed");
+    warn_of_dropped_restart(plan, *plan.seen.leader);
     const Value pending = pending_on_leader(plan);
     if (pending.if_object() != nullptr && !pending.if_object()->empty()) {
         add_effect(plan, in_quotes(*plan.seen.leader) + " restarts with its pending settings: " +

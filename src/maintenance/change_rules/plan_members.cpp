@@ -2,6 +2,7 @@
 #include "change_rules/plan_parts.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "codec/fields.hpp"
 #include "observe/published_addresses.hpp"
 #include "rest/encode.hpp"
 
@@ -144,7 +145,38 @@ void warn_of_overridden_settings(OperationPlan& plan) {
     }
 }
 
+void warn_of_stopped_writes(OperationPlan& plan) {
+    const Cluster& seen = plan.seen;
+    if (seen.leader && has_request(plan, *seen.leader) && !seen.standby_cluster) {
+        add_effect(plan,
+                   "writes are interrupted until the leader " + in_quotes(*seen.leader) +
+                       " is running again",
+                   Finding::Kind::downtime);
+    }
+}
+
 }  // namespace
+
+void warn_of_joint_restart(OperationPlan& plan) {
+    if (plan.requests.size() < 2) {
+        return;
+    }
+    const std::string effect =
+        plan.requests.size() == plan.seen.members.size()
+            ? "all members restart at the same time, so no reads or writes are possible"
+            : "these members restart at the same time";
+    warn(plan, Finding{.kind = Finding::Kind::downtime,
+                       .message = effect + ". Give each member its own time, or use a rolling "
+                                           "restart"});
+}
+
+void warn_of_dropped_restart(OperationPlan& plan, const std::string& member) {
+    const PublishedMember* found = plan.seen.find(member);
+    if (found != nullptr && !found->scheduled_restart.is_null()) {
+        warn(plan, "it cancels the restart of " + in_quotes(member) + " that is scheduled at " +
+                       shown_word(codec::text_field(found->scheduled_restart, "schedule")));
+    }
+}
 
 void plan_action(OperationPlan& plan, const RestartMembers& action) {
     if (action.how.schedule && is_paused(plan)) {
@@ -162,10 +194,18 @@ void plan_action(OperationPlan& plan, const RestartMembers& action) {
         },
         "no member needs a restart. Patroni notices ALTER SYSTEM only after a reload");
     warn_of_kept_limits(plan);
-    if (!action.how.schedule && !plan.refusal) {
-        add_effect(plan, "all connections to these members are closed");
-        warn_of_raised_limits(plan);
-        warn_of_overridden_settings(plan);
+    if (plan.refusal) {
+        return;
+    }
+    warn_of_stopped_writes(plan);
+    if (action.how.schedule) {
+        return warn_of_joint_restart(plan);
+    }
+    add_effect(plan, "all connections to these members are closed");
+    warn_of_raised_limits(plan);
+    warn_of_overridden_settings(plan);
+    for (const PlannedRequest& request : plan.requests) {
+        warn_of_dropped_restart(plan, request.member);
     }
 }
 
@@ -194,6 +234,9 @@ void plan_action(OperationPlan& plan, const ReinitializeMembers& action) {
                         [](const PublishedMember&) { return true; });
     warn(plan, action.which.names.size() == 1 ? "its data directory is deleted and rebuilt"
                                               : "their data directories are deleted and rebuilt");
+    for (const PlannedRequest& request : plan.requests) {
+        warn_of_dropped_restart(plan, request.member);
+    }
     const auto copies = std::ranges::count_if(plan.seen.members, [&](const auto& member) {
         return member.name != plan.seen.leader &&
                std::ranges::count(action.which.names, member.name) == 0;

@@ -28,7 +28,14 @@ void plan_action(OperationPlan& plan, const RemoveCluster& action);
 void refuse(OperationPlan& plan, Reason reason, std::string message);
 void warn(OperationPlan& plan, std::string text);
 /// For what the action always does. It is among the `warnings`, but its finding is only a note.
-void add_effect(OperationPlan& plan, std::string text);
+void add_effect(OperationPlan& plan, std::string text, Finding::Kind kind = Finding::Kind::plan);
+/// A warning that later steps recognize by its kind.
+void warn(OperationPlan& plan, Finding finding);
+
+/// For restarts that have one time, if there are several.
+void warn_of_joint_restart(OperationPlan& plan);
+/// For a member whose PostgreSQL is restarted now: Patroni then drops its scheduled restart.
+void warn_of_dropped_restart(OperationPlan& plan, const std::string& member);
 
 /// Plans a request that any member can carry out for the whole cluster.
 void request_any_member(OperationPlan& plan, const char* call, std::string summary);

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "change_rules/plan.hpp"
+#include "change_rules/plan_parts.hpp"
 #include "change_steps/changer.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "codec/fields.hpp"
@@ -211,8 +212,8 @@ bool can_be_announced(const Action& action) {
 void plan_announcement(OperationPlan& plan, std::chrono::seconds notice) {
     plan.summary += ", announced " + std::to_string(notice_for(plan, notice).count()) +
                     " s in advance, so that patroni-router holds its clients";
-    if (std::holds_alternative<RestartMembers>(plan.action) && plan.requests.size() > 1) {
-        plan.warnings.emplace_back(k_restarts_together);
+    if (std::holds_alternative<RestartMembers>(plan.action)) {
+        change::warn_of_joint_restart(plan);
     }
     if (plan.seen.paused == true) {
         plan.refusal =

@@ -13,9 +13,6 @@ namespace patroni::maintenance {
 constexpr std::string_view k_not_announced_when_paused =
     "Patroni announces nothing while the cluster is paused: resume it, or make the change without "
     "an announcement, which clients notice";
-constexpr std::string_view k_restarts_together =
-    "all members restart at the same time, so no reads or writes are possible. A rolling restart "
-    "takes one after the other";
 
 /// True for a switchover or restart without a time of its own.
 bool can_be_announced(const Action& action);

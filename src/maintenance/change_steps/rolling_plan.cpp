@@ -27,6 +27,17 @@ constexpr std::chrono::hours k_recent{1};
 
 constexpr const char* k_stops_second_member = ", and a restart would stop a second member. ";
 
+/// A rolling restart avoids the downtime of a plain one.
+void drop_downtime(OperationPlan& restart) {
+    const auto is_downtime = [](const Finding& one) { return one.kind == Finding::Kind::downtime; };
+    for (const Finding& finding : restart.findings) {
+        if (is_downtime(finding)) {
+            std::erase(restart.warnings, finding.message);
+        }
+    }
+    std::erase_if(restart.findings, is_downtime);
+}
+
 bool was_started_recently(const MemberHealth& member) {
     return member.postmaster_start_time && member.postmaster_start_time->time &&
            member.observed_at &&
@@ -196,7 +207,7 @@ void RollingRestarter::select_members() {
     const RestartMembers requested{task_.which, task_.how};
     restart_ = changer_.plan(report_.cluster, requested).value();
     change::refuse_ambiguous_names(restart_, requested);
-    std::erase(restart_.warnings, k_restarts_together);
+    drop_downtime(restart_);
     if (restart_.refusal && restart_.refusal->reason != Reason::nothing_to_do) {
         report_.findings.push_back(
             make_refusal(Finding::Kind::plan, "", restart_.refusal->message));
@@ -357,6 +368,7 @@ void RollingRestarter::find_risks() {
             session_.loop().options().anyway ? Finding::Severity::warning
                                              : Finding::Severity::refusal,
             "when " + escape_untrusted(report_.candidate) + " is the primary", commits));
+        findings.back().member = report_.candidate;
     }
     append(findings, change::maintenance_risks(before_, session_.has_dcs()));
     if (!report_.candidate.empty()) {

@@ -1,0 +1,11 @@
+#pragma once
+
+#include <patroni/value.hpp>
+
+namespace patroni::change {
+
+/// Replaces each value of `patch` by that of `config` if both have the same meaning, so that
+/// another spelling is no change: `off` is false, and 1GB is 1024MB. An invalid value equals none.
+void keep_stored_spelling(Value& patch, const Value& config);
+
+}  // namespace patroni::change
