@@ -18,6 +18,7 @@ type Step struct {
 	Result   *Result  `json:"outcome"`  // In a plan, only for a refusal or if there is nothing to do.
 	Verified bool     `json:"verified"` // The cluster shows the result.
 	Error    *Error   `json:"error"`
+	Problem  string   `json:"problem"` // A bad effect of a step that was carried out, such as blocked commits.
 
 	Fingerprint string `json:"fingerprint"` // Identifies the plan; empty if it was refused.
 }

@@ -55,6 +55,9 @@ std::string result_text(const OperationReport& step) {
     if (!step.outcome) {
         return "";
     }
+    if (step.problem && !step.is_unknown()) {
+        return step.problem->message;
+    }
     const std::string& server_text = step.outcome->server_text.raw();
     return step.outcome->message + (server_text.empty() ? "" : " (" + server_text + ")");
 }

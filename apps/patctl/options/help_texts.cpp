@@ -148,7 +148,8 @@ constexpr ExitCodeText k_exit_code_texts[] = {
 };
 constexpr std::string_view k_change_codes =
     "  0  done, scheduled or not needed; with --dry-run, the change is possible\n"
-    "  1  refused, or not done as requested; with --dry-run, also a serious warning\n"
+    "  1  refused, not done as requested, or carried out with a bad effect such as blocked\n"
+    "     commits; with --dry-run, also a serious warning\n"
     "  2  wrong options or configuration, or no terminal for the confirmation\n"
     "  4  the result is unknown. Run patctl status before you repeat the command\n"
     "  5  nothing could be reached, so nothing was changed\n";

@@ -25,6 +25,16 @@ std::string outcome_words(const patroni::Result<Outcome>& outcome) {
     return outcome ? to_line(*outcome) : "not sent: " + to_line(outcome.error());
 }
 
+/// A change with a bad effect is not called done.
+std::string result_words(const OperationReport& report) {
+    std::string line = to_line(*report.outcome);
+    const std::string_view done = to_string(patroni::OutcomeKind::done);
+    if (report.problem && report.outcome->kind == patroni::OutcomeKind::done) {
+        line.replace(0, done.size(), "not successful");
+    }
+    return line;
+}
+
 std::string pretty_result(const OperationReport& report) {
     std::string text;
     if (report.steps.size() > 1) {
@@ -35,8 +45,7 @@ std::string pretty_result(const OperationReport& report) {
     if (!report.outcome) {
         return text + "nothing was changed (--dry-run)\n";
     }
-    const Outcome& outcome = *report.outcome;
-    text += to_line(outcome);
+    text += result_words(report);
     if (report.plan.refusal) {
         return text + "\n";
     }
@@ -105,9 +114,11 @@ std::string step_line(const std::string& about, const OperationReport& report, F
     }
     const Result<Outcome> outcome =
         report.outcome ? Result<Outcome>(*report.outcome) : Result<Outcome>(*report.error);
-    return format == Format::pretty ? "  " + safe(about) + "  " + outcome_words(outcome) + " (" +
-                                          std::to_string(report.elapsed.count()) + " ms)\n"
-                                    : outcome_line(about, outcome);
+    if (format != Format::pretty) {
+        return outcome_line(about, outcome);
+    }
+    return "  " + safe(about) + "  " + (outcome ? result_words(report) : outcome_words(outcome)) +
+           " (" + std::to_string(report.elapsed.count()) + " ms)\n";
 }
 
 std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {

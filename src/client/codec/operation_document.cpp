@@ -55,6 +55,8 @@ Value operation_document(const OperationReport& report) {
                    })},
          {"outcome", or_null(report.outcome)},
          {"verified", report.is_verified},
+         {"problem",
+          report.problem && !report.is_unknown() ? Value(report.problem->message) : Value()},
          {"data_lost", or_null(report.has_lost_data)},
          {"error", or_null(report.error)},
          {"elapsed_ms", std::int64_t{report.elapsed.count()}},

@@ -5,7 +5,6 @@
 #include "change_rules/fingerprint.hpp"
 #include "change_steps/changer.hpp"
 #include "change_steps/server_files.hpp"
-#include "report/commit_path.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -60,6 +59,20 @@ void Changer::conclude(const std::string& cluster, ChangeReport& report) {
         }
         return;
     }
+    check_result(cluster, report);
+    check_effect(report);
+}
+
+void Changer::check_effect(ChangeReport& report) {
+    if (effect_) {
+        effect_->judge(report, std::exchange(status_after_, std::nullopt));
+        effect_.reset();
+    }
+}
+
+/// Runs the checks that belong to the kind of the change.
+void Changer::check_result(const std::string& cluster, ChangeReport& report) {
+    const OperationPlan& plan = report.plan;
     if (!report.outcome ||
         (!report.outcome->as_asked() && report.outcome->reason != Reason::data_lost)) {
         return;
@@ -104,6 +117,7 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
     if (!now) {
         return;
     }
+    status_after_ = *now;
     if (now->verdict == Verdict::split) {
         report.problem = {.kind = Finding::Kind::old_primary,
                           .message = advice::check_leader(*now).error().message};
@@ -123,35 +137,13 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
                                    .member = *former,
                                    .message = advice::fencing_line(*former)});
     }
-    if (topology::commit_path(*now).is_blocked()) {
-        await_commits(cluster, report);
-    }
-}
-
-/// In strict mode, the new primary confirms no commit until a standby has connected.
-void Changer::await_commits(const std::string& cluster, ChangeReport& report) {
-    const auto blocked = [](const ClusterStatus& seen) -> std::optional<std::string> {
-        if (!topology::commit_path(seen).is_blocked()) {
-            return std::nullopt;
-        }
-        return "the new primary has no standby that confirms commits, so they are blocked";
-    };
-    const auto now = session_.settle(cluster, blocked);
-    if (!now) {
-        report.warnings.push_back(
-            {.kind = Finding::Kind::not_checked,
-             .message = "commits were blocked, and may still be: " + to_line(now.error())});
-    } else if (auto message = blocked(*now)) {
-        report.warnings.push_back(
-            {.kind = Finding::Kind::no_standby, .message = *std::move(message)});
-    }
 }
 
 void Changer::check_new_files(const std::string& cluster, ChangeReport& report) {
     const auto now = session_.status(cluster);
     const ServerLogin& login = session_.login();
     if (now) {
-        report.status_after = *now;
+        report.status_after = status_after_ = *now;
     }
     if (!login.is_possible()) {
         return;

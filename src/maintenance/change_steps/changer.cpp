@@ -340,6 +340,13 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     return result;
 }
 
+Result<OperationResult> Changer::execute_checked(ChangeReport& report,
+                                                 std::vector<Finding> accepted) {
+    loop().begin_change();
+    effect_.emplace(session_, report.plan, std::move(accepted));
+    return execute(report);
+}
+
 /// Repeats the check of the replication, unless it has just passed.
 Result<void> Changer::await_candidate(OperationPlan& plan) {
     if (catch_up_ || plan.refusal) {
@@ -377,6 +384,12 @@ Result<OperationResult> Changer::send(const OperationPlan& plan) {
 }
 
 void Changer::verify(ChangeReport& report, const OperationResult& result, const PlanWatch* watch) {
+    // The responses prove a restart. Its verification would wait for the missing standbys until the
+    // time limit, and then call the outcome unknown.
+    if (std::holds_alternative<RestartMembers>(report.plan.action) && effect_ &&
+        result.outcome.kind == OutcomeKind::done && effect_->stays_blocked()) {
+        return;
+    }
     report.outcome =
         verify_plan(session_.requests(), report.plan, result, loop().time_left(), watch);
     // The cluster does not show a reload or a restart; its member reports it.
@@ -402,8 +415,8 @@ void Changer::on_cluster(const Cluster* before, const Cluster& now,
     }
 }
 
-ChangeReport Changer::run_step(const std::string& cluster, const std::string& member,
-                               Action action) {
+ChangeReport Changer::run_step(const std::string& cluster, const std::string& member, Action action,
+                               const std::vector<Finding>& accepted) {
     ChangeReport report;
     report.plan.action = action;
     auto planned = plan(cluster, std::move(action));
@@ -414,9 +427,10 @@ ChangeReport Changer::run_step(const std::string& cluster, const std::string& me
         report.outcome = report.plan.refusal;
     }
     if (!report.error && !report.outcome && !run_options().dry_run) {
-        if (auto done = execute(report); !done) {
+        if (auto done = execute_checked(report, accepted); !done) {
             report.error = std::move(done).error();
         }
+        check_effect(report);
     }
     if (report.outcome && (report.outcome->reason == Reason::nothing_to_do ||
                            report.outcome->reason == Reason::conditions_not_met)) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "change_rules/catch_up.hpp"
+#include "change_steps/effect_check.hpp"
 #include "change_steps/loss_check.hpp"
 #include "change_steps/plan_watch.hpp"
 #include "change_steps/session.hpp"
@@ -19,7 +20,7 @@ namespace patroni::maintenance {
 ///
 ///     report.plan = changer.plan(cluster, action).value();
 ///     changer.check(report).value();
-///     changer.execute(report).value();
+///     changer.execute_checked(report, report.plan.findings).value();
 ///     changer.conclude(cluster, report);
 class Changer {
 public:
@@ -41,6 +42,9 @@ public:
     /// Carries out `report.plan` and waits for the result, which is in `report`. Returns the
     /// responses. An Error means that nothing was sent.
     Result<OperationResult> execute(ChangeReport& report);
+    /// The same after it has observed what works, so that `conclude` can judge the effect.
+    /// `accepted` has the findings that the user has seen.
+    Result<OperationResult> execute_checked(ChangeReport& report, std::vector<Finding> accepted);
     /// Completes the report of a single change: its refusal, or what is still wrong after it.
     void conclude(const std::string& cluster, ChangeReport& report);
 
@@ -53,7 +57,9 @@ public:
     Result<std::vector<Finding>> preview_step(const std::string& cluster, const ClusterStatus& now,
                                               OperationPlan plan);
     /// One of several changes: plans it, carries it out unless this is a dry run, and reports it.
-    ChangeReport run_step(const std::string& cluster, const std::string& member, Action action);
+    /// `accepted` has the findings of the whole task.
+    ChangeReport run_step(const std::string& cluster, const std::string& member, Action action,
+                          const std::vector<Finding>& accepted = {});
     /// Reports a step that had no request, or that is refused if `step` has an error.
     ChangeReport report_step(const std::string& cluster, const std::string& member,
                              ChangeReport step);
@@ -79,13 +85,16 @@ private:
     // change_result.cpp
     void report_loss(ChangeReport& report, LossCheck& check);
     bool is_already_done(const std::string& cluster, const OperationPlan& plan);
+    void check_result(const std::string& cluster, ChangeReport& report);
+    void check_effect(ChangeReport& report);
     void check_former_leader(const std::string& cluster, ChangeReport& report);
-    void await_commits(const std::string& cluster, ChangeReport& report);
     void check_new_files(const std::string& cluster, ChangeReport& report);
 
     Session& session_;
     /// The cluster in the DCS at the end of a leader change. nullptr if it was not watched.
     std::shared_ptr<const Cluster> last_seen_;
+    std::optional<EffectCheck> effect_;          ///< From `execute_checked` to `check_effect`.
+    std::optional<ClusterStatus> status_after_;  ///< What `check_result` has read.
     std::vector<std::string> approved_ = run_options().approved_plans;  ///< Empty: any task.
     std::map<std::string, std::string> fingerprints_;                   ///< By cluster.
     std::optional<change::CatchUp> catch_up_;  ///< nullopt if there is no recent one.

@@ -32,8 +32,10 @@ std::vector<Finding> check_next_primary(const OperationPlan& plan, const Cluster
     }
     const CommitPath after = commits.with_primary(next->name);
     if (!after.is_open()) {
-        return {blocked_commits(Finding::Severity::doubt,
-                                "when " + in_quotes(next->name) + " is the primary", commits)};
+        Finding finding = blocked_commits(
+            Finding::Severity::doubt, "when " + in_quotes(next->name) + " is the primary", commits);
+        finding.member = next->name;
+        return {std::move(finding)};
     }
     if (!after.without([&](const std::string& name) { return name == now.primary; }).is_open()) {
         return {blocked_commits(Finding::Severity::warning,

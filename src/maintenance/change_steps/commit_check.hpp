@@ -13,7 +13,8 @@
 
 namespace patroni::maintenance {
 
-/// The finding that a change blocks commits `during`: "while pg2 restarts".
+/// The finding that a change blocks commits `during`: "while pg2 restarts". If they stay
+/// blocked, set its member to that primary; see EffectCheck.
 Finding blocked_commits(Finding::Severity severity, const std::string& during,
                         const topology::CommitPath& commits);
 

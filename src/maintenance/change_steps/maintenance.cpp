@@ -67,7 +67,7 @@ ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seed
         report = checked_plan(changer, task);
     }
     if (!report.plan.refusal && !options.dry_run) {
-        changer.execute(report).value();
+        changer.execute_checked(report, report.plan.findings).value();
     }
     changer.conclude(task.cluster, report);
     add_address_advice(changer.session(), report);

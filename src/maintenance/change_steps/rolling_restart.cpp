@@ -60,7 +60,8 @@ void RollingRestarter::plan_steps() {
 }
 
 bool RollingRestarter::run_step(const std::string& member, Action action) {
-    report_.steps.push_back(changer_.run_step(report_.cluster, member, std::move(action)));
+    report_.steps.push_back(
+        changer_.run_step(report_.cluster, member, std::move(action), report_.findings));
     return report_.steps.back().succeeded();
 }
 
@@ -183,6 +184,8 @@ void RollingRestarter::describe_stop() {
     report_.has_stopped = true;
     const bool may_still_restart = report_.steps.back().is_unknown();
     report_.outcome = may_still_restart ? OutcomeKind::unknown : OutcomeKind::rejected;
+    const ChangeReport& last = report_.steps.back();
+    const bool had_bad_effect = last.problem && last.outcome && last.outcome->as_asked();
     const auto now = session_.status(report_.cluster);
     const MemberHealth* member = now ? now->find(restarting_) : nullptr;
     const MemberHealth* before = before_.find(restarting_);
@@ -195,6 +198,9 @@ void RollingRestarter::describe_stop() {
         add(" was restarted anyway");
     } else if (may_still_restart) {
         add(" may still restart: check it first");
+    } else if (had_bad_effect && was_restarted(restarting_).value_or(false)) {
+        std::erase(report_.remaining, restarting_);
+        add(" was restarted");
     } else if (member != nullptr && member->has_reason(problem_kind::not_running) &&
                before != nullptr && before->pending_restart_reason.if_object() != nullptr) {
         add(" had a " + advice::pending_restart_text(*before) + ". If that value is wrong, undo it")

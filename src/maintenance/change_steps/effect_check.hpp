@@ -1,0 +1,57 @@
+#pragma once
+
+#include "change_steps/session.hpp"
+
+#include <patroni/maintenance_tasks.hpp>
+
+#include <chrono>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+/// Compares what works after a change with what worked before it: commits, our own login, and
+/// replication. Blocked commits and a refused login become the `problem` of the report.
+///
+/// They are only warnings if the accepted plan has announced them, with one of these findings:
+///
+/// - `no_standby` for a member: commits are blocked while that member is the primary;
+/// - `risk` of a ChangeConfig: our own login is refused on its member, or on all.
+class EffectCheck {
+public:
+    /// Observes the cluster, so the plan must not have been sent yet. `accepted` has the findings
+    /// that the user has seen.
+    EffectCheck(Session& session, const OperationPlan& plan, std::vector<Finding> accepted);
+
+    /// Waits for the standbys that commits need. True if commits are blocked even then.
+    bool stays_blocked();
+    /// Completes the report of a change that was carried out. `now` is a status after the change;
+    /// nullopt: none was read.
+    void judge(ChangeReport& report, std::optional<ClusterStatus> now);
+
+private:
+    bool is_needed() const { return checks_commits_ || had_follower_ || !logins_.empty(); }
+    std::optional<std::string> missing(const ClusterStatus& now) const;
+    void await_standbys();
+    void await_reload();
+    void judge_commits(ChangeReport& report) const;
+    void judge_logins(ChangeReport& report) const;
+
+    Session& session_;
+    std::string cluster_;
+    std::chrono::seconds loop_wait_;
+    std::vector<Finding> accepted_;
+
+    bool checks_commits_ = false;
+    bool had_commits_ = false;      ///< Commits were possible before the change.
+    bool had_follower_ = false;     ///< A replica should stream from the new leader.
+    std::set<std::string> logins_;  ///< The members that accepted our login before the change.
+
+    std::optional<ClusterStatus> after_;  ///< The last status after the change.
+    std::optional<Error> error_;          ///< Why there is none.
+    bool has_waited_ = false;             ///< `after_` is final.
+};
+
+}  // namespace patroni::maintenance

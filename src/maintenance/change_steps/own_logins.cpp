@@ -1,0 +1,65 @@
+#include "change_steps/own_logins.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "base/text.hpp"
+#include "doctor/server_reader.hpp"
+#include "server_files/server_settings.hpp"
+
+#include <chrono>
+
+namespace patroni::maintenance {
+namespace {
+
+using postgres::LoginError;
+using std::chrono::steady_clock;
+
+constexpr std::chrono::seconds k_login_timeout{2};
+
+postgres::Parameters parameters_for(const HostPort& server, const ServerLogin& login) {
+    postgres::Parameters parameters = postgres::parameters_of(server);
+    parameters.emplace_back("fallback_application_name", "libpatroni");
+    parameters.insert(parameters.end(), login.parameters.begin(), login.parameters.end());
+    if (!login.environment.set("PGDATABASE")) {
+        parameters.emplace_back("dbname", "postgres");
+    }
+    return parameters;
+}
+
+/// libpq itself ends some logins, as when the server now demands a password or offers no TLS.
+bool is_refusal(LoginError error) {
+    return error == LoginError::denied || error == LoginError::wrong_password ||
+           error == LoginError::other;
+}
+
+std::string reason_of(const postgres::Connection& failed, const ServerLogin& login) {
+    std::string text =
+        postgres::without_password(failed.failure().text, doctor::password_in(login.parameters));
+    text = postgres::without_password(text, login.environment.set("PGPASSWORD").value_or(""));
+    return escape_untrusted(trim(text.substr(0, text.find('\n'))), 300);
+}
+
+}  // namespace
+
+LoginResults try_logins(const std::set<std::string>& members, const ClusterStatus& now,
+                        const ServerLogin& login) {
+    LoginResults results;
+    for (const MemberHealth& member : now.members) {
+        if (!members.contains(member.name) || !member.postgres || member.state != "running" ||
+            !advice::is_responding(member)) {
+            continue;
+        }
+        const auto end = steady_clock::now() + k_login_timeout;
+        const auto connection = postgres::Connection::open_warily(
+            parameters_for(*member.postgres, login), k_login_timeout);
+        if (connection && connection->is_open()) {
+            results.accepted.insert(member.name);
+        } else if (!connection || steady_clock::now() >= end) {
+            break;
+        } else if (is_refusal(connection->login_error())) {
+            results.refused[member.name] = reason_of(*connection, login);
+        }
+    }
+    return results;
+}
+
+}  // namespace patroni::maintenance
