@@ -214,22 +214,38 @@ std::string first_failure(const DoctorReport& report) {
            safe(report.scope.message);
 }
 
+/// Returns "pg1 has logged repeated errors" if there is a note about such errors.
+std::string noted_errors(const DoctorReport& report) {
+    const auto note = std::ranges::find_if(report.findings, [](const patroni::DoctorFinding& one) {
+        return !one.severity && (one.kind == "login_refused" || one.kind == "statement_refused");
+    });
+    return note == report.findings.end() ? "" : safe(note->member) + " has logged repeated errors";
+}
+
 std::string headline(const DoctorReport& report) {
+    const std::string errors = noted_errors(report);
+    const std::string and_errors = errors.empty() ? "" : "; " + errors;
     if (!report.is_healthy()) {
-        return "FAIL  " + first_failure(report);
+        return "FAIL  " + first_failure(report) + and_errors;
     }
     const auto login = std::ranges::find(report.findings, patroni::problem_kind::sql_unread,
                                          &patroni::DoctorFinding::kind);
     if (login != report.findings.end()) {
-        return "INCOMPLETE  " + cause_of(*login);
+        return "INCOMPLETE  " + cause_of(*login) + and_errors;
     }
     const auto risks = std::ranges::count_if(report.findings, &patroni::DoctorFinding::is_risk);
-    const std::string but_risks =
-        ", but " + std::to_string(risks) + (risks == 1 ? " risk" : " risks");
-    if (!report.unexamined.empty()) {
-        return "INCOMPLETE  no problems found in what was examined" + (risks > 0 ? but_risks : "");
+    std::string rest = std::to_string(risks) + (risks == 1 ? " risk" : " risks");
+    if (risks == 0) {
+        rest = errors;
+    } else if (!errors.empty()) {
+        rest += ", and " + errors;
     }
-    return risks > 0 ? "AT RISK  no problems found now" + but_risks : "OK  no problems found";
+    const std::string found = errors.empty() ? "no problems found" : "no failure found";
+    const std::string but = rest.empty() ? "" : ", but " + rest;
+    if (!report.unexamined.empty()) {
+        return "INCOMPLETE  " + found + " in what was examined" + but;
+    }
+    return risks > 0 ? "AT RISK  " + found + " now" + but : "OK  " + found + but;
 }
 
 /// If the cluster was not found, the configuration may be the problem.

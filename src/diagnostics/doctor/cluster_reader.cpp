@@ -160,7 +160,8 @@ private:
         const auto left =
             std::chrono::ceil<std::chrono::milliseconds>(end_ - std::chrono::steady_clock::now());
         return read_server(member, *login_, request_.environment,
-                           std::clamp(left, k_min_server_limit, k_server_limit), depth());
+                           std::clamp(left, k_min_server_limit, k_server_limit), depth(),
+                           {host.postgres_log, end_});
     }
 
     void read_through_host(const MemberHealth& member, const HostRoute& route,
@@ -183,7 +184,8 @@ private:
         host.invalid_file = std::move(found.invalid_file);
         examine_host(*shell, status_, member, dynamic_, output, host);
         if (!route.is_local || !has_libpq_user(request_.environment)) {
-            facts.server = read_server_on_host(*shell, host, depth());
+            facts.server =
+                read_server_on_host(*shell, host, depth(), end_ + request_.extra_host_time);
         }
     }
 

@@ -326,7 +326,7 @@ std::vector<Finding> findings_of(const ClusterFacts& cluster) {
     constexpr std::array k_groups = {&pod_findings,         &startup_findings, &patroni_findings,
                                      &replication_findings, &replay_findings,  &client_findings,
                                      &login_findings,       &tls_findings,     &disk_findings,
-                                     &capacity_findings,    &refusal_findings, &setting_findings,
+                                     &capacity_findings,    &error_findings,   &setting_findings,
                                      &bootstrap_findings,   &risk_findings};
     std::vector<Finding> findings;
     for (const auto group : k_groups) {

@@ -81,8 +81,8 @@ std::vector<Finding> disk_findings(const ClusterFacts& cluster);
 std::vector<Finding> capacity_findings(const ClusterFacts& cluster);
 /// Why clients cannot work with a server that Patroni calls healthy.
 std::vector<Finding> client_findings(const ClusterFacts& cluster);
-/// Logins and writes of applications that a server refuses repeatedly.
-std::vector<Finding> refusal_findings(const ClusterFacts& cluster);
+/// Logins and statements of applications that fail repeatedly.
+std::vector<Finding> error_findings(const ClusterFacts& cluster);
 /// Logins for failsafe_mode that are refused, or would be.
 std::vector<Finding> login_findings(const ClusterFacts& cluster);
 /// Certificates that expire, and files of TLS that cannot be read.

@@ -175,11 +175,7 @@ constexpr std::array k_errors = {
                Repair::copy_with_loss},
     KnownError{"wal_senders_used_up", replication,
                "could not connect to the primary server: {}number of requested standby connections "
-               "exceeds max_wal_senders",
-               k_no_wal_sender, k_free_wal_sender},
-    KnownError{"wal_senders_used_up", replication,
-               "could not connect to the primary server: {}number of requested standby connections "
-               "exceeds \"max_wal_senders\"",
+               "exceeds ",
                k_no_wal_sender, k_free_wal_sender},
     KnownError{"connections_used_up", replication,
                "could not connect to the primary server: {}too many clients already",
@@ -232,11 +228,7 @@ constexpr std::array k_errors = {
                "cannot connect to {upstream}: a line of its pg_hba.conf rejects replication from "
                "{1}",
                k_correct_pg_hba},
-    KnownError{"wal_senders_used_up", client,
-               "number of requested standby connections exceeds max_wal_senders", k_no_wal_sender,
-               k_free_wal_sender},
-    KnownError{"wal_senders_used_up", client,
-               "number of requested standby connections exceeds \"max_wal_senders\"",
+    KnownError{"wal_senders_used_up", client, "number of requested standby connections exceeds ",
                k_no_wal_sender, k_free_wal_sender},
 
     KnownError{"checksum_failures", damage, "checksum verification failed in file \"{}\"", "", ""},

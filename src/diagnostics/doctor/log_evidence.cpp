@@ -262,6 +262,11 @@ bool is_about_one_session(std::string_view error) {
                                [&](std::string_view part) { return contains(error, part); });
 }
 
+bool is_about_replication(const LogRecord& record) {
+    return record.is_of_wal_sender || begins_with(record.message, k_of_receiver) ||
+           contains(record.message, "replication connection");
+}
+
 std::string record_text(const LogRecord& record) {
     return escaped(text_of(record));
 }

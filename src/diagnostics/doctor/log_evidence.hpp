@@ -19,6 +19,9 @@ std::string quoted(std::string_view file, const std::string& time, std::string_v
 /// True for the usual reasons for which a server refuses or ends one session.
 bool is_about_one_session(std::string_view error);
 
+/// True for a message of a WAL sender or receiver, or about the login of a standby.
+bool is_about_replication(const LogRecord& record);
+
 /// Returns the last FATAL or PANIC of the postmaster, the startup process or the WAL receiver,
 /// unless the server has recovered since. Without one, it is that of an unknown process.
 /// `has_sessions` is false if the log cannot have any.

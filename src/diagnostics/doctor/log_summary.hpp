@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/read.hpp"
-#include "doctor/log_refusals.hpp"
+#include "doctor/repeated_errors.hpp"
 
 #include <string>
 #include <string_view>
@@ -30,7 +30,7 @@ struct LogSummary {
     std::string command_output = {};        ///< Of `archive_command` or `restore_command`.
     std::string repeated_error = {};        ///< Patroni has logged it in each of its last HA loops.
     std::string paused_since = {};
-    std::vector<Refusals> refusals = {};
+    std::vector<RepeatedErrors> repeated = {};
 };
 
 /// The last `k_log_bytes` of a log.

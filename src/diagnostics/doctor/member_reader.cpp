@@ -72,12 +72,12 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     }
 }
 
-std::optional<ServerFacts> read_server_on_host(HostShell& shell, const HostFacts& host,
-                                               Depth depth) {
+std::optional<ServerFacts> read_server_on_host(HostShell& shell, const HostFacts& host, Depth depth,
+                                               Deadline end) {
     if (!can_log_in(host)) {
         return std::nullopt;
     }
-    return read_server(host.member, open_session(shell, host), depth);
+    return read_server(host.member, open_session(shell, host), depth, {host.postgres_log, end});
 }
 
 }  // namespace patroni::doctor

@@ -20,6 +20,6 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
 /// Reads its PostgreSQL as the superuser of Patroni, who may be admitted only on this host. That
 /// ends the shell. Returns nullopt if no PostgreSQL is known to run.
 std::optional<ServerFacts> read_server_on_host(HostShell& shell, const HostFacts& host,
-                                               Depth depth = Depth::all);
+                                               Depth depth = Depth::all, Deadline end = {});
 
 }  // namespace patroni::doctor

@@ -3,6 +3,7 @@
 #include "base/read.hpp"
 #include "doctor/backup_reader.hpp"
 #include "doctor/log_summary.hpp"
+#include "doctor/work_sample.hpp"
 #include "postgres/connection.hpp"
 #include "postgres/primary_facts.hpp"
 #include "server_files/server_settings.hpp"
@@ -126,6 +127,22 @@ struct ServerFacts {
 
     Read<LogSummary> log = {};     ///< Not attempted without a log file, or the right to read it.
     std::string log_read_at = {};  ///< In the time zone of the log.
+
+    // Only if its log has repeated errors.
+    WorkSample work = {};
+    bool logs_context = false;  ///< Its log shows in English whether an error is from a RAISE.
+
+    /// `log` is read later than the log on the host, so it takes precedence.
+    std::vector<RepeatedErrors> repeated_errors(const Read<LogSummary>& on_host) const {
+        const LogSummary* newest = log.seen() != nullptr ? log.seen() : on_host.seen();
+        return newest != nullptr ? newest->repeated : std::vector<RepeatedErrors>();
+    }
+    /// True if `lc_messages` selects another language than English.
+    bool is_translated() const {
+        const std::string locale = setting("lc_messages");
+        return locale.substr(0, locale.find_first_of("_.")).size() == 2 &&
+               !locale.starts_with("en");
+    }
 
     /// Returns an empty text if this user may not read the setting.
     std::string setting(const std::string& name) const {

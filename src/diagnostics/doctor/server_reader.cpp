@@ -66,6 +66,22 @@ public:
         }
     }
 
+    void read_work(const Sampling& sampling) {
+        auto errors = facts_.repeated_errors(sampling.log_on_host);
+        std::erase_if(errors,
+                      [&](const auto& one) { return outcome_of(one, facts_) == Outcome::ignored; });
+        if (errors.empty() || facts_.log_read_at.empty()) {
+            return;
+        }
+        for (const auto& row : rows("SHOW log_error_verbosity", 1)) {
+            facts_.logs_context =
+                row[0] != "terse" && facts_.settings.whole() != nullptr && !facts_.is_translated();
+        }
+        if (facts_.can_monitor) {
+            sample_work(reader_, errors, sampling.end, facts_);
+        }
+    }
+
 private:
     postgres::Rows rows(const std::string& text, std::size_t columns) {
         return reader_.rows(text, columns);
@@ -371,15 +387,18 @@ private:
 
 }  // namespace
 
-ServerFacts read_server(std::string member, const postgres::Query& query, Depth depth) {
+ServerFacts read_server(std::string member, const postgres::Query& query, Depth depth,
+                        const Sampling& sampling) {
     ServerFacts facts{.member = std::move(member)};
-    Reader(query, facts).read(depth);
+    Reader reader(query, facts);
+    reader.read(depth);
+    reader.read_work(sampling);
     return facts;
 }
 
 ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
                         const config::Environment& environment, std::chrono::milliseconds limit,
-                        Depth depth) {
+                        Depth depth, Sampling sampling) {
     if (!environment.set("PGDATABASE")) {
         login.emplace_back("dbname", "postgres");
     }
@@ -396,8 +415,15 @@ ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
                 .failure = connection->failure(),
                 .login_error = connection->login_error()};
     }
-    return read_server(member.name, std::bind_front(&postgres::Connection::query, &*connection),
-                       depth);
+    ServerFacts facts{.member = member.name};
+    const postgres::Query query = std::bind_front(&postgres::Connection::query, &*connection);
+    Reader reader(query, facts);
+    reader.read(depth);
+    const auto now = std::chrono::steady_clock::now();
+    sampling.end = std::max(sampling.end, now + std::chrono::seconds(3));
+    connection->set_limit(std::chrono::ceil<std::chrono::milliseconds>(sampling.end - now));
+    reader.read_work(sampling);
+    return facts;
 }
 
 bool has_libpq_user(const config::Environment& environment) {

@@ -23,13 +23,21 @@ enum class Depth {
     with_backups,  ///< Also the progress of base backups, which takes time.
 };
 
-/// Reads what a PostgreSQL reports about itself.
-ServerFacts read_server(std::string member, const postgres::Query& query, Depth depth = Depth::all);
+/// For comparing repeated errors with the work of the server.
+struct Sampling {
+    Read<LogSummary> log_on_host = {};
+    std::chrono::steady_clock::time_point end = {};  ///< The server is not watched after that.
+};
 
-/// The same through one connection of libpq, for `limit` at most. The member must have an address.
+/// Reads what a PostgreSQL reports about itself.
+ServerFacts read_server(std::string member, const postgres::Query& query, Depth depth,
+                        const Sampling& sampling);
+
+/// The same through one connection of libpq, for `limit` and the time of the sample. The
+/// member must have an address.
 ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
                         const config::Environment& environment, std::chrono::milliseconds limit,
-                        Depth depth = Depth::all);
+                        Depth depth, Sampling sampling = {});
 
 /// True if the variables of libpq select a user.
 bool has_libpq_user(const config::Environment& environment);

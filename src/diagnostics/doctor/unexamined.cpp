@@ -46,12 +46,10 @@ std::optional<Gap> gap_in(const ServerFacts& server, const std::string& password
 }
 
 std::optional<Gap> gap_in_log(const ServerFacts& server) {
-    const std::string locale = server.setting("lc_messages");
-    const std::string language = locale.substr(0, locale.find_first_of("_."));
     if (server.log.seen() == nullptr && contains(server.setting("log_destination"), "syslog")) {
         return Gap{"the PostgreSQL log: it goes to syslog"};
     }
-    if (language.size() == 2 && language != "en") {
+    if (server.is_translated()) {
         return Gap{"the PostgreSQL log: lc_messages translates it, and only English is understood"};
     }
     return std::nullopt;
@@ -119,7 +117,10 @@ std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& clust
         }
         auto gap = gap_in(server, password);
         const bool lacks_host = member != nullptr && host.member.empty();
-        if (lacks_host && !member->healthy && !gap) {
+        const bool is_log_whole =
+            server.log.whole() != nullptr || host.postgres_log.whole() != nullptr;
+        if (!gap &&
+            ((lacks_host && !member->healthy) || (is_log_whole && server.is_translated()))) {
             gap = gap_in_log(server);
         }
         if (lacks_host && !gap && server.log.gap()) {

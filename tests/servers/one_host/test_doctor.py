@@ -1,7 +1,9 @@
 """patctl doctor: frequent errors of new users, with a real etcd that requires credentials."""
 
+import contextlib
 import json
 import pathlib
+import threading
 
 from lab import cluster
 from lab.bad_servers import BadServer
@@ -148,6 +150,43 @@ class Doctor(LabTestCase):
         result = self.patctl("doctor", "-c", file)
         self.assert_exit(result, 2)
         self.assertIn(f"{pathlib.Path(file).name}:4: etcd3.port", result.err)
+
+
+class DoctorBesideErrors(LabTestCase):
+
+    @classmethod
+    def prepare(cls):
+        cls.etcd = cls.started(Etcd(cls.workspace))
+        cls.member = cls.started_cluster(cluster.modern_cluster(cls.workspace, cls.etcd, size=1)).members[0]
+
+    def repeat(self, statement):
+        has_ended = threading.Event()
+
+        def run():
+            while not has_ended.wait(0.05):
+                with contextlib.suppress(RuntimeError):
+                    self.member.sql(statement)
+                attempts.append(statement)
+
+        attempts = []
+        thread = threading.Thread(target=run)
+        thread.start()
+        self.addCleanup(thread.join)
+        self.addCleanup(has_ended.set)
+        wait_until("enough attempts", lambda: len(attempts) > 25, 120)
+
+    def test_failing_writes_are_a_failure_only_without_other_writes(self):
+        self.member.sql("CREATE TABLE account (iban text UNIQUE); INSERT INTO account VALUES ('private')")
+        self.repeat("INSERT INTO account VALUES ('private')")
+        result = self.patctl("doctor", "-c", self.member.config, "-f", "pretty", *TIMEOUT, limit=90)
+        self.assert_exit(result, 3)
+        self.assertIn("has repeatedly refused writes", result.out.splitlines()[0])
+        self.assertIn('violates unique constraint "account_iban_key"', result.out)
+        self.assertNotIn("private", result.out)
+        self.repeat("INSERT INTO account VALUES (NULL)")
+        result = self.patctl("doctor", "-c", self.member.config, "-f", "pretty", *TIMEOUT, limit=90)
+        self.assert_exit(result, 0)
+        self.assertEqual(result.out.splitlines()[0], f"OK  no failure found, but {self.member.name} has logged repeated errors")
 
 
 class DoctorDuringACopy(LabTestCase):
