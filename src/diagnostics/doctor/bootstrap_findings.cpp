@@ -128,7 +128,9 @@ std::vector<Finding> bootstrap_findings(const ClusterFacts& cluster) {
         if (!keys.empty()) {
             add_note(host, "bootstrap.dcs",
                      "the dynamic configuration differs in " + first_ones(std::move(keys), ", "),
-                     "If they should apply, set them with patctl edit-config", findings);
+                     "Nothing needs to be done: the dynamic configuration applies, and usually has "
+                     "the later change. To end this note, copy its values into that file",
+                     findings);
         }
     }
     return findings;

@@ -115,6 +115,7 @@ TEST_F(Findings, ASettingInBootstrapHasNoEffect) {
     ASSERT_THAT(findings, SizeIs(2));
     EXPECT_EQ(findings[0].evidence, "not in pg_hba.conf: host all app all");
     EXPECT_EQ(findings[1].evidence, "the dynamic configuration differs in failsafe_mode");
+    EXPECT_THAT(findings[1].remedy, ::testing::StartsWith("Nothing needs to be done"));
 }
 
 TEST_F(Findings, MembersPublishTheSameRestApi) {
