@@ -51,10 +51,19 @@ bool grants(const EtcdAuth& auth, const GatewayFields& fields) {
            may_each("failure");
 }
 
+/// The simulated etcd is never full. etcd 3.4 sends no header here.
+Etcd3Answer list_alarms(Etcd3&, const GatewayFields& fields) {
+    const std::string action = fields.text("action");
+    if (!action.empty() && action != "GET") {
+        return not_simulated("a change of an alarm");
+    }
+    return Value::object();
+}
+
 }  // namespace
 
 const Etcd3Route* Etcd3Route::find(std::string_view path) {
-    static constexpr std::array<Etcd3Route, 12> calls{{
+    static constexpr std::array<Etcd3Route, 13> calls{{
         {"kv/range", etcd3_range, Access::user, Needs::read},
         {"kv/put", etcd3_put, Access::user, Needs::write},
         {"kv/deleterange", etcd3_delete_range, Access::user, Needs::write},
@@ -66,6 +75,7 @@ const Etcd3Route* Etcd3Route::find(std::string_view path) {
         {"lease/timetolive", etcd3_lease_time_to_live, Access::all, Needs::leader},
         {"kv/lease/timetolive", etcd3_lease_time_to_live, Access::all, Needs::leader},
         {"cluster/member/list", etcd3_member_list, Access::all, Needs::nothing},
+        {"maintenance/alarm", list_alarms, Access::good_token, Needs::write},
         {"auth/authenticate", etcd3_authenticate, Access::all, Needs::read},
     }};
     const auto* const found = std::ranges::find(calls, path, &Etcd3Route::path);
