@@ -230,6 +230,7 @@ const (
 	ProblemSlotKeepsWAL         ProblemKind = "slot_keeps_wal"
 	ProblemStoreUnseen          ProblemKind = "store_unseen"
 	ProblemStoreSilent          ProblemKind = "store_silent"
+	ProblemStoreUnwritable      ProblemKind = "store_unwritable"
 	ProblemFailsafe             ProblemKind = "failsafe"
 	ProblemClusterUnread        ProblemKind = "cluster_unread"
 	ProblemUnlistedMember       ProblemKind = "unlisted_member"

@@ -50,6 +50,7 @@ inline constexpr const char* sql_unread = "sql_unread";
 inline constexpr const char* standby_unseen = "standby_unseen";
 inline constexpr const char* store_silent = "store_silent";
 inline constexpr const char* store_unseen = "store_unseen";
+inline constexpr const char* store_unwritable = "store_unwritable";
 inline constexpr const char* switchover_overdue = "switchover_overdue";
 inline constexpr const char* switchover_waits = "switchover_waits";
 inline constexpr const char* test_write_failed = "test_write_failed";

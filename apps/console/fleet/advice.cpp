@@ -166,6 +166,9 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
         return "Start PostgreSQL on " + stopped->name +
                ": it has all WAL, and Patroni does not start it while the cluster is paused.";
     }
+    if (status.leader() == nullptr && patroni::advice::find_dcs_alarm(status) != nullptr) {
+        return "Repair the DCS first: until it accepts writes, no member can be leader.";
+    }
     if (has_lost_store(row) || row.store->is_down()) {
         return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
     }

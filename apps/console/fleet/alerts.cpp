@@ -251,6 +251,9 @@ void Alerts::add_warnings(const StoreState& store, const WatchedCluster& cluster
     const bool is_recovering =
         covers_.contains(cluster.name()) || no_warning_until_.contains(cluster.name());
     for (const TimedProblem& problem : cluster.problems()) {
+        if (problem.what.kind == problem_kind::store_unwritable) {
+            continue;  // The DCS has one alert for all of its clusters.
+        }
         if (problem.is_open() && !problem.is_critical() && !problem.is_silenced() &&
             !follows_from_member(cluster, problem.what)) {
             const auto [cause, alert] = warning_of(store, cluster, problem, shares_certificate);

@@ -35,7 +35,11 @@ constexpr milliseconds k_silent_timeout{1000};
 
 milliseconds poll_interval(const WatchedCluster& cluster, bool is_running, StoreCondition store,
                            patroni::WallTime now) {
-    const bool is_calm = cluster.problems().empty() && is_running && !store.has_error;
+    // An alarm of the DCS affects all of its clusters, and polls do not show its end.
+    const bool has_own_problem = std::ranges::any_of(cluster.problems(), [](const auto& problem) {
+        return problem.what.kind != patroni::problem_kind::store_unwritable;
+    });
+    const bool is_calm = !has_own_problem && is_running && !store.has_error;
     milliseconds interval =
         patroni::with_jitter(is_calm ? k_poll_interval : k_problem_poll_interval);
     const std::size_t member_count = cluster.members().size();

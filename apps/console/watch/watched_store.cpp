@@ -6,6 +6,7 @@
 #include "console/watch/poll_pace.hpp"
 #include "dcs/backend.hpp"
 #include "entry_points/runtime_impl.hpp"
+#include "report/analysis/cluster_problems.hpp"
 #include "status/member_poll.hpp"
 
 #include <algorithm>
@@ -35,6 +36,9 @@ constexpr std::chrono::seconds k_reread_delay{5};
 constexpr std::size_t k_min_unresponsive = 10;
 constexpr std::chrono::minutes k_certificate_interval{5};
 constexpr std::chrono::seconds k_certificate_timeout{10};
+constexpr std::chrono::seconds k_alarm_interval{10};
+/// A probe of the watch waits for this request.
+constexpr std::chrono::seconds k_alarm_timeout{1};
 
 /// Differs if the pages look different, except for positions and times.
 auto visible_state(const WatchedCluster& cluster) {
@@ -78,7 +82,8 @@ WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni:
       poll_timer_(runtime.impl().context),
       retry_timer_(runtime.impl().context),
       outage_timer_(runtime.impl().context),
-      certificate_timer_(runtime.impl().context) {
+      certificate_timer_(runtime.impl().context),
+      alarm_timer_(runtime.impl().context) {
     if (seeds_.kind == patroni::Seeds::Kind::api) {
         status_source_ = std::make_shared<StatusSource>(seeds_, member_tls_);
         return;
@@ -104,6 +109,7 @@ void WatchedStore::stop() {
     retry_timer_.stop();
     outage_timer_.stop();
     certificate_timer_.stop();
+    alarm_timer_.stop();
     if (watch_) {
         watch_->cancel();
     }
@@ -205,6 +211,7 @@ void WatchedStore::on_current() {
     if (backend_ && !is_current_ && std::ranges::any_of(seeds_.endpoints, &patroni::Origin::tls)) {
         check_certificate();
     }
+    const bool was_current = is_current_;
     is_current_ = is_listed_ = true;
     for (const auto& [name, cluster] : clusters_) {
         if (!listed_.contains(name)) {
@@ -213,6 +220,9 @@ void WatchedStore::on_current() {
     }
     is_store_reset_ = false;
     set_error(std::nullopt);
+    if (!was_current && backend_ && backend_->has_alarms()) {
+        read_alarm();
+    }
 }
 
 void WatchedStore::on_cluster(const StoreEvent& event) {
@@ -372,7 +382,34 @@ std::vector<TimedProblem> WatchedStore::warnings() const {
     if (quorum_.warning()) {
         all.push_back(*quorum_.warning());
     }
+    if (alarm_ != patroni::StoreAlarm::none) {
+        patroni::ClusterProblem problem = patroni::topology::alarm_problem(alarm_);
+        problem.message.insert(0, name_ + ": ");
+        all.push_back({std::move(problem)});
+    }
     return all;
+}
+
+/// One request serves all clusters. A missing response neither begins nor ends an alarm.
+void WatchedStore::read_alarm() {
+    alarm_timer_.start(k_alarm_interval, [this] { read_alarm(); });
+    if (!is_current()) {
+        return;
+    }
+    backend_->start_read_alarm(
+        steady_clock::now() + k_alarm_timeout,
+        [weak = weak_from_this()](const patroni::Result<patroni::StoreAlarm>& alarm) {
+            if (const auto self = weak.lock(); self && alarm) {
+                self->set_alarm(*alarm);
+            }
+        });
+}
+
+void WatchedStore::set_alarm(patroni::StoreAlarm alarm) {
+    if (std::exchange(alarm_, alarm) != alarm) {
+        poll_all();
+        changed_(*this, nullptr, nullptr);
+    }
 }
 
 /// A watch can keep its connection for months, so a small read gets the current certificate.
@@ -537,6 +574,7 @@ void WatchedStore::apply(Poll& poll, WatchedCluster& cluster, patroni::WallTime 
     if (poll.status) {
         cluster.on_status(*std::move(poll.status), now, has_unreadable_keys(), compare);
     } else {
+        poll.targets.alarm = alarm_;
         cluster.on_poll(std::move(poll.targets), poll.responses, now, has_unreadable_keys(),
                         compare);
     }

@@ -83,7 +83,7 @@ public:
     patroni::WallTime outage_since() const noexcept { return outage_since_; }
     /// The clusters in which no member responds.
     const std::set<Name>& unresponsive() const noexcept { return unresponsive_; }
-    /// About the certificate and the quorum of the DCS.
+    /// About the certificate, the quorum and the alarms of the DCS.
     std::vector<TimedProblem> warnings() const;
     /// See `StoreEvent::problems`. They have no alert, because a token can be limited on purpose.
     const std::vector<patroni::Problem>& read_problems() const noexcept { return read_problems_; }
@@ -124,6 +124,8 @@ private:
     bool detect_isolation(const Poll& poll);
     bool are_pods_unreachable() const;
     void check_certificate();
+    void read_alarm();
+    void set_alarm(patroni::StoreAlarm alarm);
     void poll_due_clusters();
     void poll_members(const Name& name, const WatchedCluster& cluster);
     void read_status(const WatchedCluster* cluster);
@@ -156,6 +158,8 @@ private:
     patroni::transport::LoopTimer outage_timer_;
     patroni::transport::LoopTimer certificate_timer_;
     std::string certificate_warning_;
+    patroni::transport::LoopTimer alarm_timer_;
+    patroni::StoreAlarm alarm_ = patroni::StoreAlarm::none;  ///< By the last response.
     std::vector<patroni::Problem> read_problems_;
     QuorumWatch quorum_;
     std::map<Name, std::unique_ptr<WatchedCluster>> clusters_;

@@ -1,3 +1,4 @@
+#include "advice/cluster_state.hpp"
 #include "advice/next_commands.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
@@ -27,13 +28,14 @@ std::string state_text(const ClusterStatus& cluster) {
     if (leader != nullptr) {
         text += "If " + safe(leader->name) + " fails: " + safe(cluster.succession) + ".\n";
     }
+    const patroni::ClusterProblem* dcs_alarm = patroni::advice::find_dcs_alarm(cluster);
     for (const auto& problem : cluster.problems) {
         const bool is_about_leader =
             problem.kind == problem_kind::leader_unseen
                 ? !problem.member.empty()  // Otherwise the line about fencing has it.
                 : problem.member.empty() || problem.kind == problem_kind::lock_without_primary ||
                       problem.kind == problem_kind::tls_failed;
-        if (leader == nullptr && is_about_leader) {
+        if ((leader == nullptr && is_about_leader) || &problem == dcs_alarm) {
             text += "! " + (problem.member.empty() ? "" : safe(problem.member) + "  ") +
                     safe(problem.message) + "\n";
         }

@@ -53,9 +53,9 @@ ProblemKind = Literal[
     "not_streaming", "not_synchronous", "other_timeline", "pod_not_ready", "promotion_overdue", "read_only",
     "replay_lag", "replay_paused", "role_label", "role_unknown", "scope_mismatch", "service_address",
     "shared_address", "slot_keeps_wal", "sql_unread", "standby_unseen", "store_silent", "store_unseen",
-    "switchover_overdue", "switchover_waits", "test_write_failed", "tls_failed", "two_primaries",
-    "two_system_identifiers", "unfenced_leader", "uninitialized", "unlisted_member", "without_lock",
-    "writable_partner", "writes_wait",
+    "store_unwritable", "switchover_overdue", "switchover_waits", "test_write_failed", "tls_failed",
+    "two_primaries", "two_system_identifiers", "unfenced_leader", "uninitialized", "unlisted_member",
+    "without_lock", "writable_partner", "writes_wait",
 ]
 #: A problem that only a source can have. docs/reference/problems.md explains the problems.
 SourceProblemKind = Literal[

@@ -14,6 +14,7 @@ namespace {
 /// The best running member with such tags, if Patroni will promote none by itself.
 const MemberHealth* best_survivor(const ClusterStatus& cluster, bool (*has_tags)(const Value&)) {
     if (cluster.verdict != Verdict::no_leader || cluster.lock_holder || cluster.paused == true ||
+        cluster.has_problem(problem_kind::store_unwritable) ||
         std::ranges::any_of(cluster.members, &MemberHealth::takes_over)) {
         return nullptr;
     }
@@ -86,6 +87,12 @@ const MemberHealth* stopped_leader(const ClusterStatus& cluster) {
 
 bool is_dcs_loss(const ClusterProblem& problem) {
     return problem.kind == problem_kind::store_unseen || problem.kind == problem_kind::failsafe;
+}
+
+const ClusterProblem* find_dcs_alarm(const ClusterStatus& cluster) {
+    const auto found =
+        std::ranges::find(cluster.problems, problem_kind::store_unwritable, &ClusterProblem::kind);
+    return found == cluster.problems.end() ? nullptr : &*found;
 }
 
 bool awaits_failover(const ClusterStatus& cluster) {

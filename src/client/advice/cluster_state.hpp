@@ -33,6 +33,8 @@ const MemberHealth* stopped_leader(const ClusterStatus& cluster);
 
 /// True if Patroni cannot reach its DCS: then no leader change is possible.
 bool is_dcs_loss(const ClusterProblem& problem);
+/// The problem if the DCS rejects writes, so that Patroni cannot change the leader. Or nullptr.
+const ClusterProblem* find_dcs_alarm(const ClusterStatus& cluster);
 
 /// True if Patroni will promote a replica on its own.
 bool awaits_failover(const ClusterStatus& cluster);

@@ -1,6 +1,8 @@
 // The members as our own rules see them. codec/public_members converts these types for users.
 #pragma once
 
+#include "codec/store_alarm.hpp"
+
 #include <patroni/discovery.hpp>
 
 #include <algorithm>
@@ -85,6 +87,7 @@ struct Census : RosterState {
     std::string source = {};
     std::vector<Problem> problems = {};
     bool is_remembered = false;
+    StoreAlarm alarm = StoreAlarm::none;  ///< Of the source. Also `none` if it is unknown.
 };
 
 }  // namespace patroni

@@ -45,6 +45,14 @@ public:
     /// WatchSnapshot, then changes.
     virtual Operation start_watch(WatchRequest request, Callback<void(WatchEvent)> on_event) = 0;
 
+    /// True if this DCS can reject all writes while it serves reads, and reports that.
+    virtual bool has_alarms() const { return false; }
+    /// Needs `has_alarms`. Sends one request, to the endpoint that has served the last read. An
+    /// Error means that the alarm is unknown.
+    virtual Operation start_read_alarm(transport::SteadyTime, Callback<void(Result<StoreAlarm>)>) {
+        return {};
+    }
+
     /// Blocks while a user logs in, so that this time does not count towards the limit of a call.
     /// Otherwise each call waits for the login, without blocking. Error `config`: it has failed.
     virtual Result<void> await_login() { return {}; }

@@ -161,6 +161,8 @@ public:
     /// Reads the client addresses of all DCS servers into Snapshot::nodes; nullptr if not
     /// supported.
     virtual std::unique_ptr<ReadDialogue> nodes() const { return nullptr; }
+    /// Reads Snapshot::alarm; nullptr if no alarm affects this API.
+    virtual std::unique_ptr<ReadDialogue> alarm() const { return nullptr; }
 
     /// True if responses contain Snapshot::store.
     virtual bool has_store_id() const { return true; }

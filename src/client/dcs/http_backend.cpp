@@ -42,10 +42,45 @@ Callback<void(T)> HttpBackend::while_alive(Callback<void(T)> done) const {
     };
 }
 
+Operation HttpBackend::read(StoreAccess access, std::unique_ptr<ReadDialogue> dialogue,
+                            transport::SteadyTime deadline, Callback<void(Result<Snapshot>)> done) {
+    auto on_read = [this, done = std::move(done)](Result<Snapshot> snapshot) mutable {
+        serving_endpoint_ = snapshot ? snapshot->endpoint : "";
+        done(std::move(snapshot));
+    };
+    return read_store(http_, std::move(access), std::move(dialogue), deadline,
+                      while_alive<Result<Snapshot>>(std::move(on_read)));
+}
+
+StoreAccess HttpBackend::serving_access() const {
+    StoreAccess all = access_;
+    if (all.endpoints.empty() && all.search) {
+        all.endpoints = all.search->known();
+    }
+    if (all.nodes) {
+        all.nodes->add_to(all.endpoints);
+    }
+    for (std::size_t index = 0; index < all.endpoints.size(); ++index) {
+        if (all.endpoints[index].text() == serving_endpoint_) {
+            StoreAccess one = all.only(index);
+            one.search = nullptr;  // Its failure says nothing about the other endpoints.
+            return one;
+        }
+    }
+    return access_;
+}
+
 Operation HttpBackend::start_read(std::string prefix, transport::SteadyTime deadline,
                                   Callback<void(Result<Snapshot>)> done) {
-    return read_store(http_, access_, dialogues_->read(prefix), deadline,
-                      while_alive(std::move(done)));
+    return read(access_, dialogues_->read(prefix), deadline, std::move(done));
+}
+
+Operation HttpBackend::start_read_alarm(transport::SteadyTime deadline,
+                                        Callback<void(Result<StoreAlarm>)> done) {
+    return read(serving_access(), dialogues_->alarm(), deadline,
+                [done = std::move(done)](Result<Snapshot> snapshot) mutable {
+                    snapshot ? done(snapshot->alarm) : done(std::move(snapshot).error());
+                });
 }
 
 void HttpBackend::find_nodes() {
@@ -88,7 +123,8 @@ void HttpBackend::set_known(const KnownStore& store) {
 Operation HttpBackend::start_read_pages(std::string prefix, transport::SteadyTime deadline,
                                         Callback<void(Page)> page,
                                         Callback<void(Result<std::uint64_t>)> done) {
-    auto ended = [done = std::move(done)](Result<Snapshot> head) mutable {
+    auto ended = [this, done = std::move(done)](Result<Snapshot> head) mutable {
+        serving_endpoint_ = head ? head->endpoint : "";
         head ? done(head->revision) : done(std::move(head).error());
     };
     return read_store_pages(http_, access_, dialogues_->read(prefix), deadline,

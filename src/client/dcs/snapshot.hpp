@@ -1,6 +1,7 @@
 #pragma once
 
 #include "codec/cluster_decoder.hpp"
+#include "codec/store_alarm.hpp"
 
 #include <patroni/timestamp.hpp>
 #include <patroni/url.hpp>
@@ -32,8 +33,9 @@ struct Snapshot {
     std::map<std::string, std::vector<std::string>> objects = {};
     /// The client addresses of the DCS servers, if they were requested.
     std::vector<Origin> nodes = {};
-    std::string endpoint = {};   ///< That responded.
-    std::string forbidden = {};  ///< What could not be read: "list configmaps in default".
+    StoreAlarm alarm = StoreAlarm::none;  ///< If it was requested.
+    std::string endpoint = {};            ///< That responded.
+    std::string forbidden = {};           ///< What could not be read: "list configmaps in default".
     std::optional<ValidityPeriod> certificate = {};  ///< Of this endpoint; nullopt without TLS.
     HiddenKeys hidden = HiddenKeys::none;
 };

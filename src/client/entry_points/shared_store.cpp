@@ -82,6 +82,14 @@ public:
         });
     }
 
+    bool has_alarms() const override { return backend().has_alarms(); }
+    Operation start_read_alarm(transport::SteadyTime deadline,
+                               Callback<void(Result<StoreAlarm>)> done) override {
+        return run(std::move(done), [&](auto next) {
+            return backend().start_read_alarm(deadline, std::move(next));
+        });
+    }
+
     Result<void> await_login() override { return backend().await_login(); }
     void find_nodes() override { backend().find_nodes(); }
     void choose_random_endpoint() override { backend().choose_random_endpoint(); }

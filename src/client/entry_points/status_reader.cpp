@@ -49,6 +49,7 @@ StatusReader::StatusReader(CallLoop& loop, Seeds seeds, ClientOptions options,
       roster_(std::move(roster)),
       partners_(std::move(options.partners)),
       sql_(loop, std::move(options.sql), is_store(seeds_.kind) ? "" : seeds_.scope) {
+    memory_->reads_alarm = true;
     if (options.reports_only_scope) {
         memory_->poll.only_scope = seeds_.scope;
     }

@@ -1,6 +1,8 @@
+#include "base/clock.hpp"
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
+#include "dcs/alarm_deadline.hpp"
 #include "discovery/dcs_members.hpp"
 #include "discovery/fleet_reader.hpp"
 #include "entry_points/call_loop.hpp"
@@ -99,39 +101,19 @@ public:
     }
 
     Operation fleet(std::chrono::milliseconds timeout, Callback<void(Result<Fleet>)> done) {
-        // Summarized page by page, because the keys of thousands of clusters need much memory.
-        struct Collected {
-            discovery::FleetReader reader;
-            Fleet fleet;
-            discovery::FleetReader::Found add;
-        };
         const auto deadline = deadline_after(or_default(timeout, default_timeout));
         return loop_.begin<Fleet>(
             std::move(done), [this, deadline](Callback<void(Result<Fleet>)> next) {
-                auto all = std::make_shared<Collected>(
-                    Collected{discovery::FleetReader(seeds_.name_space), {}, nullptr});
-                all->add = [fleet = &all->fleet](const std::string& scope, const Cluster& cluster) {
-                    fleet->clusters.push_back(topology::summarize(cluster, scope));
-                };
-                return backend_->start_read_pages(
-                    all->reader.prefix(), deadline,
-                    [all](dcs::Page page) {
-                        if (page.first) {  // Also when the read restarts at another endpoint.
-                            all->fleet.clusters.clear();
-                            all->fleet.problems = discovery::hidden_key_problems(
-                                page.hidden, "", all->reader.prefix());
-                        }
-                        all->reader.add_page(std::move(page), all->add);
-                    },
-                    [all, next = std::move(next)](Result<std::uint64_t> revision) mutable {
-                        if (!revision) {
-                            return next(std::move(revision).error());
-                        }
-                        all->reader.finish(all->add);
-                        all->fleet.revision = *revision;
-                        topology::sort_fleet(all->fleet.clusters);
-                        next(std::move(all->fleet));
-                    });
+                const auto step = std::make_shared<Operation>();
+                *step = read_fleet(deadline, [this, step, deadline, read_at = steady_now(),
+                                              next = std::move(next)](Result<Fleet> read) mutable {
+                    if (!read || read->clusters.empty() || !backend_->has_alarms()) {
+                        return next(std::move(read));
+                    }
+                    *step = add_alarm(*std::move(read), dcs::alarm_deadline(read_at, deadline),
+                                      std::move(next));
+                });
+                return operation_of(step);
             });
     }
 
@@ -199,6 +181,54 @@ public:
     }
 
 private:
+    Operation read_fleet(transport::SteadyTime deadline, Callback<void(Result<Fleet>)> done) {
+        // Summarized page by page, because the keys of thousands of clusters need much memory.
+        struct Collected {
+            discovery::FleetReader reader;
+            Fleet fleet;
+            discovery::FleetReader::Found add;
+        };
+        auto all = std::make_shared<Collected>(
+            Collected{discovery::FleetReader(seeds_.name_space), {}, nullptr});
+        all->add = [fleet = &all->fleet](const std::string& scope, const Cluster& cluster) {
+            fleet->clusters.push_back(topology::summarize(cluster, scope));
+        };
+        return backend_->start_read_pages(
+            all->reader.prefix(), deadline,
+            [all](dcs::Page page) {
+                if (page.first) {  // Also when the read restarts at another endpoint.
+                    all->fleet.clusters.clear();
+                    all->fleet.problems =
+                        discovery::hidden_key_problems(page.hidden, "", all->reader.prefix());
+                }
+                all->reader.add_page(std::move(page), all->add);
+            },
+            [all, done = std::move(done)](Result<std::uint64_t> revision) mutable {
+                if (!revision) {
+                    return done(std::move(revision).error());
+                }
+                all->reader.finish(all->add);
+                all->fleet.revision = *revision;
+                topology::sort_fleet(all->fleet.clusters);
+                done(std::move(all->fleet));
+            });
+    }
+
+    Operation add_alarm(Fleet read, transport::SteadyTime deadline,
+                        Callback<void(Result<Fleet>)> done) {
+        return backend_->start_read_alarm(
+            deadline, [read = std::move(read),
+                       done = std::move(done)](const Result<StoreAlarm>& alarm) mutable {
+                if (!alarm && alarm.error().kind == ErrorKind::cancelled) {
+                    return done(alarm.error());
+                }
+                if (alarm && *alarm != StoreAlarm::none) {
+                    topology::add_alarm(*alarm, read);
+                }
+                done(std::move(read));
+            });
+    }
+
     void make_backend() {
         backend_.reset();  // Otherwise the shared one would be reused.
         auto backend = open_store(loop_, seeds_);

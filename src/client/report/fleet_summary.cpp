@@ -1,6 +1,7 @@
 #include "report/fleet_summary.hpp"
 
 #include "observe/member_kind.hpp"
+#include "report/analysis/cluster_problems.hpp"
 #include "report/published_health.hpp"
 
 #include <algorithm>
@@ -62,6 +63,19 @@ FleetCluster summarize(const Cluster& cluster, std::string scope) {
     summary.verdict = published_verdict(cluster, !reasons.empty());
     summary.reasons.assign(reasons.begin(), reasons.end());
     return summary;
+}
+
+void add_alarm(StoreAlarm alarm, Fleet& fleet) {
+    const ClusterProblem problem = alarm_problem(alarm);
+    fleet.problems.push_back({problem.kind, "DCS", problem.message});
+    for (FleetCluster& cluster : fleet.clusters) {
+        cluster.reasons.push_back(problem.kind);
+        std::ranges::sort(cluster.reasons);
+        if (cluster.verdict == Verdict::ok) {
+            cluster.verdict = Verdict::degraded;
+        }
+    }
+    sort_fleet(fleet.clusters);
 }
 
 void sort_fleet(std::vector<FleetCluster>& clusters) {

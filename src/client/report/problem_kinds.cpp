@@ -91,6 +91,7 @@ constexpr std::array k_rows = {
     ProblemKind{
         name_mismatch, "Name mismatch", warning, {10s, k_plus_ttl}, Remedy::none, k_wrong_address},
     // These do not recover on their own.
+    ProblemKind{store_unwritable, "DCS rejects writes", warning, {0s}},
     ProblemKind{no_address, "No REST API address", warning, {0s}},
     ProblemKind{unlisted_member, "Unlisted member", warning, {0s}},
     ProblemKind{two_system_identifiers, "Two system identifiers", warning, {0s}},

@@ -79,6 +79,9 @@ public:
         if (leader == nullptr || (is_store_silent() && status_.failsafe != true)) {
             add_store_problem(status_, leader, is_store_silent());
         }
+        if (discovery_.alarm != StoreAlarm::none && !is_store_silent()) {
+            status_.problems.push_back(alarm_problem(discovery_.alarm));
+        }
         check_members(leader);
         if (!why_partial.empty()) {
             for (MemberHealth& member : status_.members) {

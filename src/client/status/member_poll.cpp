@@ -190,6 +190,9 @@ void MemberPoll::on_discovery(Result<Discovery> result) {
 void MemberPoll::poll(Result<Discovery> listed) {
     RosterState known = known_members();
     if (listed) {
+        if (on_listed_) {
+            std::exchange(on_listed_, nullptr)();
+        }
         if (request_.store != nullptr) {
             request_.store->find_nodes();
         }

@@ -19,6 +19,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace patroni {
@@ -50,6 +51,8 @@ public:
     /// `memory` must outlive this object.
     MemberPoll(monitoring::Dispatcher& dispatcher, discovery::Request request, PollMemory& memory);
 
+    /// `listed` is called when the source has first listed the members, before they are queried.
+    void on_listed(Callback<void()> listed) { on_listed_ = std::move(listed); }
     /// `owner` is the object that holds this one; pending requests keep it alive. `done` is called
     /// once: with the error of the source, or without one after all members responded or failed.
     void start(std::weak_ptr<void> owner, Callback<void(std::optional<Error>)> done);
@@ -127,6 +130,7 @@ private:
     transport::SteadyTime started_at_{};
     std::weak_ptr<void> owner_;
     Callback<void(std::optional<Error>)> done_;
+    Callback<void()> on_listed_;
     Source source_ = Source::awaited;
     Operation source_timer_;
     std::optional<Result<Discovery>> late_listing_;  ///< It has arrived in the state `late`.

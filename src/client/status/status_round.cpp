@@ -4,6 +4,7 @@
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
+#include "dcs/alarm_deadline.hpp"
 #include "listing/other_members.hpp"
 #include "observe/cluster_request.hpp"
 #include "observe/dcs_contact.hpp"
@@ -67,6 +68,7 @@ StatusRound::StatusRound(monitoring::Dispatcher& dispatcher, discovery::Request 
     : dispatcher_(dispatcher),
       deadline_(request.deadline),
       seeds_(request.seeds),
+      store_(request.store),
       uses_member_names_(request.uses_member_names),
       accepts_published_(request.accepts_published),
       memory_(memory ? std::move(memory) : std::make_shared<RoundMemory>()),
@@ -85,12 +87,15 @@ discovery::Request StatusRound::with_memory(discovery::Request request) const {
 }
 
 void StatusRound::start() {
+    pending_ = 1;
+    if (memory_->reads_alarm && store_ != nullptr && store_->has_alarms()) {
+        members_.on_listed([this] { read_alarm(); });
+    }
     members_.start(weak_from_this(), [this](std::optional<Error> error) {
         if (error) {
             memory_->listed.reset();
             return finish(*std::move(error));
         }
-        pending_ = 1;
         read_clusters();
         end_step();
     });
@@ -154,6 +159,22 @@ std::size_t StatusRound::index_of(const std::string& api, const Indices& members
         return own && own->text() == api;
     });
     return found != members.end() ? *found : members.front();
+}
+
+/// It follows the read of the keys, so that it needs no connection and no login of its own.
+void StatusRound::read_alarm() {
+    if (is_cancelled_) {
+        return;
+    }
+    ++pending_;
+    operations_.push_back(
+        store_->start_read_alarm(dcs::alarm_deadline(started_at_, deadline_),
+                                 [self = shared_from_this()](const Result<StoreAlarm>& alarm) {
+                                     if (alarm) {
+                                         self->memory_->alarm = *alarm;
+                                     }
+                                     self->end_step();
+                                 }));
 }
 
 void StatusRound::read_clusters() {
@@ -455,6 +476,7 @@ Result<StatusReport> StatusRound::make_report() {
     if (uses_member_names_ && seeds_.kind == Seeds::Kind::registrator) {
         roster::use_patroni_names(found.discovery.members, found.clusters());
     }
+    members_.discovery().alarm = memory_->alarm;
     StatusReport report =
         topology::assemble_report(members_.discovery(), members_.observations(), overviews_,
                                   {.has_other_clusters = found.has_other_clusters(),

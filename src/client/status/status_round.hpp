@@ -33,6 +33,9 @@ struct RoundMemory {
     std::optional<Result<Discovery>> listed = {};
     PollMemory poll = {};
     KeySearch keys = {};
+    bool reads_alarm = false;  ///< Each round asks the DCS whether it rejects writes.
+    /// By the last response. A missing response neither begins nor ends an alarm.
+    StoreAlarm alarm = StoreAlarm::none;
     /// Until then, no member is asked to list the others in place of the DCS.
     transport::SteadyTime lists_others_at = {};
     /// What the last round has sent to each address.
@@ -52,7 +55,7 @@ struct RoundMemory {
 bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster);
 
 /// The work behind `Client::status`, with one deadline:
-/// 1. A MemberPoll discovers and queries all members.
+/// 1. A MemberPoll discovers and queries all members. Meanwhile, etcd is asked for its alarms.
 /// 2. Without a DCS, one member of each cluster gets `GET /cluster` if its OverviewSchedule says
 /// so.
 /// 3. src/client/roster places the members in their clusters, and remembers them.
@@ -82,6 +85,7 @@ private:
     Indices all_members() const;
     std::size_t index_of(const std::string& api, const Indices& members) const;
 
+    void read_alarm();
     void read_clusters();
     void list_other_members();
     void read_groups();
@@ -105,6 +109,7 @@ private:
     monitoring::Dispatcher& dispatcher_;
     transport::SteadyTime deadline_;
     Seeds seeds_;
+    dcs::Backend* store_;
     bool uses_member_names_;
     bool accepts_published_;
     std::shared_ptr<RoundMemory> memory_;

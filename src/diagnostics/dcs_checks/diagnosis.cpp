@@ -1,9 +1,5 @@
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
-#include "base/text.hpp"
-#include "cluster_settings/setting_value.hpp"
-#include "codec/fields.hpp"
-#include "codec/json.hpp"
 #include "dcs/backend.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "dcs_checks/diagnosis_steps.hpp"
@@ -16,6 +12,7 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -106,39 +103,26 @@ private:
 
     void succeed(std::string store_id, std::size_t keys) {
         diagnosis_.steps = steps_until("", diagnosis_.endpoint.tls);
-        diagnosis_.steps.back().state = DiagnosisStep::State::skipped;
         diagnosis_.store_id = std::move(store_id);
         diagnosis_.keys = keys;
-        if (diagnosis_.product != "etcd") {
-            return done_();
+        if (backend_ && backend_->has_alarms()) {
+            backend_->start_read_alarm(
+                deadline_, std::bind_front(&EndpointCheck::on_alarm, shared_from_this()));
+            return;
         }
-        // A full etcd responds to reads but rejects writes, so no member can become the leader.
-        transport::Call call;
-        call.origin = diagnosis_.endpoint;
-        call.request.target = "/health";
-        call.deadlines.total = deadline_;
-        call.limits.body_bytes = k_max_body_bytes;
-        call.tls = std::make_shared<TlsSettings>(seeds_.tls);
-        http_.start(std::move(call),
-                    [self = shared_from_this()](const Result<protocol::Response>& response) {
-                        self->on_health(response);
-                    });
+        if (diagnosis_.product != "etcd") {  // No alarm affects its v2 API.
+            diagnosis_.steps.back().state = DiagnosisStep::State::skipped;
+        }
+        done_();
     }
 
-    void on_health(const Result<protocol::Response>& response) {
-        const auto document = response ? codec::parse_json(response->body) : Result<Value>();
-        const Value* health = document ? document->find("health") : nullptr;
-        DiagnosisStep& step = diagnosis_.steps.back();
-        if (health != nullptr && settings::scalar_text(*health) == "false") {
-            step.state = DiagnosisStep::State::failed;
-            // etcd has a reason since version 3.5.
-            const std::string reason =
-                escape_untrusted(codec::text_field(*document, "reason"), 128);
+    void on_alarm(const Result<StoreAlarm>& alarm) {
+        if (!alarm) {
+            diagnosis_.steps.back().state = DiagnosisStep::State::skipped;
+        } else if (*alarm != StoreAlarm::none) {
+            diagnosis_.steps.back().state = DiagnosisStep::State::failed;
             diagnosis_.error =
-                Error{.kind = ErrorKind::http_status,
-                      .message = "etcd is unhealthy" + (reason.empty() ? "" : ": " + reason)};
-        } else if (health != nullptr) {
-            step.state = DiagnosisStep::State::ok;
+                Error{.kind = ErrorKind::http_status, .message = alarm_cause(*alarm)};
         }
         done_();
     }

@@ -6,6 +6,7 @@
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
+#include "dcs/backend.hpp"
 #include "dcs/etcd2/etcd2_requests.hpp"
 #include "dcs/etcd3/etcd3_requests.hpp"
 #include "dcs/find_endpoints.hpp"
@@ -217,15 +218,36 @@ private:
                 request.target = "/health";
                 const std::size_t index = results[&node].size();
                 results[&node].emplace_back(false);  // Until it responds.
-                send(url, std::move(request), [&results, &node, index](const auto& response) {
+                send(url, std::move(request), [this, &results, &node, index](const auto& response) {
                     results[&node][index] = etcd_health(response);
+                    if (response && results[&node][index] == false) {
+                        responding_.insert(&node);
+                        read_alarm();
+                    }
                 });
             }
         }
         finish_step();
         for (const auto& [node, healths] : results) {
             node->is_healthy = std::ranges::max(healths);
+            if (has_alarm_ && responding_.contains(node)) {
+                node->is_healthy = std::nullopt;
+            }
         }
+    }
+
+    /// During an alarm, every node calls itself unhealthy, even if it is part of the quorum.
+    void read_alarm() {
+        if (store_) {
+            return;
+        }
+        Seeds v3 = seeds_;
+        v3.kind = Seeds::Kind::etcd3;
+        store_ = dcs::make_backend(http_, v3).value();
+        operations_.push_back(
+            store_->start_read_alarm(deadline_, counted<StoreAlarm>([this](const auto& alarm) {
+                                         has_alarm_ = alarm && *alarm != StoreAlarm::none;
+                                     })));
     }
 
     const Seeds& seeds_;
@@ -242,6 +264,9 @@ private:
     std::string error_ = "no endpoint responded";
     std::vector<EtcdNode> nodes_;
     HostAddresses addresses_;
+    std::set<const EtcdNode*> responding_;  ///< With the response that they are unhealthy.
+    std::shared_ptr<dcs::Backend> store_;
+    bool has_alarm_ = false;
 };
 
 }  // namespace

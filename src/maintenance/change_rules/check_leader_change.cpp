@@ -38,6 +38,8 @@ bool accepts_switchover(const MemberHealth& member) {
 void check_dcs(CheckedChange& change) {
     if (std::ranges::any_of(change.now.problems, advice::is_dcs_loss)) {
         change.refuse(Finding::Kind::dcs_unreachable, "", escape_untrusted(change.now.succession));
+    } else if (const ClusterProblem* alarm = advice::find_dcs_alarm(change.now)) {
+        change.refuse(Finding::Kind::dcs_unreachable, "", alarm->message);
     }
 }
 

@@ -155,6 +155,16 @@ void Drainer::check_cluster(DrainedMember& local) {
         throw Failure(cancelled_early());
     }
     const ClusterStatus now = session_.status(local.cluster).value();
+    // Patroni can neither switch over, nor replace a synchronous standby, nor register a member
+    // after its reboot.
+    if (const ClusterProblem* alarm = advice::find_dcs_alarm(now)) {
+        const std::string text = about(local, alarm->message);
+        if (local.is_leader || !options.anyway) {
+            local.findings.push_back(make_refusal(Finding::Kind::dcs_unreachable, "", text));
+            return;
+        }
+        local.findings.push_back(make_warning(Finding::Kind::dcs_unreachable, "", text));
+    }
     if (const auto leader = advice::check_leader(now); !leader) {
         local.findings.push_back(
             is_led_elsewhere(local, now)

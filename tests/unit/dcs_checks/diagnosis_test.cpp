@@ -84,14 +84,13 @@ TEST(DiagnosisSteps, Product) {
 const std::string k_range = R"({"header":{"cluster_id":"77","revision":"5"}})";
 
 /// An etcd with this response to a range request.
-ScriptedServer::Script etcd(int status, std::string range,
-                            std::string health = R"({"health":"true","reason":""})") {
-    return [status, range, health](const SeenRequest& request) -> std::optional<std::string> {
+ScriptedServer::Script etcd(int status, std::string range, std::string alarms = "{}") {
+    return [status, range, alarms](const SeenRequest& request) -> std::optional<std::string> {
         if (request.target == "/version") {
             return http_answer(200, R"({"etcdserver":"3.5.1","etcdcluster":"3.5.0"})");
         }
-        if (request.target == "/health") {
-            return http_answer(200, health);
+        if (request.target == "/v3/maintenance/alarm") {
+            return http_answer(200, alarms);
         }
         return http_answer(status, range);
     };
@@ -106,10 +105,10 @@ Seeds seeds_at(const std::vector<std::string>& addresses) {
 }
 
 TEST(Diagnosis, FullEtcd) {
-    ScriptedServer full(etcd(200, k_range, R"({"health":"false","reason":"ALARM NOSPACE"})"));
+    ScriptedServer full(etcd(200, k_range, R"({"alarms":[{"memberID":"7","alarm":"NOSPACE"}]})"));
     const auto found = diagnose_endpoints(seeds_at({full.text()}), {});
     ASSERT_TRUE(found && found->at(0).error);
-    EXPECT_THAT(to_line(*found->at(0).error), ::testing::HasSubstr("ALARM NOSPACE"));
+    EXPECT_THAT(to_line(*found->at(0).error), ::testing::HasSubstr("alarm NOSPACE"));
     EXPECT_EQ(text_of(found->at(0).steps), text_of(steps_until("write", false)));
 }
 

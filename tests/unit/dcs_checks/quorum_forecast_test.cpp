@@ -75,7 +75,11 @@ class EtcdOfThree : public ::testing::Test {
 protected:
     std::string respond(const SeenRequest& request) {
         if (request.target == "/health") {
-            return http_answer(200, R"({"health":"true"})");
+            return is_full_ ? http_answer(503, R"({"health":"false"})")
+                            : http_answer(200, R"({"health":"true"})");
+        }
+        if (is_full_ && request.target.ends_with("/alarm")) {
+            return http_answer(200, R"({"alarms":[{"memberID":"7","alarm":"NOSPACE"}]})");
         }
         if (request.target.ends_with("/authenticate")) {
             ++logins_;
@@ -100,10 +104,20 @@ protected:
     }
 
     std::atomic<bool> needs_login_ = false;
+    std::atomic<bool> is_full_ = false;
     std::atomic<int> logins_ = 0;
     ScriptedServer second_{[this](const SeenRequest& request) { return respond(request); }};
     ScriptedServer first_{[this](const SeenRequest& request) { return respond(request); }};
 };
+
+TEST_F(EtcdOfThree, DoesNotTakeAnAlarmForALostQuorum) {
+    is_full_ = true;
+    for (const auto& seeds : {Seeds::etcd3(first_.text()), Seeds::etcd2(first_.text())}) {
+        EXPECT_EQ(forecast(seeds, "127.0.1.3").state, QuorumForecast::State::unknown);
+        EXPECT_EQ(forecast(seeds, "127.0.1.2").state, QuorumForecast::State::lost)
+            << "the third node is down";
+    }
+}
 
 TEST_F(EtcdOfThree, IsCheckedWithoutALogin) {
     for (const auto& seeds : {Seeds::etcd3(first_.text()), Seeds::etcd2(first_.text())}) {

@@ -37,6 +37,51 @@ private:
     Session session_;
 };
 
+/// Any user may list the alarms. They are the same on all nodes.
+class ReadAlarm final : public ReadDialogue {
+public:
+    explicit ReadAlarm(Credentials credentials) : session_(std::move(credentials)) {}
+
+    protocol::Request start() override {
+        return session_.start("/maintenance/alarm", Value::object({{"action", "GET"}}));
+    }
+    Step resume(const protocol::Response& response) override {
+        const std::string what = "list the alarms of etcd";
+        // A proxy may not offer this path. Each older URL prefix would cost another login.
+        if (response.status == 404) {
+            return Refusal{failed_request("etcd", response, what)};
+        }
+        if (auto detour = session_.handle(response, what)) {
+            return step_of<Step>(*std::move(detour));
+        }
+        if (response.status != 200) {
+            return explain(response, what);
+        }
+        const auto document = codec::parse_json(response.body);
+        if (!document) {
+            return Refusal{undecodable(response, document.error().message)};
+        }
+        return Snapshot{.alarm = worst_alarm(*document)};
+    }
+
+private:
+    static StoreAlarm worst_alarm(const Value& document) {
+        StoreAlarm worst = StoreAlarm::none;
+        for (const Value& row : codec::list_field(document, "alarms")) {
+            const std::string name = codec::text_field(row, "alarm");
+            if (name == "CORRUPT") {
+                return StoreAlarm::corrupt;
+            }
+            if (name == "NOSPACE") {
+                worst = StoreAlarm::no_space;
+            }
+        }
+        return worst;
+    }
+
+    Session session_;
+};
+
 class Etcd3 final : public Dialogues {
 public:
     explicit Etcd3(Credentials credentials) : credentials_(std::move(credentials)) {}
@@ -49,6 +94,9 @@ public:
     }
     std::unique_ptr<ReadDialogue> nodes() const override {
         return std::make_unique<ReadNodes>(credentials_);
+    }
+    std::unique_ptr<ReadDialogue> alarm() const override {
+        return std::make_unique<ReadAlarm>(credentials_);
     }
     std::unique_ptr<WatchDialogue> watch(const WatchRequest& request,
                                          std::shared_ptr<StoreIdentity> identity) const override {

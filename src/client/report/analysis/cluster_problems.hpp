@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/store_alarm.hpp"
 #include "observe/published_view.hpp"
 
 #include <patroni/status.hpp>
@@ -36,6 +37,9 @@ Problems find_service_problems(const ClusterStatus& cluster, const PublishedView
 Problems find_certificate_problems(const ClusterStatus& cluster);
 /// `bad_value`: the key `initialize` does not match the members.
 Problems find_initialize_problems(const ClusterStatus& cluster, const PublishedView& published);
+
+/// `store_unwritable`. `alarm` is not `none`.
+ClusterProblem alarm_problem(StoreAlarm alarm);
 
 /// Adds `store_unseen` if members have not reached the DCS for longer than a ttl, or `store_silent`
 /// if it does not respond to this host or to `GET /cluster`. Compares the clocks of several hosts,

@@ -97,17 +97,21 @@ bool has_candidate_that_keeps_pace(const ClusterStatus& cluster, const Published
 void check_candidates(ClusterStatus& cluster, const PublishedView& published,
                       std::uint64_t max_lag) {
     const PromotionRules rules(cluster, published, max_lag);
+    const bool can_take_lock = !cluster.has_problem(problem_kind::store_unwritable);
     for (MemberHealth& member : cluster.members) {
         if (!cluster.is_led_by(member.name)) {
             member.obstacle = rules.obstacle(member);
+            if (member.obstacle.empty() && !can_take_lock) {
+                member.obstacle = "cannot take the leader lock while the DCS rejects writes";
+            }
             member.can_take_over = member.obstacle.empty();
-            member.takes_over = rules.is_next_leader(member);
-            member.takes_switchover = rules.accepts_switchover(member);
+            member.takes_over = can_take_lock && rules.is_next_leader(member);
+            member.takes_switchover = can_take_lock && rules.accepts_switchover(member);
             member.takes_over_without_loss =
                 *member.can_take_over && has_every_commit(cluster, published, member);
         }
     }
-    cluster.takes_switchover = rules.accepts_switchover();
+    cluster.takes_switchover = can_take_lock && rules.accepts_switchover();
 }
 
 Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView& published) {
@@ -117,6 +121,7 @@ Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedVi
         return settings::allows_promotion(member->tags);
     });
     if (is_intended || *others.front()->can_take_over ||
+        cluster.has_problem(problem_kind::store_unwritable) ||
         has_candidate_that_keeps_pace(cluster, published)) {
         return {};
     }
@@ -189,6 +194,9 @@ void check_promotion(ClusterStatus& cluster, const PublishedView& published,
 }
 
 FailoverForecast forecast_failover(const ClusterStatus& cluster) {
+    if (cluster.has_problem(problem_kind::store_unwritable)) {
+        return {"no failover until the DCS accepts writes again"};
+    }
     if (cluster.has_problem(problem_kind::cluster_unread) && cluster.members.size() == 1) {
         return {"the next leader is unknown, because the other members are not listed"};
     }

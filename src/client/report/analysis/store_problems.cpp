@@ -26,6 +26,12 @@ std::string consequence(const ClusterStatus& cluster, const MemberHealth* leader
 
 }  // namespace
 
+ClusterProblem alarm_problem(StoreAlarm alarm) {
+    return {problem_kind::store_unwritable, "",
+            "the DCS rejects writes, so there is no failover: " + alarm_cause(alarm) + ". " +
+                alarm_remedy(alarm)};
+}
+
 void add_store_problem(ClusterStatus& cluster, const MemberHealth* leader,
                        bool is_unreachable_here) {
     // Without the DCS a leader is demoted within one ttl, unless the cluster is paused. A longer
