@@ -50,6 +50,7 @@ Value outages_document(const Row& row, std::span<const Event> outages, bool is_o
                            {"at_least_seconds", seconds_of(outage.limits.at_least)},
                            {"at_most_seconds", seconds_or_null(outage.limits.at_most)},
                            {"estimate", outage.is_estimate},
+                           {"unconfirmed", outage.is_unconfirmed},
                            {"old_leader", or_null(outage.old_leader)},
                            {"new_leader", event->member},
                            {"planned", or_null(outage.is_planned)},
@@ -61,7 +62,8 @@ Value outages_document(const Row& row, std::span<const Event> outages, bool is_o
                               {"outages", std::uint64_t{total.count}},
                               {"unmeasured", std::uint64_t{total.unmeasured}},
                               {"seconds", seconds_of(total.length)},
-                              {"planned_seconds", seconds_of(total.planned_length)}});
+                              {"planned_seconds", seconds_of(total.planned_length)},
+                              {"unconfirmed_seconds", seconds_of(total.unconfirmed_length)}});
     };
     return Value::object({{"format", "patroni.outages/1"},
                           {"store", row.store->name()},

@@ -180,6 +180,9 @@ private:
         add_gauge("_planned_outage_seconds",
                   "Total length of the planned outages of " + words + ", at most.",
                   [](const MonthTotal& total) { return seconds_of(total.planned_length); });
+        add_gauge("_unconfirmed_outage_seconds",
+                  "Part of the total of " + words + " that the console's network may have caused.",
+                  [](const MonthTotal& total) { return seconds_of(total.unconfirmed_length); });
     }
 
     template <class Work>

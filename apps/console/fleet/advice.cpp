@@ -97,7 +97,8 @@ void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member, const 
          ""});
 }
 
-std::string state_of_primary(const ClusterStatus& status) {
+std::string state_of_primary(const WatchedCluster& cluster) {
+    const ClusterStatus& status = cluster.status();
     if (patroni::topology::commit_path(status).is_blocked()) {
         return " is running, but commits are blocked.";
     }
@@ -110,23 +111,37 @@ std::string state_of_primary(const ClusterStatus& status) {
     if (status.has_problem(problem_kind::without_lock)) {
         return " is running without the leader lock.";
     }
+    if (cluster.leadership().no_commit_since()) {
+        const MemberHealth* primary = status.leader();
+        return primary != nullptr && primary->observed_at ? " is running, according to Patroni."
+                                                          : " is not responding.";
+    }
     const std::string seen = " " + patroni::advice::evidence_text(status.write_evidence) + ".";
     return status.unchecked.empty() ? seen
                                     : seen + " " + patroni::advice::unchecked_text(status) + ".";
 }
 
+/// A sentence with a space after it, or an empty text.
+std::string writes_text(const WatchedCluster& cluster) {
+    if (const auto since = cluster.leadership().no_commit_since()) {
+        return "No test write has committed since " + time_text(*since) + " UTC. ";
+    }
+    const auto outage = write_outage(cluster);
+    return outage ? since_text(*outage) + " " : "";
+}
+
 std::string leader_text(const WatchedCluster& cluster) {
     const ClusterStatus& status = cluster.status();
-    const auto outage = write_outage(cluster);
-    const std::string down = outage ? since_text(*outage) + " " : "";
+    const std::string down = writes_text(cluster);
     if (status.primary) {
-        return down + "Primary " + *status.primary + state_of_primary(status);
+        return down + "Primary " + *status.primary + state_of_primary(cluster);
     }
     if (status.standby_leader) {
         return "Standby leader " + *status.standby_leader + " replicates from another cluster.";
     }
-    if (status.verdict == patroni::Verdict::unknown && !outage && status.lock_holder) {
-        return *status.lock_holder + " holds the leader lock, but its state is unknown.";
+    if (status.verdict == patroni::Verdict::unknown && !cluster.writes_down_since() &&
+        status.lock_holder) {
+        return down + *status.lock_holder + " holds the leader lock, but its state is unknown.";
     }
     return down + "No running primary was found.";
 }
@@ -240,6 +255,10 @@ std::string advice(const Row& row) {
                                                : "Patroni usually recovers from this on its "
                                                  "own. If not, it needs attention in " +
                                                      patroni::duration_text(left) + ".";
+    }
+    if (row.cluster->leadership().no_commit_since()) {
+        return "Check whether applications can write. If they can, check the connection from this "
+               "console to the primary.";
     }
     if (status.paused == true) {
         return "The cluster is paused: there is no automatic failover.";

@@ -279,7 +279,9 @@ void FleetMonitor::update_alerts() {
 void FleetMonitor::save_outages(patroni::WallTime now) {
     for (const auto& store : stores_) {
         for (const auto& [name, cluster] : store->clusters()) {
-            if (cluster->leadership().down_since() && cluster->checked_at() > outages_saved_at_) {
+            const Leadership& leadership = cluster->leadership();
+            if ((leadership.down_since() || leadership.no_commit_since()) &&
+                cluster->checked_at() > outages_saved_at_) {
                 memory_.save(store->name(), *cluster, now);
             }
         }

@@ -92,6 +92,7 @@ Value leadership_row(const Leadership::Memory& memory) {
                           {"writing", memory.writes.is_writing},
                           {"unseen_since", or_null(memory.writes.unseen_since)},
                           {"unseen_ms", std::int64_t{memory.writes.unseen.count()}},
+                          {"lacks_commits", memory.writes.lacks_commits},
                           {"proven_from", to_iso(memory.writes.longest_refusal.from)},
                           {"proven_until", to_iso(memory.writes.longest_refusal.until)},
                           {"standbys", array_of(memory.writes.standbys)}});
@@ -119,7 +120,8 @@ Leadership::Memory leadership_of(const Value& row) {
                    .is_planned = patroni::codec::bool_field(row, "planned"),
                    .unseen_since = patroni::codec::time_field(row, "unseen_since"),
                    .unseen = std::chrono::milliseconds(std::max<std::int64_t>(
-                       patroni::codec::int_field(row, "unseen_ms").value_or(0), 0))}};
+                       patroni::codec::int_field(row, "unseen_ms").value_or(0), 0)),
+                   .lacks_commits = patroni::codec::flag_field(row, "lacks_commits")}};
 }
 
 Value parsed(std::string_view json) {

@@ -24,6 +24,7 @@ constexpr auto k_cause_words = std::to_array<CauseWords>({
     {"manual_failover", "a failover was requested"},
     {"no_failover_lag", "the replicas were too far behind"},
     {"no_failover_paused", "a pause prevented the failover"},
+    {"no_test_commit", "the test writes did not commit"},
     {"patroni_killed", "Patroni was killed"},
     {"patroni_stalled", "Patroni was hung"},
     {"patroni_stopped", "Patroni was stopped"},

@@ -32,6 +32,8 @@ constexpr const char* k_cleanup = R"(
     WHERE id NOT IN (SELECT id FROM event);
     DELETE FROM outage_limits
     WHERE id NOT IN (SELECT id FROM event);
+    DELETE FROM unconfirmed_outage
+    WHERE id NOT IN (SELECT id FROM event);
     DELETE FROM event_details
     WHERE id NOT IN (SELECT id FROM event))";
 constexpr const char* k_is_restored = R"((

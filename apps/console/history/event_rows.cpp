@@ -15,7 +15,7 @@ constexpr const char* k_select = R"(
     SELECT id, at, ended, store, cluster, kind, member, critical, text,
            is_switchover, is_failover, writes_down_ms, user,
            outage_began, old_leader, is_planned, is_crash, cause, reason, is_estimate,
-           at_least_ms, at_most_ms
+           at_least_ms, at_most_ms, id IN (SELECT id FROM unconfirmed_outage)
     FROM event LEFT JOIN event_facts USING (id) LEFT JOIN event_details USING (id)
          LEFT JOIN outage_limits USING (id) )";
 
@@ -46,7 +46,8 @@ EventFacts facts_at(sqlite3_stmt* row, const Event& event) {
                         .old_leader = text_at(row, 14),
                         .is_planned = number_at<bool>(row, 15),
                         .is_crash = number_at<bool>(row, 16) == true,
-                        .is_estimate = number_at<bool>(row, 19) == true};
+                        .is_estimate = number_at<bool>(row, 19) == true,
+                        .is_unconfirmed = number_at<bool>(row, 22) == true};
         if (const auto at_least = number_at<milliseconds>(row, 20)) {
             facts.outage->limits = {*at_least, number_at<milliseconds>(row, 21)};
         } else {
@@ -96,6 +97,7 @@ Event event_at(sqlite3_stmt* row) {
                 .is_critical = number_at<bool>(row, 7) == true,
                 .text = text_at(row, 8)};
     event.facts = facts_at(row, event);
+    event.text = with_one_length(event);
     return event;
 }
 
@@ -104,7 +106,8 @@ EventWriter::EventWriter(sqlite3* database)
       facts_(prepare(database, "INSERT OR REPLACE INTO event_facts VALUES (?, ?, ?, ?, ?)")),
       details_(prepare(database,
                        "INSERT OR REPLACE INTO event_details VALUES (?, ?, ?, ?, ?, ?, ?, ?)")),
-      limits_(prepare(database, "INSERT OR REPLACE INTO outage_limits VALUES (?, ?, ?)")) {}
+      limits_(prepare(database, "INSERT OR REPLACE INTO outage_limits VALUES (?, ?, ?)")),
+      unconfirmed_(prepare(database, "INSERT OR REPLACE INTO unconfirmed_outage VALUES (?)")) {}
 
 bool EventWriter::write(std::int64_t id, const Event& event) {
     bind_all(event_, id, event.at, event.ended, event.store, event.cluster, event.kind,
@@ -119,8 +122,10 @@ bool EventWriter::write(std::int64_t id, const Event& event) {
              outage.old_leader, outage.is_planned, outage.is_crash, facts.cause, facts.reason,
              outage.is_estimate);
     bind_all(limits_, id, outage.limits.at_least, outage.limits.at_most);
+    bind_all(unconfirmed_, id);
     return run_once(event_) && run_once(facts_) && run_once(details_) &&
-           (!facts.outage || run_once(limits_));
+           (!facts.outage || run_once(limits_)) &&
+           (!outage.is_unconfirmed || run_once(unconfirmed_));
 }
 
 }  // namespace console

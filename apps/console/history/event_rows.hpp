@@ -25,6 +25,7 @@ private:
     Statement facts_;
     Statement details_;
     Statement limits_;
+    Statement unconfirmed_;
 };
 
 /// Runs a statement without a result, and resets it. Returns false after an error.

@@ -28,12 +28,11 @@ std::string leader_text(const LeaderChange& change) {
                                      : "Failover from ") +
                change.from.value_or("?") + " to " + change.to;
     }
-    if (change.outage && change.outage->length) {
-        return text + "; no writes for " + length_text(*change.outage);
-    }
-    if (change.outage) {
-        return text + "; no writes for " + length_text(*change.outage) +
-               "; patctl serve could not measure the whole outage";
+    if (const auto& outage = change.outage) {
+        return text + "; no writes for " + length_text(*outage) +
+               (outage->length ? "" : "; patctl serve could not measure the whole outage") +
+               (outage->is_unconfirmed ? "; unconfirmed: the console's network may be at fault"
+                                       : "");
     }
     return text + (change.is_planned ? "; the leader lock was free for " + seconds_text(change.gap)
                                      : "; patctl serve did not observe it");
@@ -338,8 +337,9 @@ std::vector<double> EventLog::switchover_seconds(const std::string& store,
     std::vector<double> times;
     const auto all = outages_.of(store, cluster);
     for (auto event = all.rbegin(); event != all.rend() && times.size() < max; ++event) {
-        if (const auto length = event->facts.outage->length; length && event->facts.is_switchover) {
-            times.push_back(seconds_of(*length));
+        const Outage& outage = *event->facts.outage;
+        if (outage.length && !outage.is_unconfirmed && event->facts.is_switchover) {
+            times.push_back(seconds_of(*outage.length));
         }
     }
     return times;

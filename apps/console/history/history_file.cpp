@@ -55,6 +55,7 @@ constexpr const char* k_later_tables = R"(
         id INTEGER PRIMARY KEY,
         at_least_ms INTEGER NOT NULL,
         at_most_ms INTEGER);
+    CREATE TABLE IF NOT EXISTS unconfirmed_outage (id INTEGER PRIMARY KEY);
     CREATE TABLE IF NOT EXISTS state (
         store TEXT NOT NULL,
         cluster TEXT NOT NULL,

@@ -25,15 +25,7 @@ void add_to(MonthTotal& total, const Outage& outage) {
     total.length += length;
     total.is_estimate = total.is_estimate || outage.is_estimate;
     total.planned_length += outage.is_planned == true ? length : std::chrono::milliseconds(0);
-    if (!outage.length) {
-        return;
-    }
-    total.limits.at_least += outage.limits.at_least;
-    if (total.limits.at_most && outage.limits.at_most) {
-        *total.limits.at_most += *outage.limits.at_most;
-    } else {
-        total.limits.at_most.reset();
-    }
+    total.unconfirmed_length += outage.is_unconfirmed ? length : std::chrono::milliseconds(0);
 }
 
 }  // namespace

@@ -20,9 +20,9 @@ struct MonthTotal {
     std::size_t count = 0;
     std::size_t unmeasured = 0;  ///< Of `count`.
     std::chrono::milliseconds length{0};
-    std::chrono::milliseconds planned_length{0};                   ///< Of `length`.
-    bool is_estimate = false;                                      ///< One of the lengths is.
-    OutageLimits limits{.at_most = std::chrono::milliseconds(0)};  ///< Of `length`.
+    std::chrono::milliseconds planned_length{0};      ///< Of `length`.
+    std::chrono::milliseconds unconfirmed_length{0};  ///< Of `length`.
+    bool is_estimate = false;                         ///< One of the lengths is.
 };
 
 /// `outages`: see `OutageLog::of`. Returns the months with an outage since that of `since`, the

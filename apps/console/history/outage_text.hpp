@@ -10,10 +10,8 @@ namespace console {
 
 /// "2.5 s" or "283.0 s", rounded up, because outages are upper limits.
 std::string seconds_text(std::chrono::milliseconds time);
-/// "up to 2.5 s" or "about 2.5 s". With limits that are more than 2 s apart: "3.6 to 27.8 s" or
-/// "about 9.0 s (8.1 to 12.0 s)".
-std::string length_text(std::chrono::milliseconds length, bool is_estimate,
-                        const OutageLimits& limits);
+/// "up to 2.5 s" or "about 2.5 s".
+std::string length_text(std::chrono::milliseconds length, bool is_estimate);
 /// The same, or "at least 3.6 s" or "an unknown time" for an outage without a length.
 std::string length_text(const Outage& outage);
 

@@ -1,6 +1,7 @@
 #include "console/history/released_events.hpp"
 
 #include "base/text.hpp"
+#include "console/history/outage_text.hpp"
 
 #include <string_view>
 
@@ -34,6 +35,17 @@ std::optional<std::chrono::milliseconds> writes_down_in(std::string_view text) {
 
 OutageLimits limits_of_released(const Outage& outage) {
     return {.at_most = outage.is_estimate ? std::nullopt : outage.length};
+}
+
+std::string with_one_length(const Event& event) {
+    constexpr std::string_view k_before = "; no writes for ";
+    const std::size_t found = event.text.find(k_before);
+    if (!event.facts.outage || !event.facts.outage->length || found == std::string::npos) {
+        return event.text;
+    }
+    const std::size_t begin = found + k_before.size();
+    std::string text = event.text;
+    return text.replace(begin, text.find(';', begin) - begin, length_text(*event.facts.outage));
 }
 
 EventFacts facts_of_released(const Event& event) {

@@ -37,6 +37,13 @@ Html steps_card(const Row& row, bool is_operator) {
     return html;
 }
 
+/// The page does not wait for an alert delay if both the test writes and the polls show a failure.
+Urgency shown_urgency(const Row& row) {
+    const bool is_down =
+        row.cluster->leadership().no_commit_since() && !row.cluster->status().accepts_writes();
+    return is_down ? Urgency::critical : row.urgency;
+}
+
 Html outage_line(const WatchedStore& store) {
     Html html;
     if (store.outage()) {
@@ -171,19 +178,19 @@ Html events_card(const FleetMonitor& fleet, const Row& row) {
 Page cluster_page(const FleetMonitor& fleet, const Row& row, bool is_operator,
                   const std::optional<Change>& active_change) {
     const WatchedCluster& cluster = *row.cluster;
-    Page page{(row.urgency == Urgency::critical ? "! " : "") + cluster.name(), "", "", {}};
+    const Urgency urgency = shown_urgency(row);
+    Page page{(urgency == Urgency::critical ? "! " : "") + cluster.name(), "", "", {}};
     Html& html = page.content;
     html << "<main class=\"wide cluster\" data-cluster=\""_html << row.path() << "\">"_html
          << crumb(row.path(), row.store->name(), cluster.name())
          << (cluster.checked_at() ? actions(row, is_operator) : Html()) << "<h1>"_html
-         << mark(row.urgency, cluster.status().verdict, 17) << " "_html
+         << mark(urgency, cluster.status().verdict, 17) << " "_html
          << short_name(cluster.name(), 60) << "</h1>"_html;
     if (!cluster.checked_at()) {
         html << "<p class=lead>Its members have not been checked yet.</p></main>"_html;
         return page;
     }
-    html << (row.urgency == Urgency::critical ? "<p class=\"lead crit\">"_html
-                                              : "<p class=lead>"_html)
+    html << (urgency == Urgency::critical ? "<p class=\"lead crit\">"_html : "<p class=lead>"_html)
          << state_text(cluster) << "</p>"_html << (is_operator ? partner_buttons(row) : Html())
          << outage_line(*row.store) << progress_link(active_change) << "<div class=grid><div>"_html
          << topology_card(row);

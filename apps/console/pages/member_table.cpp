@@ -5,6 +5,7 @@
 #include "codec/json.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
+#include "observe/member_health.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
 
@@ -47,6 +48,14 @@ void add_lags(Html& html, const WatchedCluster& cluster, const MemberHealth& one
     html << size_text(one.replay_lag_bytes);
 }
 
+/// The member key of a lost host says "running" until it expires.
+std::string state_label(const MemberHealth& one) {
+    if (!one.observed_at && one.error) {
+        return patroni::topology::has_tls_error(one) ? "unknown" : "not responding";
+    }
+    return one.replication_state.value_or(one.state.empty() ? "?" : one.state);
+}
+
 void add_member(Html& html, const Row& row, const MemberHealth& one, bool is_operator) {
     const patroni::ClusterStatus& status = row.cluster->status();
     const Sign sign = sign_of(status, one);
@@ -55,8 +64,8 @@ void add_member(Html& html, const Row& row, const MemberHealth& one, bool is_ope
          << "><td><span class=pips>"_html << draw(sign, one.name) << "</span><span class=name>"_html
          << short_name(one.name) << "</span><td class=mono>"_html
          << (one.postgres ? one.postgres->text() : "?") << "<td>"_html << role_label(status, one)
-         << "<td>"_html << one.replication_state.value_or(one.state.empty() ? "?" : one.state)
-         << "<td data-label=timeline>"_html << (one.timeline ? std::to_string(*one.timeline) : "?");
+         << "<td>"_html << state_label(one) << "<td data-label=timeline>"_html
+         << (one.timeline ? std::to_string(*one.timeline) : "?");
     if (is_primary || sign == Sign::gone) {
         html << "<td class=r><td class=r>"_html;
     } else {

@@ -14,8 +14,12 @@ constexpr std::size_t k_on_page = 1000;
 
 std::string total_text(const MonthTotal& total) {
     return count_text(total.count) + (total.count == 1 ? " outage" : " outages") + ", " +
-           length_text(total.length, total.is_estimate, total.limits) +
-           (total.unmeasured > 0 ? " without " + count_text(total.unmeasured) + " unmeasured" : "");
+           length_text(total.length, total.is_estimate) +
+           (total.unmeasured > 0 ? " without " + count_text(total.unmeasured) + " unmeasured"
+                                 : "") +
+           (total.unconfirmed_length.count() > 0
+                ? " (" + seconds_text(total.unconfirmed_length) + " unconfirmed)"
+                : "");
 }
 
 /// The explanation names the cause again, so it opens only on request.
@@ -39,6 +43,7 @@ void add_cause(Html& html, const Event& event, bool is_operator) {
 void add_outage(Html& html, const Event& event, bool is_operator) {
     const Outage& outage = *event.facts.outage;
     html << "<tr><td class=num>"_html << time_text(outage.began) << "<td class=r>"_html
+         << (outage.is_unconfirmed ? "<span class=chip>unconfirmed</span> "_html : ""_html)
          << length_text(outage) << "<td>"_html << short_name(outage.old_leader);
     if (outage.old_leader != event.member) {
         html << " → "_html << short_name(event.member);
@@ -92,15 +97,14 @@ Page outages_page(const Row& row, std::span<const Event> outages, bool is_operat
     const std::string name = row.cluster->name();
     Page page{"Outages of " + name, "", "", {}};
     Html& html = page.content;
-    html
-        << "<main class=wide data-cluster=\""_html << row.path() << "\">"_html
-        << crumb(row.path(), row.store->name(), name) << "<h1>Outages of "_html
-        << short_name(name, 60) << "</h1><p class=lead>"_html
-        << (outages.empty()
-                ? "No outage was recorded in the last twelve months."
-                : "An outage is listed when writes have resumed. A time with “about” "
-                  "is an estimate, and can be too short. Two times are a lower and an upper limit.")
-        << "</p>"_html;
+    html << "<main class=wide data-cluster=\""_html << row.path() << "\">"_html
+         << crumb(row.path(), row.store->name(), name) << "<h1>Outages of "_html
+         << short_name(name, 60) << "</h1><p class=lead>"_html
+         << (outages.empty()
+                 ? "No outage was recorded in the last twelve months."
+                 : "An outage is listed when writes have resumed. “Unconfirmed” means that no test "
+                   "write committed, but the network of this console may be the cause.")
+         << "</p>"_html;
     if (!outages.empty()) {
         html << "<section class=card>"_html << month_table(outages)
              << "</section><section class=card>"_html

@@ -53,9 +53,11 @@ public:
                       patroni::WallTime at);
     void on_poll(const patroni::ClusterStatus& status, patroni::advice::Writes writes,
                  patroni::WallTime now);
-    void on_test(const std::string& member, patroni::advice::Writes writes, WriteMeter::Span test) {
-        writes_.add_test(member, writes, test);
+    /// Returns true if the members should be polled immediately.
+    bool on_test(const std::string& member, patroni::advice::Writes writes, WriteMeter::Span test) {
+        return writes_.add_test(member, writes, test);
     }
+    void on_test_impossible() { writes_.on_test_impossible(); }
     /// Finishes a change without a known outage if no new primary was seen within a minute.
     void expire_change(const patroni::ClusterStatus& status, patroni::WallTime now);
 
@@ -68,6 +70,10 @@ public:
     std::size_t recent_failures(patroni::WallTime now);
     /// When the current outage was first seen.
     std::optional<patroni::WallTime> down_since() const { return writes_.memory().down_since; }
+    /// The last test commit, if that was long ago.
+    std::optional<patroni::WallTime> no_commit_since() const {
+        return writes_.memory().lacks_commits ? writes_.memory().last_write_at : std::nullopt;
+    }
     /// The old leader, until the new one accepts writes.
     std::optional<std::string> replaced_leader() const {
         return is_changing_ ? changes_.back().from : std::nullopt;

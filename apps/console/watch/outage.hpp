@@ -29,6 +29,8 @@ struct Outage {
     /// Set if the same PostgreSQL ran as the leader in each poll. Logs explain no such outage.
     /// It is stored as the cause of the event.
     std::string observed_cause = {};
+    /// No test write has committed, but the network of the console may be the cause.
+    bool is_unconfirmed = false;
 
     friend bool operator==(const Outage&, const Outage&) = default;
 };

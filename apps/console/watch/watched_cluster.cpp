@@ -80,6 +80,12 @@ Writes writes_in(const patroni::sql::Evidence& evidence) {
     return evidence.test == TestResult::committed ? Writes::accepted : Writes::unknown;
 }
 
+/// The role is unusable, or the options ask only for a login.
+bool is_untestable(const patroni::sql::Evidence& evidence) {
+    const bool is_only_login = evidence.error.empty() && writes_in(evidence) == Writes::unknown;
+    return evidence.is_role_unusable || is_only_login;
+}
+
 /// The part that can be critical.
 auto urgent_part(const patroni::sql::Evidence& evidence) {
     return std::tuple(evidence.member, evidence.login, evidence.test, evidence.is_read_only,
@@ -381,9 +387,13 @@ bool WatchedCluster::awaits_first_login() const {
 }
 
 bool WatchedCluster::on_evidence(const patroni::sql::Evidence& evidence) {
-    leadership_.on_test(evidence.member, writes_in(evidence), {evidence.began, evidence.ended});
+    if (is_untestable(evidence)) {
+        leadership_.on_test_impossible();
+    }
+    const bool is_late_commit =
+        leadership_.on_test(evidence.member, writes_in(evidence), {evidence.began, evidence.ended});
     const auto before = std::exchange(evidence_, evidence);
-    return !before || urgent_part(*before) != urgent_part(evidence);
+    return is_late_commit || !before || urgent_part(*before) != urgent_part(evidence);
 }
 
 void WatchedCluster::add_write_sample(WallTime now) {

@@ -57,11 +57,15 @@ void WriteMeter::restore(Memory memory, WallTime watched_until) {
             std::max(state_.last_write_at, {watched_until - k_max_sample_interval});
     }
     signs_.has_lost_lock = state_.down_since.has_value();  // It is unknown, so no crash is counted.
+    if (state_.lacks_commits) {
+        gap_.on_commit(watched_until);
+    }
     on_absence(watched_until);
 }
 
 std::optional<Outage> WriteMeter::add(const ClusterStatus& status, Writes writes, WallTime now) {
     end_absence(now);
+    note_missing_commits(now);
     const Span poll = span_of_poll(status, now);
     if (writes == Writes::refused) {
         add_refusal(poll);
@@ -75,6 +79,16 @@ std::optional<Outage> WriteMeter::add(const ClusterStatus& status, Writes writes
         return std::nullopt;
     }
 
+    if (awaits_commit(primary->name)) {
+        state_.is_writing = false;
+        note_signs(status);
+        if (state_.lacks_commits && !tested_at_ &&
+            !was_seen_down(accepted_sample(status, *primary, now))) {
+            signs_.has_seemed_healthy = true;
+        }
+        return std::nullopt;
+    }
+
     // Commits can be blocked since the last test, without a sign in the poll.
     const bool is_tested =
         status.write_evidence == patroni::WriteEvidence::test_write && tested_at_;
@@ -85,6 +99,7 @@ std::optional<Outage> WriteMeter::add(const ClusterStatus& status, Writes writes
     std::optional<Outage> outage;
     if (was_down(next)) {
         outage = ended_outage(next, resumed_at_.value_or(poll.until));
+        gap_.skip_to(resumed_at_.value_or(poll.until));
     }
     resumed_at_.reset();
     state_ = std::move(next);
@@ -92,7 +107,8 @@ std::optional<Outage> WriteMeter::add(const ClusterStatus& status, Writes writes
     return outage;
 }
 
-void WriteMeter::add_test(const std::string& member, Writes writes, Span test) {
+bool WriteMeter::add_test(const std::string& member, Writes writes, Span test) {
+    gap_.on_test(member, test.from);
     const bool was_committed = std::exchange(tested_at_, std::nullopt).has_value();
     if (writes == Writes::refused && test.from >= state_.last_write_at) {
         state_.is_writing = false;
@@ -100,15 +116,38 @@ void WriteMeter::add_test(const std::string& member, Writes writes, Span test) {
     }
     if (writes != Writes::accepted) {
         resumed_at_.reset();
-        return;
+        return false;
     }
     tested_at_ = test.from;
     refused_since_.reset();
-    if (was_committed && !resumed_at_ && !state_.down_since && member == state_.primary) {
+    const bool is_late = gap_.is_long(test.until);
+    gap_.on_commit(test.until);
+    if (is_late) {
+        has_late_commit_ = true;
+        resumed_at_ = test.until;
+    } else if (was_committed && !resumed_at_ && !state_.down_since && member == state_.primary) {
         state_.last_write_at = test.from;
+        state_.lacks_commits = false;  // Only the report of this commit was late.
     } else if (!resumed_at_) {
         resumed_at_ = test.until;
     }
+    return is_late;
+}
+
+/// A poll decides it, because an absence of the console is known by then.
+void WriteMeter::note_missing_commits(WallTime now) {
+    const bool is_overdue = gap_.is_testing(state_.primary) && gap_.is_long(now);
+    if ((std::exchange(has_late_commit_, false) || is_overdue) && state_.last_write_at) {
+        state_.lacks_commits = true;
+    }
+}
+
+/// Patroni reports a primary with a stalled disk as running, so a poll cannot replace a commit.
+bool WriteMeter::awaits_commit(const std::string& primary) const {
+    if (primary != state_.primary || !gap_.is_testing(primary)) {
+        return false;
+    }
+    return !tested_at_ || (state_.lacks_commits && !resumed_at_);
 }
 
 void WriteMeter::add_refusal(Span poll) {
@@ -142,23 +181,36 @@ void WriteMeter::note_signs(const ClusterStatus& status) {
     if (status.has_problem(patroni::problem_kind::writes_wait)) {
         signs_.has_blocked_commits = true;
     }
+    if (patroni::advice::fails_writers(status) ||
+        patroni::advice::is_primary_unresponsive(status)) {
+        signs_.has_failed_clients = true;
+    }
     if (state_.is_planned != true) {
         state_.is_planned = state == "restarting";
     }
 }
 
-/// Unknown samples alone are no outage, because they may be due to a firewall before the console.
 bool WriteMeter::was_down(const Memory& next) const {
     if (!state_.last_write_at) {
         return false;
     }
-    if (state_.down_since || next.primary != state_.primary || has_stopped(next)) {
+    if (state_.lacks_commits || was_seen_down(next)) {
         return true;
     }
+    if (gap_.is_testing(next.primary)) {
+        return false;
+    }
+    // Without tests, only this shows that commits have waited for a lost standby.
     const auto was_replaced = [&](const std::string& standby) {
         return std::ranges::count(next.standbys, standby) == 0;
     };
     return !state_.is_writing && std::ranges::any_of(state_.standbys, was_replaced);
+}
+
+/// True if a firewall in front of the console cannot explain the samples.
+bool WriteMeter::was_seen_down(const Memory& next) const {
+    return state_.down_since || next.primary != state_.primary || has_stopped(next) ||
+           (state_.lacks_commits && signs_.has_failed_clients);
 }
 
 bool WriteMeter::has_stopped(const Memory& next) const {
@@ -174,6 +226,8 @@ Outage WriteMeter::ended_outage(const Memory& next, WallTime end) const {
                   .old_leader = state_.primary,
                   .is_planned = state_.is_planned,
                   .limits = {.at_least = state_.longest_refusal.length()}};
+    outage.is_unconfirmed =
+        state_.lacks_commits && (signs_.has_seemed_healthy || !was_seen_down(next));
     if (state_.unseen <= k_max_absence) {
         outage.length = std::chrono::ceil<milliseconds>(end - outage.began);
         outage.limits.at_most = outage.length;
@@ -183,6 +237,8 @@ Outage WriteMeter::ended_outage(const Memory& next, WallTime end) const {
     }
     if (has_stopped(next)) {
         outage.is_crash = !signs_.had_pending_restart && state_.is_planned != true;
+    } else if (state_.lacks_commits && !state_.down_since) {
+        outage.observed_cause = "no_test_commit";
     } else if (!signs_.was_unseen) {
         outage.observed_cause = cause_on_running_primary();
     }
@@ -199,6 +255,7 @@ std::string WriteMeter::cause_on_running_primary() const {
 void WriteMeter::on_absence(WallTime since) {
     state_.unseen_since = std::min(state_.unseen_since.value_or(since), since);
     refused_since_.reset();
+    tested_at_.reset();
 }
 
 /// Polls are also missing while this host is isolated.
@@ -209,6 +266,8 @@ void WriteMeter::end_absence(WallTime now) {
     }
     if (const auto since = std::exchange(state_.unseen_since, std::nullopt)) {
         state_.unseen += std::chrono::ceil<milliseconds>(std::chrono::abs(now - *since));
+        gap_.skip_to(now);
+        has_late_commit_ = false;
     }
 }
 
@@ -219,6 +278,7 @@ void WriteMeter::on_clock_set_back(WallTime now) {
         }
     }
     state_.unseen += 2 * k_max_absence;  // The true time is unknown.
+    gap_.stop();
     on_absence(now);
 }
 

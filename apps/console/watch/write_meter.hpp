@@ -1,6 +1,7 @@
 #pragma once
 
 #include "advice/cluster_state.hpp"
+#include "console/watch/commit_gap.hpp"
 #include "console/watch/outage.hpp"
 
 #include <patroni/status.hpp>
@@ -16,6 +17,9 @@ namespace console {
 /// Measures the outages of one cluster. Each poll gives one sample. The upper limit of an outage
 /// is the time between two accepted samples, and the lower limit is the longest run of refused
 /// ones. An unknown sample only widens the limits.
+///
+/// Once a test write has committed, every long time until the next commit is an outage, whatever
+/// the polls show. They only decide whether it is confirmed.
 class WriteMeter {
 public:
     struct Span {
@@ -38,6 +42,7 @@ public:
         /// The begin of an absence of the console, until the next sample.
         std::optional<patroni::WallTime> unseen_since = {};
         std::chrono::milliseconds unseen{0};  ///< The sum of the absences.
+        bool lacks_commits = false;           ///< No test has committed for a long time.
     };
 
     void restore(Memory memory, patroni::WallTime watched_until);
@@ -46,9 +51,11 @@ public:
     /// Adds the sample of a poll that has ended `now`. Returns the outage that it ends, if any.
     std::optional<Outage> add(const patroni::ClusterStatus& status, patroni::advice::Writes writes,
                               patroni::WallTime now);
-    /// Adds the sample of a test write. It narrows the limits; only a poll ends an outage, because
-    /// it shows what has happened.
-    void add_test(const std::string& member, patroni::advice::Writes writes, Span test);
+    /// Adds the sample of a test write. Only a poll ends an outage, because it shows what has
+    /// happened. Returns true for a commit after a long time, which needs that poll.
+    bool add_test(const std::string& member, patroni::advice::Writes writes, Span test);
+    /// No test can run, so the polls measure outages until the next commit.
+    void on_test_impossible() { gap_.stop(); }
 
     /// The console has not observed the cluster since that time.
     void on_absence(patroni::WallTime since);
@@ -67,19 +74,27 @@ private:
         bool has_lost_lock = false;
         bool has_stopped = false;
         bool has_blocked_commits = false;
-        bool was_unseen = false;  ///< A poll has not shown it running.
+        bool was_unseen = false;          ///< A poll has not shown it running.
+        bool has_failed_clients = false;  ///< The server itself has shown a fault.
+        /// Patroni has reported no fault although the tests had long been failing.
+        bool has_seemed_healthy = false;
     };
 
     void end_absence(patroni::WallTime now);
     void add_refusal(Span poll);
     void note_signs(const patroni::ClusterStatus& status);
+    void note_missing_commits(patroni::WallTime now);
+    bool awaits_commit(const std::string& primary) const;
     bool was_down(const Memory& next) const;
+    bool was_seen_down(const Memory& next) const;
     bool has_stopped(const Memory& next) const;
     Outage ended_outage(const Memory& next, patroni::WallTime end) const;
     std::string cause_on_running_primary() const;
 
     Memory state_;
     Signs signs_;
+    CommitGap gap_;
+    bool has_late_commit_ = false;                    ///< Since the last poll.
     std::optional<patroni::WallTime> refused_since_;  ///< The begin of the current run.
     std::optional<patroni::WallTime> sampled_at_;
     std::optional<patroni::WallTime> tested_at_;   ///< The last test, if it was committed.

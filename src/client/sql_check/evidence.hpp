@@ -75,6 +75,8 @@ struct Evidence {
     WallTime began = {};          ///< Of the login and the test.
     WallTime ended = {};
     Statistics statistics = {};
+    /// This role may not log in, or cannot run the test. That says nothing about other clients.
+    bool is_role_unusable = false;
 };
 
 /// Adds its problems to a finished status, and removes those that it refutes. Evidence about

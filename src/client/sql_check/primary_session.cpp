@@ -146,6 +146,7 @@ bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evid
     connection_.reset();
     if (steady_now() < next_login_at_) {
         evidence.error = password_error_;
+        evidence.is_role_unusable = true;
         return false;
     }
     auto opened =
@@ -176,8 +177,10 @@ bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evid
         case postgres::LoginError::wrong_password:
             next_login_at_ = steady_now() + k_password_pause;
             password_error_ = evidence.error;
-            break;
+            [[fallthrough]];
         case postgres::LoginError::denied:
+            evidence.is_role_unusable = true;
+            break;
         case postgres::LoginError::other:
             break;
     }
@@ -227,6 +230,7 @@ void PrimarySession::test_write(const Identity& identity, Time deadline, Evidenc
     if (identity.role_skips_standbys) {
         evidence.error =
             "this role turns synchronous_commit off, so it would prove nothing. Use another role";
+        evidence.is_role_unusable = true;
         return;
     }
     const Time began = steady_now();
@@ -251,6 +255,7 @@ void PrimarySession::test_write(const Identity& identity, Time deadline, Evidenc
         evidence.error = first_line(answer.failure->text);
         evidence.test =
             fails_every_write(answer.failure->sqlstate) ? TestResult::failed : TestResult::unknown;
+        evidence.is_role_unusable = answer.failure->sqlstate == "42501";  // A missing privilege.
     } else {
         evidence.test = TestResult::committed;
     }

@@ -56,6 +56,7 @@ TEST_F(HistoryFile, KeepsFactsWhateverTheTextIs) {
     change.facts = {.is_switchover = true,
                     .outage = Outage{change.at, std::chrono::milliseconds(2450), "pg1", true},
                     .cause = "switchover"};
+    change.facts.outage->is_unconfirmed = true;
     change.facts.outage->limits = {std::chrono::milliseconds(900), std::chrono::milliseconds(2450)};
     Event work = event(2, "work");
     work.facts.user = "anna";

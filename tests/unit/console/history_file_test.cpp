@@ -190,6 +190,21 @@ TEST_F(GivenHistory, OfAnEarlierReleaseHasTheFactsOfItsSentences) {
     EXPECT_EQ(found[6].facts.outage.value().limits.at_most, std::chrono::milliseconds(7'100));
 }
 
+TEST_F(GivenHistory, OfAnEarlierReleaseShowsOneLengthForAnOutage) {
+    events(file_);
+    execute(file_, R"(
+        drop table unconfirmed_outage;
+        insert into event values
+        (1, 1, null, 'eu1', 'demo', 'leader', 'b', 0, 'Failover from a to b; no writes for 0.6 to 40.3 s; cause: x');
+        insert into event_facts values (1, 0, 1, 40300, '');
+        insert into event_details values (1, 1, 'a', 0, 0, 'x', '', 0);
+        insert into outage_limits values (1, 600, 40300))");
+    const Event found = events(file_).at(0);
+    EXPECT_EQ(found.text, "Failover from a to b; no writes for up to 40.3 s; cause: x");
+    EXPECT_EQ(found.facts.outage.value().limits.at_least, std::chrono::milliseconds(600));
+    EXPECT_FALSE(found.facts.outage.value().is_unconfirmed);
+}
+
 TEST_F(GivenHistory, OfALaterReleaseIsRefused) {
     events(file_);
     execute(file_, "pragma user_version=2; create table more(id)");

@@ -13,14 +13,12 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-TEST(OutageText, HasBothLimitsIfTheyAreFarApart) {
-    const auto text = [](int at_least, int length, bool is_estimate) {
-        return length_text(milliseconds(length), is_estimate,
-                           {milliseconds(at_least), milliseconds(5'010)});
-    };
-    EXPECT_EQ(text(3'010, 5'010, false), "up to 5.1 s");
-    EXPECT_EQ(text(2'990, 5'010, false), "2.9 to 5.1 s");
-    EXPECT_EQ(text(2'990, 4'000, true), "about 4.0 s (2.9 to 5.1 s)");
+TEST(OutageText, HasOneLength) {
+    Outage outage{.length = milliseconds(40'210),
+                  .limits = {milliseconds(600), milliseconds(40'210)}};
+    EXPECT_EQ(length_text(outage), "up to 40.3 s");
+    outage.is_estimate = true;
+    EXPECT_EQ(length_text(outage), "about 40.3 s");
     EXPECT_EQ(length_text(Outage{.limits = {.at_least = seconds(3)}}), "at least 3.0 s");
     EXPECT_EQ(length_text(Outage()), "an unknown time");
 }
@@ -47,6 +45,14 @@ TEST(MonthTotals, CountAnOutageWhereItBegan) {
     EXPECT_EQ(totals[0].length, seconds(33));
     EXPECT_EQ(totals[0].planned_length, seconds(3));
     EXPECT_EQ(month_totals(all, all.back().at).size(), 1U);
+}
+
+TEST(MonthTotals, IncludeAndNameTheUnconfirmedPart) {
+    std::vector all{outage_at("2030-02-01T01:00:00Z", seconds(3), true),
+                    outage_at("2030-02-02T01:00:00Z", seconds(30), false)};
+    all.back().facts.outage->is_unconfirmed = true;
+    EXPECT_EQ(month_totals(all).at(0).length, seconds(33));
+    EXPECT_EQ(month_totals(all).at(0).unconfirmed_length, seconds(30));
 }
 
 TEST(MonthTotals, HaveAnOutageAcrossTheEndOfAMonthInThePreviousOne) {

@@ -1,3 +1,5 @@
+#include "console/fleet/advice.hpp"
+#include "console/fleet/memory_codec.hpp"
 #include "unit/console/cluster_script.hpp"
 
 #include <gmock/gmock.h>
@@ -31,10 +33,11 @@ ClusterScript tested_cluster() {
 }
 
 void restart_console(ClusterScript& script) {
-    const ClusterMemory memory = script.cluster.memory(script.now());
+    const ClusterMemory memory = decode_cluster_memory(encode(script.cluster.memory(script.now())));
+    const std::vector<TimedProblem> problems = script.cluster.problems();
     script.cluster = WatchedCluster("demo", std::nullopt);
     script.cluster.expect_evidence();
-    script.cluster.restore(memory.problems, {});
+    script.cluster.restore(problems, {});
     script.cluster.restore(memory);
 }
 
@@ -50,12 +53,175 @@ TEST(TestWrites, MeasureAnOutageBetweenTwoPolls) {
     EXPECT_EQ(changes.front().outage->limits.at_most, seconds(6));
 }
 
-TEST(TestWrites, WithoutAResultAreNoOutage) {
+class CommitGaps : public testing::Test {
+protected:
+    /// One test that takes this long, and a poll. Returns true if the test asks for that poll.
+    bool test(patroni::sql::Evidence evidence, seconds length = seconds(1)) {
+        evidence.began = script.now();
+        evidence.ended = script.now() + length;
+        const bool needs_poll = script.cluster.on_evidence(evidence);
+        script.advance(length);
+        return needs_poll;
+    }
+    bool commit(const char* member = "pg1", seconds length = seconds(1)) {
+        return test({.member = member,
+                     .login = patroni::sql::LoginResult::accepted,
+                     .is_read_only = false,
+                     .test = TestResult::committed},
+                    length);
+    }
+    void time_out(int count, const char* member = "pg1") {
+        for (int round = 0; round < count; ++round) {
+            test({.member = member, .error = "no response in time"}, seconds(10));
+        }
+    }
+    void fail_over() {
+        script.member("pg1", "replica");
+        script.member("pg2", "primary");
+        script.key("leader", "pg2");
+        script.advance(seconds(1));
+    }
+    std::vector<LeaderChange> changes() {
+        return script.cluster.leadership().pop_finished_changes();
+    }
+    Outage only_outage() {
+        const auto all = changes();
+        EXPECT_EQ(all.size(), 1U);
+        return all.at(0).outage.value();
+    }
+
     ClusterScript script = tested_cluster();
-    add_tests(script, 1, 5, TestResult::unknown);
-    add_tests(script, 6, 10, TestResult::committed);
-    script.advance(seconds(10));
-    EXPECT_TRUE(script.cluster.leadership().pop_finished_changes().empty());
+};
+
+TEST_F(CommitGaps, AreUnconfirmedOutagesWhilePatroniReportsNoFault) {
+    time_out(7);
+    EXPECT_THAT(changes(), testing::IsEmpty());
+    commit();
+    commit();
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.limits, (OutageLimits{seconds(0), seconds(71)}));
+    EXPECT_TRUE(outage.is_unconfirmed);
+    EXPECT_EQ(outage.observed_cause, "no_test_commit");
+}
+
+TEST_F(CommitGaps, AreNoOutagesIfTheyAreShort) {
+    test({.member = "pg1", .error = "connection reset"}, seconds(3));
+    commit();
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
+TEST_F(CommitGaps, IncludeATestThatHangsAndThenCommits) {
+    EXPECT_TRUE(commit("pg1", seconds(7)));
+    EXPECT_FALSE(commit());
+    EXPECT_EQ(only_outage().length, seconds(7));
+}
+
+TEST_F(CommitGaps, AreUnconfirmedIfTheWholeHostIsUnreachable) {
+    script.respond("pg1", "");
+    time_out(2);
+    EXPECT_THAT(state_text(script.cluster),
+                testing::StartsWith("No test write has committed since"));
+    EXPECT_THAT(state_text(script.cluster), testing::Not(testing::HasSubstr("is running")));
+    script.respond("pg1", "primary");
+    commit();
+    EXPECT_TRUE(only_outage().is_unconfirmed);
+    EXPECT_THAT(state_text(script.cluster), testing::StartsWith("Primary pg1 has committed"));
+}
+
+TEST_F(CommitGaps, AreConfirmedIfPatroniCannotQueryThePrimary) {
+    script.respond("pg1", "full disk");
+    time_out(2);
+    script.respond("pg1", "primary");
+    commit();
+    EXPECT_FALSE(only_outage().is_unconfirmed);
+}
+
+TEST_F(CommitGaps, WithAFailoverAreOneConfirmedOutage) {
+    script.respond("pg1", "");
+    time_out(3);
+    fail_over();
+    time_out(1);  // This test still goes to the old primary.
+    commit("pg2");
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, seconds(31));
+    EXPECT_FALSE(outage.is_unconfirmed);
+}
+
+TEST_F(CommitGaps, AreNotConfirmedByALaterLeaderChange) {
+    time_out(6);
+    fail_over();
+    commit("pg2");
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, seconds(61));
+    EXPECT_TRUE(outage.is_unconfirmed);
+}
+
+TEST_F(CommitGaps, ContinueOnTheNewPrimary) {
+    fail_over();
+    EXPECT_FALSE(only_outage().is_unconfirmed);
+    time_out(2, "pg2");
+    commit("pg2");
+    EXPECT_EQ(only_outage().length, seconds(21));
+}
+
+TEST_F(CommitGaps, DoNotIncludeASuspendedConsole) {
+    // The result of the test can arrive before the absence is noticed.
+    const patroni::WallTime suspended_at = script.now();
+    add_tests(script, 20, 20, TestResult::committed);
+    script.cluster.leadership().on_absence(suspended_at);
+    script.advance(seconds(20));
+    commit();
+
+    // It can also arrive between that and the next poll, or after the poll.
+    script.cluster.leadership().on_absence(script.now());
+    add_tests(script, 20, 20, TestResult::committed);
+    script.advance(seconds(20));
+    commit();
+
+    script.cluster.leadership().on_absence(script.now());
+    script.advance(seconds(20));
+    commit();
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
+TEST_F(CommitGaps, DoNotIncludeAStoppedConsole) {
+    restart_console(script);
+    script.advance(seconds(30));
+    commit();
+    commit();
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
+TEST_F(CommitGaps, LastThroughARestartOfTheConsole) {
+    time_out(2);
+    restart_console(script);
+    script.advance(seconds(1));
+    test({.member = "pg1", .error = "no route to host"});
+    time_out(1);
+    commit();
+    EXPECT_EQ(only_outage().length, seconds(33));
+}
+
+TEST_F(CommitGaps, DoNotIncludeARefusedLoginOfTheTestRole) {
+    for (int round = 0; round < 60; ++round) {
+        test({.member = "pg1", .error = "wrong password", .is_role_unusable = true});
+    }
+    commit();
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
+TEST_F(CommitGaps, EndIfTheConsoleIsRestartedWithoutTestWrites) {
+    time_out(2);
+    restart_console(script);
+    test({.member = "pg1", .login = patroni::sql::LoginResult::accepted, .is_read_only = false});
+    EXPECT_EQ(only_outage().length, seconds(21));
+}
+
+TEST_F(CommitGaps, NeedAFirstCommit) {
+    script = healthy_cluster();
+    time_out(3);
+    fail_over();
+    EXPECT_EQ(only_outage().length, seconds(1));
 }
 
 TEST(FirstLogin, ContinuesAProblemAndItsOutageAfterARestart) {
