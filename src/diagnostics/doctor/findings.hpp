@@ -101,8 +101,8 @@ std::vector<Finding> risk_findings(const ClusterFacts& cluster);
 std::vector<Finding> promotion_risks(const ClusterFacts& cluster, std::string_view candidate);
 /// The part of these that concerns the restart of one member.
 std::vector<Finding> restart_risks(const ClusterFacts& cluster, const ServerFacts& server);
-/// The part of these that the test logins of one host have shown.
-std::vector<Finding> login_risks(const HostFacts& host);
+/// The part of these that the test logins of the hosts have shown, one for each cause.
+std::vector<Finding> login_risks(const std::vector<HostFacts>& hosts);
 
 /// Returns "its unit patroni is stopped" for a Patroni that is not running; empty without a unit.
 std::string unit_state(const HostFacts& host);

@@ -8,6 +8,7 @@
 #include "observe/published_addresses.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -17,16 +18,6 @@ namespace {
 std::string hba_remedy(const std::string& member) {
     return "Add a line to postgresql.pg_hba in the dynamic configuration. If the patroni.yml of " +
            escape_untrusted(member) + " has its own list, add it there, and reload Patroni";
-}
-
-std::string login_text(const Login& login) {
-    std::string text = "user " + shown_word(login.user);
-    text +=
-        login.database.empty() ? " for replication" : ", database " + shown_word(login.database);
-    if (!login.address.empty()) {
-        text += ", from " + shown_word(login.address);
-    }
-    return text;
 }
 
 /// Returns the address from which a member connects; empty if it is unknown.
@@ -213,6 +204,39 @@ std::string login_remedy(const RefusedLogin& login, const HostFacts& host) {
            member + ", check postgresql.authentication in " + host.config_file();
 }
 
+/// Test logins that have failed for one cause. The first of them is the evidence.
+struct FailedLogins {
+    const HostFacts* host;
+    const RefusedLogin* first;
+    std::set<std::string> members = {};
+    std::set<std::string> targets = {};
+};
+
+Finding login_risk(const FailedLogins& failed) {
+    const RefusedLogin& login = *failed.first;
+    std::string evidence =
+        "the test login of " + escape_untrusted(failed.host->member) + " to " +
+        escape_untrusted(login.target) + " has failed: " +
+        (login.reason.empty()
+             ? "its user may not execute pg_ls_dir, pg_stat_file or pg_read_binary_file"
+             : login.reason);
+    std::string remedy = login_remedy(login, *failed.host);
+    Finding risk = login.is_for_rewind
+                       ? broken_rewind(failed.host->member, std::move(evidence), std::move(remedy))
+                       : as_risk({.kind = "replication_impossible",
+                                  .cause = "could not replicate from " + joined(failed.targets) +
+                                           " with a new connection",
+                                  .member = failed.host->member,
+                                  .evidence = std::move(evidence),
+                                  .effect = "After a failover or restart, it receives no WAL",
+                                  .remedy = std::move(remedy)});
+    if (failed.members.size() > 1) {
+        risk.cause.insert(0, "Each of " + joined(failed.members) + " ");
+        risk.member.clear();
+    }
+    return risk;
+}
+
 }  // namespace
 
 std::vector<Finding> promotion_risks(const ClusterFacts& cluster, std::string_view candidate) {
@@ -233,28 +257,25 @@ std::vector<Finding> promotion_risks(const ClusterFacts& cluster, std::string_vi
     return findings;
 }
 
-std::vector<Finding> login_risks(const HostFacts& host) {
-    std::vector<Finding> findings;
-    if (host.refused_logins.seen() == nullptr) {
-        return findings;
+std::vector<Finding> login_risks(const std::vector<HostFacts>& hosts) {
+    // The members share their pg_hba list, but each host has its own passwords and routes.
+    std::map<std::pair<bool, std::string>, FailedLogins> by_cause;
+    for (const HostFacts& host : hosts) {
+        if (host.refused_logins.seen() == nullptr) {
+            continue;
+        }
+        for (const RefusedLogin& login : *host.refused_logins.seen()) {
+            const std::string place = contains(login.reason, "pg_hba.conf") ? "" : host.member;
+            FailedLogins& failed =
+                by_cause.try_emplace({login.is_for_rewind, place}, FailedLogins{&host, &login})
+                    .first->second;
+            failed.members.insert(escape_untrusted(host.member));
+            failed.targets.insert(escape_untrusted(login.target));
+        }
     }
-    for (const RefusedLogin& login : *host.refused_logins.seen()) {
-        std::string evidence =
-            "its test login to " + escape_untrusted(login.target) + " has failed: " +
-            (login.reason.empty()
-                 ? "its user may not execute pg_ls_dir, pg_stat_file or pg_read_binary_file"
-                 : login.reason);
-        std::string remedy = login_remedy(login, host);
-        findings.push_back(
-            login.is_for_rewind
-                ? broken_rewind(host.member, std::move(evidence), std::move(remedy))
-                : as_risk({.kind = "replication_impossible",
-                           .cause = "could not replicate from " + escape_untrusted(login.target) +
-                                    " with a new connection",
-                           .member = host.member,
-                           .evidence = std::move(evidence),
-                           .effect = "After a failover or restart, it receives no WAL",
-                           .remedy = std::move(remedy)}));
+    std::vector<Finding> findings;
+    for (const auto& [cause, failed] : by_cause) {
+        findings.push_back(login_risk(failed));
     }
     return findings;
 }

@@ -211,9 +211,8 @@ void add_trade_offs(const ClusterFacts& cluster, const MemberHealth& leader,
 }  // namespace
 
 std::vector<Finding> risk_findings(const ClusterFacts& cluster) {
-    std::vector<Finding> findings;
+    std::vector<Finding> findings = login_risks(cluster.hosts);
     for (const HostFacts& host : cluster.hosts) {
-        add_new(login_risks(host), findings);
         add_rival_unit(host, findings);
         add_unusable_programs(cluster, host, findings);
         add_unreachable_apis(host, findings);

@@ -51,14 +51,18 @@ struct Replay {
     std::vector<Transaction> blockers = {};
 };
 
-/// A connection over TCP, as pg_hba.conf sees it.
+inline constexpr const char* k_unix_socket = "[local]";
+
+/// A connection, as pg_hba.conf sees it.
 struct Login {
-    std::string user = {};
+    std::string user = {};      ///< Empty: unknown.
     std::string database = {};  ///< Empty for physical replication.
-    std::string address = {};
+    std::string address = {};  ///< An IP address or `k_unix_socket`. Empty: any unknown IP address.
     std::optional<bool> uses_tls = {};
     std::string standby = {};  ///< For physical replication: its application name.
 };
+
+inline constexpr std::size_t k_max_logins = 500;
 
 /// A row of `pg_hba_file_rules`. Lists have commas.
 struct HbaRule {
@@ -68,6 +72,8 @@ struct HbaRule {
     std::string address;
     std::string netmask;
     std::string method;
+
+    friend bool operator==(const HbaRule&, const HbaRule&) = default;
 };
 
 /// The settings that decide how much WAL a server keeps. 0 if they are unknown.

@@ -100,6 +100,26 @@ TEST_F(Risks, ACandidateLocksOutAnApplicationThatIsNotConnectedNow) {
     EXPECT_THAT(risks(), ElementsAre("pg2 pg_hba_lockout"));
 }
 
+TEST_F(Risks, OneCauseOfFailedTestLoginsIsOneRisk) {
+    const auto fail_all = [&](const char* reason) {
+        cluster_.hosts.clear();
+        for (const char* member : {"pg1", "pg2", "pg3"}) {
+            std::vector<RefusedLogin> refused;
+            for (const char* target : {"pg1", "pg2", "pg3"}) {
+                if (std::string_view(member) != target) {
+                    refused.push_back({false, target, reason});
+                }
+            }
+            cluster_.hosts.push_back({.member = member, .refused_logins = refused});
+        }
+    };
+    fail_all("FATAL: no pg_hba.conf entry for replication connection");
+    EXPECT_THAT(risks(), ElementsAre(" replication_impossible"));
+    fail_all("FATAL: password authentication failed");
+    EXPECT_THAT(risks(), ElementsAre("pg1 replication_impossible", "pg2 replication_impossible",
+                                     "pg3 replication_impossible"));
+}
+
 TEST_F(Risks, TheFormerLeaderCannotRejoin) {
     admit_only("app");
     EXPECT_THAT(risks(), ElementsAre("pg1 rewind_impossible"));
