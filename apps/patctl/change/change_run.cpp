@@ -92,7 +92,10 @@ private:
         if (read->seen.config.if_object() == nullptr && !options_.replace_file) {
             return {};
         }
-        auto made = make_action(read->seen);
+        auto made = make_action(read->seen, [this](patroni::Action draft) {
+            access_.restart_limit();
+            return access_.preview(cluster_, std::move(draft));
+        });
         if (!made) {
             return std::move(made).error();
         }

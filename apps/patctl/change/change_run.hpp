@@ -14,8 +14,12 @@
 
 namespace patctl {
 
+/// Returns the checked plan of an action, without carrying it out.
+using Preview = std::function<patroni::Result<patroni::OperationPlan>(patroni::Action)>;
+
 /// Makes an action from the present state of the cluster, for example from an edited configuration.
-using ActionMaker = std::function<patroni::Result<patroni::Action>(const patroni::Cluster& seen)>;
+using ActionMaker = std::function<patroni::Result<patroni::Action>(const patroni::Cluster& seen,
+                                                                   const Preview& preview)>;
 
 /// Runs a command that makes one change: shows the plan, asks for confirmation, carries the change
 /// out, and waits until the cluster shows it. The result of `make_action` replaces `action`.

@@ -9,8 +9,6 @@
 #include "patctl/reporter.hpp"
 #include "server_files/server_settings.hpp"
 
-#include <patroni/operations.hpp>
-
 #include <algorithm>
 #include <array>
 #include <iterator>
@@ -171,8 +169,8 @@ Result<void> check_with_server(const patroni::Cluster& seen, const ChangeConfig&
 }
 
 /// Opens the editor again if the text cannot be read or would be refused, so that no work is lost.
-Result<void> edit(const patroni::Cluster& seen, const Options& options, Terminal& terminal,
-                  Draft& draft) {
+Result<void> edit(const patroni::Cluster& seen, const Preview& preview, const Options& options,
+                  Terminal& terminal, Draft& draft) {
     if (!terminal.edit || !terminal.out_is_terminal) {
         return misuse("no setting to change: use edit-config SCOPE KEY=VALUE, or --apply FILE");
     }
@@ -188,10 +186,10 @@ Result<void> edit(const patroni::Cluster& seen, const Options& options, Terminal
         if (settings) {
             draft.config = *std::move(settings);
             const ChangeConfig change = change_of(seen, draft, options);
-            const auto plan = patroni::Operations::plan(seen, change);
+            const auto plan = preview(change);
             const auto checked =
-                plan.refusal && plan.refusal->reason == patroni::Reason::bad_request
-                    ? Result<void>(refused(plan.refusal->message))
+                plan && plan->refusal && plan->refusal->reason == patroni::Reason::bad_request
+                    ? Result<void>(refused(plan->refusal->message))
                     : check_with_server(seen, change, terminal);
             if (checked) {
                 return {};
@@ -224,11 +222,11 @@ std::vector<std::string> setting_path(std::string_view name) {
     }
 }
 
-Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const Options& options,
-                                 Terminal& terminal) {
+Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const Preview& preview,
+                                 const Options& options, Terminal& terminal) {
     Draft draft{.config = seen.config, .places = {}};
     if (!options.replace_file && !options.apply_file && options.settings.empty()) {
-        auto edited = edit(seen, options, terminal, draft);
+        auto edited = edit(seen, preview, options, terminal, draft);
         return edited ? Result<ChangeConfig>(change_of(seen, draft, options))
                       : std::move(edited).error();
     }

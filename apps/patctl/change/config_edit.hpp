@@ -1,5 +1,6 @@
 #pragma once
 
+#include "patctl/change/change_run.hpp"
 #include "patctl/options/options.hpp"
 #include "patctl/terminal.hpp"
 
@@ -20,7 +21,8 @@ std::vector<std::string> setting_path(std::string_view name);
 /// from an editor. An Error of kind `config` has the line that cannot be read. With credentials for
 /// PostgreSQL (server_settings.hpp), the leader's server checks the values.
 patroni::Result<patroni::ChangeConfig> edit_config(const patroni::Cluster& seen,
-                                                   const Options& options, Terminal& terminal);
+                                                   const Preview& preview, const Options& options,
+                                                   Terminal& terminal);
 
 /// The PostgreSQL parameters that a change sets, by name.
 patroni::Value parameters_in(const patroni::ChangeConfig& change);

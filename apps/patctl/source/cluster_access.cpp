@@ -132,9 +132,13 @@ Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
 }
 
 Result<patroni::OperationPlan> ClusterAccess::read_config(const std::string& cluster) {
-    const patroni::Change nothing{.action = patroni::ChangeConfig{}, .cluster = cluster};
-    auto report =
-        run_with(nothing, {.timeout = time_left(), .dry_run = true, .stop = stop_token()});
+    return preview(cluster, patroni::ChangeConfig{});
+}
+
+Result<patroni::OperationPlan> ClusterAccess::preview(const std::string& cluster,
+                                                      patroni::Action action) {
+    const patroni::Change change{.action = std::move(action), .cluster = cluster};
+    auto report = run_with(change, {.timeout = time_left(), .dry_run = true, .stop = stop_token()});
     if (!report) {
         return std::move(report).error();
     }

@@ -51,6 +51,9 @@ public:
     void use_cache_of_status();
     /// Returns the plan of an empty change, which has the dynamic configuration from any source.
     patroni::Result<patroni::OperationPlan> read_config(const std::string& cluster);
+    /// Returns the checked plan of a change, without carrying it out.
+    patroni::Result<patroni::OperationPlan> preview(const std::string& cluster,
+                                                    patroni::Action action);
 
     /// Runs a task with the options of the command line. `on_step` gets the progress that is about
     /// its steps.

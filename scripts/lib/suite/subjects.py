@@ -44,6 +44,7 @@ SUBJECTS = {
     "one_host/test_incidents_kubernetes": DIAGNOSTICS + PATCTL,
     "one_host/test_pager": CONSOLE,
     "one_host/test_patronictl_tour": DROP_INS + MAINTENANCE,
+    "one_host/test_pg_hba": DIAGNOSTICS + MAINTENANCE + PATCTL,
     "one_host/test_router_*": ROUTER,
     "one_host/test_setting_verdicts": DIAGNOSTICS + MAINTENANCE,
     "one_host/test_simulated_etcd": SIMULATOR,

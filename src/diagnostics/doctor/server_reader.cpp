@@ -207,7 +207,8 @@ private:
                   "FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) "
                   "WHERE client_addr IS NOT NULL AND usename IS NOT NULL "
                   "AND application_name !~ '^(Patroni|patctl|libpatroni|pg_basebackup)' "
-                  "AND pid <> pg_backend_pid() LIMIT 500",
+                  "AND pid <> pg_backend_pid() LIMIT " +
+                      std::to_string(k_max_logins),
                   5)) {
             facts_.logins.push_back({text_of(row[0]), text_of(row[1]), text_of(row[2]),
                                      is_true(row[3]), text_of(row[4])});
@@ -396,17 +397,23 @@ ServerFacts read_server(std::string member, const postgres::Query& query, Depth 
     return facts;
 }
 
-ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
-                        const config::Environment& environment, std::chrono::milliseconds limit,
-                        Depth depth, Sampling sampling) {
+Result<postgres::Connection> connect_to(const HostPort& server, postgres::Parameters login,
+                                        const config::Environment& environment,
+                                        std::chrono::milliseconds limit) {
     if (!environment.set("PGDATABASE")) {
         login.emplace_back("dbname", "postgres");
     }
-    const postgres::Parameters address = postgres::parameters_of(*member.postgres);
+    const postgres::Parameters address = postgres::parameters_of(server);
     login.insert(login.end(), address.begin(), address.end());
     login.emplace_back("fallback_application_name", "patctl doctor");
     login.emplace_back("options", k_session_options);
-    auto connection = postgres::Connection::open_warily(login, limit);
+    return postgres::Connection::open_warily(std::move(login), limit);
+}
+
+ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
+                        const config::Environment& environment, std::chrono::milliseconds limit,
+                        Depth depth, Sampling sampling) {
+    auto connection = connect_to(*member.postgres, std::move(login), environment, limit);
     if (!connection) {
         return {.member = member.name, .failure = {{{}, connection.error().message}}};
     }

@@ -39,6 +39,11 @@ ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
                         const config::Environment& environment, std::chrono::milliseconds limit,
                         Depth depth, Sampling sampling = {});
 
+/// Opens the connection that this uses.
+Result<postgres::Connection> connect_to(const HostPort& server, postgres::Parameters login,
+                                        const config::Environment& environment,
+                                        std::chrono::milliseconds limit);
+
 /// True if the variables of libpq select a user.
 bool has_libpq_user(const config::Environment& environment);
 

@@ -8,7 +8,6 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/postgres_settings.hpp"
 #include "cluster_settings/setting_value.hpp"
-#include "setting_checks/hba_lines.hpp"
 #include "setting_checks/slot_rules.hpp"
 #include "setting_checks/value_rules.hpp"
 
@@ -258,17 +257,6 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
     return faults;
 }
 
-/// Without a list, or with an empty one, Patroni leaves pg_hba.conf as it is.
-bool locks_out_replicas(const Value& pg_hba) {
-    const Value::Array* rules = pg_hba.if_array();
-    return rules != nullptr && !rules->empty() && !may_admit_replicas(*rules);
-}
-
-bool begins_lockout(const ConfigChange& change) {
-    return change.setting == "postgresql.pg_hba" && locks_out_replicas(change.now) &&
-           !locks_out_replicas(change.before);
-}
-
 }  // namespace
 
 std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
@@ -283,11 +271,6 @@ std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
                !(fault.is_harmless &&
                  std::ranges::count(changes, fault.setting, &ConfigChange::setting) > 0);
     });
-    if (std::ranges::any_of(changes, begins_lockout)) {
-        faults.push_back({"postgresql.pg_hba",
-                          "would lock out the replicas, because it has no rule for replication. "
-                          "The list replaces all of pg_hba.conf, so give all rules"});
-    }
     return faults;
 }
 

@@ -1,7 +1,6 @@
 #include "setting_checks/hba_lines.hpp"
 
 #include "base/text.hpp"
-#include "setting_checks/hba_fields.hpp"
 #include "setting_checks/hba_options.hpp"
 
 #include <algorithm>
@@ -9,6 +8,7 @@
 #include <array>
 #include <span>
 #include <string_view>
+#include <utility>
 
 namespace patroni::settings {
 namespace {
@@ -162,54 +162,42 @@ bool depends_on_host(const std::vector<HbaField>& fields, std::int64_t version) 
     });
 }
 
-/// The database `all` does not match a replica. An included file can have any rule.
-bool may_admit_replica(std::string_view line) {
-    const std::vector<HbaField> fields = hba_fields(line);
-    if (fields.size() < 2) {
-        return false;
-    }
-    const std::string& type = fields[0].front().text;
-    if (type.starts_with("include")) {
-        return true;
-    }
-    return type != "local" && std::ranges::any_of(fields[1], [](const HbaToken& database) {
-               return database.text == "replication" || database.text.starts_with('@');
-           });
-}
-
 }  // namespace
 
-bool may_admit_replicas(const Value::Array& lines) {
-    return std::ranges::any_of(lines, [](const Value& entry) {
-        const std::string* text = entry.if_string();
-        return text != nullptr && std::ranges::any_of(split(*text, '\n'), may_admit_replica);
-    });
-}
-
-std::string hba_fault(const Value::Array& lines, std::int64_t version) {
+std::vector<HbaLine> hba_records(const Value::Array& lines, std::int64_t version) {
     constexpr std::int64_t k_first_with_continuation = 140000;
-    bool has_record = false;
+    std::vector<HbaLine> records;
     std::string record;
     for (std::size_t index = 0; index < lines.size(); ++index) {
-        for (const std::string_view line : split(*lines[index].if_string(), '\n')) {
+        const std::string* text = lines[index].if_string();
+        for (const std::string_view line :
+             split(text != nullptr ? *text : std::string_view(), '\n')) {
             record += line;
             if (record.ends_with('\\') && version >= k_first_with_continuation) {
                 record.pop_back();
-                continue;
-            }
-            const std::vector<HbaField> fields = hba_fields(record);
-            record.clear();
-            has_record = has_record || !fields.empty();
-            if (fields.empty() || depends_on_host(fields, version)) {
-                continue;
-            }
-            if (const std::string fault = HbaRecord(fields, version).fault(); !fault.empty()) {
-                return "line " + std::to_string(index + 1) + " " + fault;
+            } else if (auto fields = hba_fields(std::exchange(record, {})); !fields.empty()) {
+                records.push_back({index + 1, std::move(fields)});
             }
         }
     }
+    if (auto fields = hba_fields(record); !fields.empty()) {
+        records.push_back({lines.size(), std::move(fields)});
+    }
+    return records;
+}
+
+std::string hba_fault(const Value::Array& lines, std::int64_t version) {
+    const std::vector<HbaLine> records = hba_records(lines, version);
+    for (const auto& [number, fields] : records) {
+        if (depends_on_host(fields, version)) {
+            continue;
+        }
+        if (const std::string fault = HbaRecord(fields, version).fault(); !fault.empty()) {
+            return "line " + std::to_string(number) + " " + fault;
+        }
+    }
     // With an empty list, Patroni leaves the file as it is.
-    if (!has_record && record.empty() && !lines.empty()) {
+    if (records.empty() && !lines.empty()) {
         return "has only comments, so no login would be possible";
     }
     return {};

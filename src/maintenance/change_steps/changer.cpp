@@ -14,6 +14,7 @@
 #include "change_steps/citus_check.hpp"
 #include "change_steps/commit_check.hpp"
 #include "change_steps/findings.hpp"
+#include "change_steps/hba_check.hpp"
 #include "change_steps/pod_change.hpp"
 #include "change_steps/read_plan.hpp"
 #include "change_steps/send_plan.hpp"
@@ -130,6 +131,9 @@ Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& pa
             return std::move(findings).error();
         }
         change::add_findings(plan, *std::move(findings));
+    }
+    if (auto checked = check_hba(session_, plan); !checked) {
+        return checked;
     }
     change::add_findings(plan, check_coordinator(session_, plan));
     if (auto checked = check_other_site(plan, partner); !checked) {

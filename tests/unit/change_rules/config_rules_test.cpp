@@ -145,26 +145,6 @@ Value config_with_hba(const std::string& lines) {
     return json(R"({"postgresql":{"pg_hba":[)" + lines + "]}}");
 }
 
-TEST(ConfigFaults, TheLastRuleForReplicationMustStay) {
-    const auto faults = [](const std::string& lines) {
-        return settings::config_faults(config_with_hba(lines),
-                                       config_with_hba(R"("host replication all all md5")"));
-    };
-    EXPECT_THAT(faults(R"("host all all all md5")").at(0).problem, HasSubstr("lock out"));
-    EXPECT_FALSE(faults(R"("local replication all peer")").at(0).is_harmless);
-    EXPECT_THAT(faults(R"("hostssl shop,replication all all md5")"), IsEmpty());
-    EXPECT_THAT(faults(R"("include more.conf")"), IsEmpty());
-    EXPECT_THAT(faults(""), IsEmpty());
-}
-
-TEST(ConfigFaults, AFirstListNeedsARuleForReplication) {
-    const auto faults = [](const std::string& lines) {
-        return settings::config_faults(config_with_hba(lines), json(R"({"ttl":30})"));
-    };
-    EXPECT_THAT(faults(R"("host shop app all md5")").at(0).problem, HasSubstr("lock out"));
-    EXPECT_THAT(faults(R"("host shop app all md5","host replication all all md5")"), IsEmpty());
-}
-
 TEST(ConfigChanges, OfAListNameTheEntriesButNoPassword) {
     const auto text = [](const std::string& lines) {
         return settings::config_changes(config_with_hba(R"("a","b")"), config_with_hba(lines))

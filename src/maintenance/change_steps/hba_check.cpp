@@ -1,0 +1,56 @@
+#include "change_steps/hba_check.hpp"
+
+#include "base/cluster_name.hpp"
+#include "change_rules/checks.hpp"
+#include "change_steps/findings.hpp"
+#include "change_steps/hba_lockouts.hpp"
+#include "cluster_settings/setting_value.hpp"
+
+#include <utility>
+
+namespace patroni::maintenance {
+
+Result<void> check_hba(Session& session, OperationPlan& plan) {
+    const auto* action = std::get_if<ChangeConfig>(&plan.action);
+    if (action == nullptr || plan.refusal) {
+        return {};
+    }
+    Value after = action->replaces ? Value::object() : plan.seen.config;
+    settings::patch_config(after, action->patch);
+    if (!affects_logins(plan.seen.config, after)) {
+        return {};
+    }
+    auto status = plan.status ? Result<ClusterStatus>(*plan.status)
+                              : session.status(ClusterName{plan.scope, plan.group}.text(),
+                                               k_status_timeout, &plan.seen);
+    if (session.loop().is_cancelled()) {
+        return session.loop().interruption();
+    }
+    if (!status) {
+        change::add_findings(plan, {make_warning(Finding::Kind::server_files, "",
+                                                 "no login was checked against pg_hba: " +
+                                                     to_line(status.error()))});
+        return {};
+    }
+    ConfigEdit edit{plan.seen.config, std::move(after), *std::move(status), {}};
+    for (const MemberHealth& member : edit.status.members) {
+        edit.servers.push_back(read_server_logins(member, session.login()));
+        if (session.loop().is_cancelled()) {
+            return session.loop().interruption();
+        }
+    }
+    std::vector<Finding> findings = hba_lockouts(edit);
+    if (action->anyway || session.loop().options().anyway) {
+        for (Finding& finding : findings) {
+            finding.severity = Finding::Severity::warning;
+        }
+    }
+    change::add_findings(plan, std::move(findings));
+    if (plan.refusal) {
+        // As for any other wrong value: the cluster is in order, but the change is not.
+        plan.refusal->reason = Reason::bad_request;
+    }
+    return {};
+}
+
+}  // namespace patroni::maintenance

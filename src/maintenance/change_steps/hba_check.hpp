@@ -1,0 +1,15 @@
+// Checks a new pg_hba list, or a new value of `ssl`, against the logins that the cluster has now.
+#pragma once
+
+#include "change_steps/session.hpp"
+
+#include <patroni/operation_plan.hpp>
+#include <patroni/result.hpp>
+
+namespace patroni::maintenance {
+
+/// Adds the findings to a plan that changes these settings, and leaves other plans alone. The only
+/// Error is an interruption.
+Result<void> check_hba(Session& session, OperationPlan& plan);
+
+}  // namespace patroni::maintenance

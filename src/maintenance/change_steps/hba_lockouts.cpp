@@ -1,0 +1,319 @@
+#include "change_steps/hba_lockouts.hpp"
+
+#include "base/text.hpp"
+#include "change_steps/hba_list.hpp"
+#include "cluster_settings/parameter_conflicts.hpp"
+#include "cluster_settings/setting_value.hpp"
+#include "doctor/hba_rules.hpp"
+#include "setting_checks/config_rules.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+
+namespace patroni::maintenance {
+namespace {
+
+using doctor::Admission;
+using doctor::HbaRule;
+using doctor::Login;
+using doctor::Match;
+using Purpose = NeededLogin::Purpose;
+
+constexpr int k_named_applications = 5;
+
+/// What decides the logins of one server.
+struct Access {
+    HbaRules rules;               ///< Empty: unknown.
+    std::optional<bool> has_tls;  ///< The parameter `ssl`.
+};
+
+std::optional<bool> ssl_in(const Value& config) {
+    return settings::postgres_boolean(settings::parameter_of(config, "ssl"));
+}
+
+/// Returns the rules that a change makes Patroni write; none if it writes no new ones.
+HbaRules new_rules(const Value& before, const Value& after, std::int64_t version) {
+    HbaRules rules = hba_rules_of(after, version);
+    return rules != hba_rules_of(before, version) ? rules : HbaRules();
+}
+
+/// What a server does with several ways to log in.
+using Admissions = std::vector<Admission>;
+
+bool all_are(const Admissions& admissions, Match match) {
+    return std::ranges::all_of(admissions,
+                               [&](const Admission& one) { return one.is_admitted == match; });
+}
+
+bool admits_any(const Admissions& admissions) {
+    return std::ranges::count(admissions, Match::yes, &Admission::is_admitted) > 0;
+}
+
+/// Returns the rules that can decide. A last `reject` does the same as the end of the list.
+HbaRules deciding_rules(const Admissions& admissions) {
+    HbaRules all;
+    for (const Admission& admission : admissions) {
+        HbaRules rules = admission.rules;
+        while (!rules.empty() && rules.back().method == "reject") {
+            rules.pop_back();
+        }
+        std::ranges::copy_if(rules, std::back_inserter(all), [&](const HbaRule& rule) {
+            return std::ranges::count(all, rule) == 0;
+        });
+    }
+    return all;
+}
+
+/// libpq's default tries TLS first, and then no encryption. But a client can demand either, which
+/// its session does not show. Both parts are empty if the rules are unknown.
+struct Attempts {
+    Admissions usual;      ///< With the encryption that the client uses, or with both if unknown.
+    Admissions fallbacks;  ///< With the other one.
+
+    bool is_known() const { return !usual.empty() || !fallbacks.empty(); }
+    bool is_refused() const {
+        return is_known() && all_are(usual, Match::no) && all_are(fallbacks, Match::no);
+    }
+    bool has_method(const std::string& method) const {
+        return std::ranges::count(deciding_rules(usual), method, &HbaRule::method) > 0 ||
+               std::ranges::count(deciding_rules(fallbacks), method, &HbaRule::method) > 0;
+    }
+};
+
+Attempts attempts_of(const NeededLogin& needed, const Access& access) {
+    Attempts attempts;
+    if (access.rules.empty()) {
+        return attempts;
+    }
+    for (const Login& route : needed.routes) {
+        for (const bool uses_tls : {true, false}) {
+            if (uses_tls && (access.has_tls == false || route.address == doctor::k_unix_socket)) {
+                continue;
+            }
+            Login login = route;
+            login.uses_tls = uses_tls;
+            const bool is_usual = route.uses_tls.value_or(uses_tls) == uses_tls;
+            (is_usual ? attempts.usual : attempts.fallbacks)
+                .push_back(admission_of(access.rules, login));
+        }
+    }
+    return attempts;
+}
+
+enum class Fate { unharmed, locked_out, other_method, other_encryption, undecided };
+
+Fate fate_of(const NeededLogin& needed, const Access& before, const Access& after) {
+    const Attempts old = attempts_of(needed, before);
+    const Attempts next = attempts_of(needed, after);
+    if (old.is_refused()) {
+        return Fate::unharmed;
+    }
+    if (next.is_refused()) {
+        // Nothing but the present rules shows that pg_rewind can log in now.
+        const bool works_now = needed.purpose != Purpose::rewind || admits_any(old.usual);
+        return works_now ? Fate::locked_out : Fate::undecided;
+    }
+    const bool may_lose_tls = before.has_tls == true && !after.has_tls.has_value();
+    if (may_lose_tls && attempts_of(needed, {after.rules, false}).is_refused()) {
+        return Fate::undecided;
+    }
+    const HbaRules rules = deciding_rules(next.usual);
+    if (old.is_known() && rules == deciding_rules(old.usual)) {
+        return Fate::unharmed;
+    }
+    if (all_are(next.usual, Match::no)) {
+        return admits_any(next.fallbacks) ? Fate::other_encryption : Fate::undecided;
+    }
+    if (!all_are(next.usual, Match::yes)) {
+        return Fate::undecided;
+    }
+    const auto has_new_method = [&](const HbaRule& rule) {
+        return old.is_known() && rule.method != "trust" && !old.has_method(rule.method);
+    };
+    return std::ranges::any_of(rules, has_new_method) ? Fate::other_method : Fate::unharmed;
+}
+
+/// Logins with the members that they concern, in the order of their importance.
+class LoginList {
+public:
+    void add(const NeededLogin& needed, const std::string& member) {
+        std::string text = needed.client;
+        const Login& login = needed.routes.front();
+        if (needed.routes.size() == 1 && !(login.user.empty() && login.address.empty())) {
+            text += " (" + doctor::login_text(login) + ")";
+        }
+        members_[{needed.purpose, std::move(text)}].insert(shown_word(member));
+    }
+
+    bool empty() const { return members_.empty(); }
+
+    /// Names the first login of each purpose and a few applications, and counts the others.
+    std::string text() const {
+        std::vector<std::string> parts;
+        std::map<Purpose, int> counts;
+        for (const auto& [login, members] : members_) {
+            const int limit = login.first == Purpose::application ? k_named_applications : 1;
+            if (++counts[login.first] <= limit) {
+                parts.push_back(login.second + " on " + joined(members));
+            }
+        }
+        if (const std::size_t others = members_.size() - parts.size(); others > 0) {
+            parts.push_back("and " + std::to_string(others) + " more");
+        }
+        return joined(parts, "; ");
+    }
+
+private:
+    std::map<std::pair<Purpose, std::string>, std::set<std::string>> members_;
+};
+
+class LockoutSearch {
+public:
+    explicit LockoutSearch(const ConfigEdit& edit) : edit_(edit) {
+        for (std::size_t index = 0; index < edit.servers.size(); ++index) {
+            check(edit.status.members[index], edit.servers[index]);
+        }
+    }
+
+    std::vector<Finding> findings() const {
+        std::vector<Finding> found;
+        const auto add = [&](Finding::Severity severity, std::string message) {
+            found.push_back({.kind = Finding::Kind::server_files,
+                             .severity = severity,
+                             .message = std::move(message)});
+        };
+        if (!cluster_logins_.empty()) {
+            add(Finding::Severity::refusal, lockout_text(cluster_logins_));
+        }
+        if (!applications_.empty()) {
+            add(Finding::Severity::doubt, lockout_text(applications_));
+        }
+        if (!own_logins_.empty()) {
+            // With this kind, the effect counts as announced when it is seen after the change.
+            add(Finding::Severity::doubt, lockout_text(own_logins_));
+            found.back().kind = Finding::Kind::risk;
+        }
+        for (const auto& [fate, logins] : unchecked_logins_) {
+            add(Finding::Severity::warning,
+                "not checked against pg_hba, because " + reason_for(fate) + ": " + logins.text());
+        }
+        for (const auto& [reason, members] : unread_) {
+            add(Finding::Severity::warning, "the open sessions of " + joined(members) +
+                                                " were not checked against pg_hba: " + reason);
+        }
+        if (!with_own_rules_.empty()) {
+            add(Finding::Severity::warning,
+                "the new pg_hba list was not checked for " + joined(with_own_rules_) +
+                    ", whose rules do not come from the dynamic configuration. A pg_hba list in "
+                    "patroni.yml takes precedence, and so does hba_file");
+        }
+        return found;
+    }
+
+private:
+    static std::string reason_for(Fate fate) {
+        if (fate == Fate::other_method) {
+            return "the authentication method changes";
+        }
+        if (fate == Fate::other_encryption) {
+            return "the client would have to turn TLS on or off";
+        }
+        return "that depends on a host name, a group, a pattern or a file, or on a user, an "
+               "address or a setting that is unknown";
+    }
+
+    std::string lockout_text(const LoginList& logins) const {
+        return "pg_hba would lock out " + logins.text() + ". " +
+               (lacks_tls_
+                    ? "No hostssl rule matches while ssl is off"
+                    : "The list replaces all of pg_hba.conf, and the first matching rule decides") +
+               ". Correct the change";
+    }
+
+    /// A value in patroni.yml or from ALTER SYSTEM overrides the dynamic one.
+    std::optional<bool> tls_after(std::optional<bool> now) const {
+        const auto before = ssl_in(edit_.before);
+        const bool is_overridden = before && before != now;
+        return before == ssl_in(edit_.after) || is_overridden ? now : ssl_in(edit_.after);
+    }
+
+    void check(const MemberHealth& member, const ServerLogins& server) {
+        const std::int64_t version = member.server_version.value_or(settings::k_newest_postgres);
+        const HbaRules listed = hba_rules_of(edit_.before, version);
+        const bool uses_list = uses_dynamic_list(server, listed);
+        Access before{uses_list ? listed : HbaRules(), ssl_in(edit_.before)};
+        if (!server.rules.empty()) {
+            before.rules = server.rules;
+        }
+        if (server.has_tls) {
+            before.has_tls = server.has_tls;
+        }
+        Access after{before.rules, tls_after(before.has_tls)};
+        if (HbaRules rules = new_rules(edit_.before, edit_.after, version); !rules.empty()) {
+            if (uses_list) {
+                after.rules = std::move(rules);
+            } else {
+                with_own_rules_.push_back(shown_word(member.name));
+            }
+        }
+        if (after.rules == before.rules && after.has_tls == before.has_tls) {
+            return;
+        }
+        if (!server.gap.empty()) {
+            unread_[server.gap].push_back(shown_word(member.name));
+        }
+        for (const NeededLogin& needed : needed_logins(edit_, member)) {
+            add_login(needed, member.name, before, after);
+        }
+    }
+
+    /// Only the server shows whether `hba_file` is Patroni's usual file.
+    bool uses_dynamic_list(const ServerLogins& server, const HbaRules& listed) const {
+        const std::string file = settings::parameter_of(edit_.after, "hba_file");
+        return (file.empty() || file == server.hba_file) && may_use_dynamic_list(server, listed);
+    }
+
+    void add_login(const NeededLogin& needed, const std::string& member, const Access& before,
+                   const Access& after) {
+        const Fate fate = fate_of(needed, before, after);
+        if (fate == Fate::locked_out) {
+            lockouts_of(needed.purpose).add(needed, member);
+            lacks_tls_ = lacks_tls_ || !attempts_of(needed, {after.rules, true}).is_refused();
+        } else if (fate != Fate::unharmed) {
+            unchecked_logins_[fate].add(needed, member);
+        }
+    }
+
+    LoginList& lockouts_of(Purpose purpose) {
+        if (purpose == Purpose::own) {
+            return own_logins_;
+        }
+        return purpose == Purpose::application ? applications_ : cluster_logins_;
+    }
+
+    const ConfigEdit& edit_;
+    LoginList cluster_logins_;  ///< Locked out: replicas, Patroni and pg_rewind.
+    LoginList applications_;    ///< Locked out.
+    LoginList own_logins_;      ///< Locked out.
+    bool lacks_tls_ = false;    ///< With `ssl`, one of these would be admitted.
+    std::map<Fate, LoginList> unchecked_logins_;
+    std::map<std::string, std::vector<std::string>> unread_;  ///< Members by the reason.
+    std::vector<std::string> with_own_rules_;
+};
+
+}  // namespace
+
+bool affects_logins(const Value& before, const Value& after) {
+    return ssl_in(before) != ssl_in(after) ||
+           !new_rules(before, after, settings::k_newest_postgres).empty();
+}
+
+std::vector<Finding> hba_lockouts(const ConfigEdit& edit) {
+    return LockoutSearch(edit).findings();
+}
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,199 @@
+#include "change_steps/needed_logins.hpp"
+
+#include "base/host.hpp"
+#include "base/text.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
+#include "observe/published_addresses.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::maintenance {
+namespace {
+
+using doctor::k_unix_socket;
+using doctor::Login;
+using Purpose = NeededLogin::Purpose;
+
+const Value* postgresql_setting(const Value& config, std::string_view name) {
+    const Value* section = config.find("postgresql");
+    return section != nullptr ? section->find(name) : nullptr;
+}
+
+bool is_stream_of(const Login& login, const MemberHealth& member) {
+    return !login.standby.empty() && (equals_ignoring_case(login.standby, member.name) ||
+                                      equals_ignoring_case(login.standby, member.patroni_name));
+}
+
+/// Returns an empty text if the member publishes a host name.
+std::string published_ip(const MemberHealth& member) {
+    const auto postgres = topology::published_postgres(member);
+    return postgres && !address_bytes(postgres->ip_or_host()).empty() ? postgres->ip_or_host() : "";
+}
+
+class LoginSearch {
+public:
+    explicit LoginSearch(const ConfigEdit& edit) : edit_(edit), members_(edit.status.members) {
+        for (const MemberHealth& member : members_) {
+            for (Login& login : open_logins(member)) {
+                if (standby_of(login) != nullptr && login.address != k_unix_socket) {
+                    streams_.push_back(std::move(login));
+                }
+            }
+        }
+    }
+
+    std::vector<NeededLogin> needed_on(const MemberHealth& member) && {
+        add_patroni(member);
+        add_open_logins(member, member);
+        if (const auto& own = server_of(member).own) {
+            needed_.push_back({Purpose::own, "the login of this command", {*own}});
+        }
+        if (!can_lead(member)) {
+            return std::move(needed_);
+        }
+        if (const MemberHealth* leader = edit_.status.leader();
+            leader != nullptr && leader != &member) {
+            add_open_logins(*leader, member);
+        }
+        for (const MemberHealth& other : members_) {
+            if (&other != &member) {
+                add_follower(other);
+            }
+        }
+        if (members_.size() == 1) {
+            needed_.push_back({Purpose::future_replica, "every new replica", {Login()}});
+        }
+        return std::move(needed_);
+    }
+
+private:
+    const ServerLogins& server_of(const MemberHealth& member) const {
+        return *std::ranges::find(edit_.servers, member.name, &ServerLogins::member);
+    }
+
+    bool can_lead(const MemberHealth& member) const {
+        return edit_.status.is_led_by(member.name) || settings::allows_promotion(member.tags);
+    }
+
+    const MemberHealth* standby_of(const Login& login) const {
+        const auto found = std::ranges::find_if(
+            members_, [&](const MemberHealth& member) { return is_stream_of(login, member); });
+        return found != members_.end() ? &*found : nullptr;
+    }
+
+    /// The REST API shows only replication connections, and not whether they use TLS.
+    std::vector<Login> open_logins(const MemberHealth& member) const {
+        std::vector<Login> logins = server_of(member).clients;
+        for (const ReplicationConnection& connection : member.replication) {
+            Login login{.user = connection.user,
+                        .address = connection.client_address.value_or(k_unix_socket),
+                        .standby = connection.application_name};
+            // Another client may use logical replication, whose database is not reported.
+            if (standby_of(login) != nullptr &&
+                std::ranges::count(logins, login.standby, &Login::standby) == 0) {
+                logins.push_back(std::move(login));
+            }
+        }
+        return logins;
+    }
+
+    /// With NAT, a proxy or several networks, a member connects from another address than it
+    /// publishes. Only the streaming members show whether that is so.
+    bool connects_from_published_addresses() const {
+        return !streams_.empty() && std::ranges::all_of(streams_, [&](const Login& stream) {
+            return address_bytes(stream.address) ==
+                   address_bytes(published_ip(*standby_of(stream)));
+        });
+    }
+
+    /// Returns the login with which a member replicates, or would replicate.
+    Login stream_of(const MemberHealth& member) const {
+        const auto own = std::ranges::find_if(
+            streams_, [&](const Login& stream) { return is_stream_of(stream, member); });
+        if (own != streams_.end()) {
+            return *own;
+        }
+        Login login = streams_.empty() ? Login() : streams_.front();
+        login.address = connects_from_published_addresses() ? published_ip(member) : "";
+        return login;
+    }
+
+    std::string patroni_database() const {
+        const Value* name = postgresql_setting(edit_.after, "database");
+        return name != nullptr ? settings::scalar_text(*name) : "postgres";
+    }
+
+    void add_patroni(const MemberHealth& member) {
+        const auto uses_socket = [](const Value& config) {
+            return settings::is_set(postgresql_setting(config, "use_unix_socket"));
+        };
+        const std::vector<Login>& logins = server_of(member).patroni;
+        if (!logins.empty() && uses_socket(edit_.before) == uses_socket(edit_.after)) {
+            for (const Login& login : logins) {
+                needed_.push_back({Purpose::patroni, "Patroni", {login}});
+            }
+            return;
+        }
+        // Patroni reads the WAL position with SQL, so only a position shows that its login works.
+        if (!member.lsn && !member.replayed_lsn) {
+            return;
+        }
+        NeededLogin unseen{Purpose::patroni, "Patroni", {{"", patroni_database(), k_unix_socket}}};
+        if (!uses_socket(edit_.after)) {
+            unseen.routes.push_back({"", patroni_database(), ""});
+        }
+        needed_.push_back(std::move(unseen));
+    }
+
+    /// Adds the clients of `server`, which `member` has too, or gets with a promotion.
+    void add_open_logins(const MemberHealth& server, const MemberHealth& member) {
+        for (Login& login : open_logins(server)) {
+            const MemberHealth* standby = standby_of(login);
+            if (standby == nullptr) {
+                needed_.push_back({Purpose::application, "an open session", {std::move(login)}});
+            } else if (&server == &member) {
+                add_replica(*standby, std::move(login));
+            }
+        }
+    }
+
+    void add_replica(const MemberHealth& member, Login login) {
+        const std::string name = shown_word(member.name);
+        if (edit_.status.is_led_by(member.name)) {
+            needed_.push_back(
+                {Purpose::future_replica, name + " as a future replica", {std::move(login)}});
+        } else {
+            needed_.push_back({Purpose::replica, "the replica " + name, {std::move(login)}});
+        }
+    }
+
+    void add_follower(const MemberHealth& follower) {
+        Login login = stream_of(follower);
+        if (!settings::is_archive_replica(follower.tags)) {
+            add_replica(follower, login);
+        }
+        if (can_lead(follower) &&
+            settings::is_set(postgresql_setting(edit_.after, "use_pg_rewind"))) {
+            const MemberHealth* leader = edit_.status.leader();
+            login.user = leader != nullptr ? server_of(*leader).rewind_user : "";
+            login.database = patroni_database();
+            needed_.push_back(
+                {Purpose::rewind, "pg_rewind of " + shown_word(follower.name), {login}});
+        }
+    }
+
+    const ConfigEdit& edit_;
+    const std::vector<MemberHealth>& members_;
+    std::vector<Login> streams_;  ///< The present replication connections of members.
+    std::vector<NeededLogin> needed_;
+};
+
+}  // namespace
+
+std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealth& member) {
+    return LoginSearch(edit).needed_on(member);
+}
+
+}  // namespace patroni::maintenance

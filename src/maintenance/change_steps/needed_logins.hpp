@@ -1,0 +1,33 @@
+// The logins that a member must admit, now or after a failover. Nothing here does I/O.
+#pragma once
+
+#include "change_steps/server_logins.hpp"
+
+#include <patroni/status.hpp>
+#include <patroni/value.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+/// A change of the dynamic configuration, and what is known about its cluster.
+struct ConfigEdit {
+    Value before;
+    Value after;
+    ClusterStatus status;
+    std::vector<ServerLogins> servers;  ///< One for each member of `status`, in its order.
+};
+
+struct NeededLogin {
+    enum class Purpose { replica, future_replica, patroni, rewind, application, own };
+
+    Purpose purpose = Purpose::application;
+    std::string client;  ///< For people, escaped: "the replica pg2".
+    /// The client uses one of these. There are several if its route is unknown.
+    std::vector<doctor::Login> routes;
+};
+
+std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealth& member);
+
+}  // namespace patroni::maintenance
