@@ -90,6 +90,14 @@ class Effects(test_changes.Changes):
         self.assertNotIn("done", result.out)
         self.assert_exit(self.patctl(*edit, "-p", "work_mem=6MB", environment=login, limit=60), 0)  # It was refused before.
 
+    def test_an_announced_lockout_is_a_warning(self):
+        rules = json.dumps([*LOCAL, REPLICATION, "host all dba all reject", CLIENTS])
+        result = self.patctl("edit-config", *self.source, *self.login, "--yes", "-f", "json", f"postgresql.pg_hba={rules}",
+                             environment={"PGUSER": "dba", "PGPASSWORD": "dba-pass"}, limit=60)
+        self.assert_exit(result, 0)
+        self.assertIn("dba", " ".join(result.json["warnings"]))
+        self.assertIn("refuses your login", " ".join(result.json["notices"]))
+
     def test_a_restart_cancels_the_scheduled_one(self):
         replica = self.cluster.replicas()[0]
         self.change("restart", *self.source, replica.name, "--scheduled", "2099-01-01T00:00Z", "--yes")
