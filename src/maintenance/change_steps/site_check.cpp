@@ -253,8 +253,9 @@ private:
         if (site.primary) {
             return check_second_primary(next);
         }
-        // The last segment is archived only when the primary stops.
-        if (site.standby_leader &&
+        // The last segment is archived only when the primary stops. A site with an upstream reads
+        // the archive because its stream is broken, so it is judged by its position.
+        if (site.standby_leader && site.upstream.empty() &&
             topology::kind_of(*site.leader(), site).wal_source == topology::WalSource::archive) {
             return warn(Finding::Kind::not_streaming,
                         name_of(next) + " gets the last WAL from the archive, after the demotion");

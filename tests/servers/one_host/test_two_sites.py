@@ -19,15 +19,16 @@ def kinds(cluster):
 class SitesTestCase(LabTestCase):
     """Each site has one member."""
     VERSION = parts.MODERN
+    HAS_ARCHIVE = False  # An archive would deliver the WAL that a cut link holds back.
 
     @classmethod
     def prepare(cls):
         etcd = cls.started(Etcd(cls.workspace))
         cls.dcs = f"etcd3://{etcd.address}"
-        cls.east = ModernMember(cls.workspace, "east", "east1", etcd, cls.VERSION)
+        cls.east = ModernMember(cls.workspace, "east", "east1", etcd, cls.VERSION, has_archive=cls.HAS_ARCHIVE)
         cls.started_cluster(Cluster(cls.workspace, [cls.east]))
         upstream = f"    standby_cluster:\n      host: 127.0.0.1\n      port: {cls.east.postgres_port}"
-        cls.west = ModernMember(cls.workspace, "west", "west1", etcd, cls.VERSION, dcs_extra=upstream)
+        cls.west = ModernMember(cls.workspace, "west", "west1", etcd, cls.VERSION, dcs_extra=upstream, has_archive=cls.HAS_ARCHIVE)
         cls.addClassCleanup(cls.west.kill)
         cls.west.start()
         cls.wait_for_stream(cls.west)
@@ -109,6 +110,16 @@ class WithImmediateShutdown(SitesTestCase):
         self.assert_exit(result, 0)
         self.assertIn("has all WAL", result.out)
         self.assertIsNone(json.loads(result.out)["data_lost"])
+
+
+class WithArchive(SitesTestCase):
+    HAS_ARCHIVE = True
+
+    def test_a_site_that_has_lost_its_stream_is_no_target(self):
+        self.cut_off(self.west)
+        wait_until("west reads the archive", lambda: self.west.status().get("replication_state") == "in archive recovery", 60)
+        self.east.sql("INSERT INTO orders VALUES (1)")
+        self.assert_refused(self.demote(self.east, self.west), "lacks")
 
 
 class TwoSites(SitesTestCase):
