@@ -406,7 +406,7 @@ std::vector<LogError> find_errors(std::string_view log) {
     const std::vector<LogRecord> records = read_records(log);
     for (const LogRecord& record : records) {
         read_record(record, before, errors);
-        before = record.severity == "CONTEXT" ? before : &record;
+        before = &record;
     }
     return errors;
 }

@@ -149,10 +149,9 @@ bool ends_server(const LogRecord& fatal, Records records) {
 }
 
 /// A plain log does not name the process, and a WAL receiver can fail with any first message.
-bool may_be_of_server(const LogRecord& fatal, Records records) {
-    const bool has_statement =
-        &fatal != &records.back() && std::next(&fatal)->severity == "STATEMENT";
-    return fatal.process.empty() && !has_statement && !is_about_one_session(fatal.message);
+bool may_be_of_server(const LogRecord& record) {
+    return is_fatal(record) && record.process.empty() && record.statement.empty() &&
+           !is_about_one_session(record.message);
 }
 
 /// Returns where the first exception of Python begins: "MaxRetryError(...".
@@ -289,20 +288,16 @@ std::string postgres_evidence(std::string_view log, std::string_view file, bool 
                                     is_of_server(record, pids) || ends_server(record, records));
     });
     if (last == records.rend()) {
-        last = std::find_if(records.rbegin(), records.rend(), [&](const LogRecord& record) {
-            return is_fatal(record) && may_be_of_server(record, records);
-        });
+        last = std::find_if(records.rbegin(), records.rend(), &may_be_of_server);
     }
     if (last == records.rend()) {
         return {};
     }
     // The message before it often has the reason: "configuration file ... contains errors".
-    const auto reason = std::find_if(last + 1, records.rend(), [&](const LogRecord& record) {
-        return record.pid == last->pid && record.severity != "CONTEXT";
-    });
+    const auto reason = std::ranges::find(last + 1, records.rend(), last->pid, &LogRecord::pid);
     const bool has_reason = reason != records.rend() && (last->pid != 0 || !has_sessions) &&
                             belong_together(*reason, *last) && reason->severity == "LOG" &&
-                            !begins_with(reason->message, k_routine);
+                            reason->statement.empty() && !begins_with(reason->message, k_routine);
     return quoted(file, last->time, last->zone,
                   (has_reason ? record_text(*reason) + ". " : "") + record_text(*last));
 }

@@ -15,6 +15,7 @@ namespace patroni::doctor {
 namespace {
 
 constexpr std::size_t k_max_message = 2000;
+constexpr std::size_t k_max_part = 4000;
 
 constexpr std::array<std::string_view, 13> k_labels = {
     "LOG",   "FATAL",  "PANIC", "ERROR",   "WARNING",   "NOTICE", "INFO",
@@ -183,48 +184,39 @@ std::optional<LogRecord> json_record(std::string_view line) {
                      .context = text("context")};
 }
 
-/// Returns the message to which a DETAIL or another part belongs. Its lines are written together.
-LogRecord* message_before(const LogRecord& part, std::vector<LogRecord>& records) {
-    const auto found = std::find_if(records.rbegin(), records.rend(), [](const LogRecord& one) {
-        return one.severity != "CONTEXT" && one.severity != "QUERY";
-    });
-    return found != records.rend() && found->pid == part.pid ? &*found : nullptr;
+/// Returns the field of a message for a label such as DETAIL; nullptr for a level.
+std::string* part_of(LogRecord& message, std::string_view label) {
+    using Part = std::pair<std::string_view, std::string LogRecord::*>;
+    constexpr auto k_parts = std::to_array<Part>({{"DETAIL", &LogRecord::detail},
+                                                  {"HINT", &LogRecord::hint},
+                                                  {"CONTEXT", &LogRecord::context},
+                                                  {"STATEMENT", &LogRecord::statement}});
+    const auto* found = std::ranges::find(k_parts, label, &Part::first);
+    return found != k_parts.end() ? &(message.*found->second) : nullptr;
 }
 
-/// Returns the text that a next line with a tab continues.
+/// Returns the text that a next line with a tab continues; nullptr if that is not needed.
 std::string* add(LogRecord record, std::vector<LogRecord>& records) {
+    // In a plain log, the parts of a message follow it directly.
+    if (!records.empty() && records.back().pid == record.pid) {
+        LogRecord& owner = records.back();
+        if (record.severity == "QUERY") {
+            return nullptr;
+        }
+        if (record.severity == "STATEMENT" && is_replication_command(record.message)) {
+            owner.is_of_wal_sender = true;
+        }
+        if (std::string* part = part_of(owner, record.severity)) {
+            *part = record.message.substr(0, k_max_part);
+            return part;
+        }
+    }
     const std::size_t end =
         std::min({record.message.size(), record.message.find('\n'), k_max_message});
     record.further_lines = trim(std::string_view(record.message).substr(end, k_max_message));
     record.message.resize(end);
     record.is_of_wal_sender = record.process == "walsender";
-    const bool is_part = record.severity == "DETAIL" || record.severity == "HINT";
-    LogRecord* owner =
-        is_part || record.severity == "STATEMENT" ? message_before(record, records) : nullptr;
-    if (owner != nullptr && is_part) {
-        std::string& part = record.severity == "DETAIL" ? owner->detail : owner->hint;
-        part = std::move(record.message);
-        return &part;
-    }
-    if (owner != nullptr && is_replication_command(record.message)) {
-        owner->is_of_wal_sender = true;
-    }
     return &records.emplace_back(std::move(record)).further_lines;
-}
-
-/// In a plain log, the CONTEXT and the STATEMENT of a message are records that follow it.
-void attach_statements(std::vector<LogRecord>& records) {
-    LogRecord* owner = nullptr;
-    for (LogRecord& record : records) {
-        const bool is_of_owner = owner != nullptr && owner->pid == record.pid;
-        if (is_of_owner && record.severity == "STATEMENT") {
-            owner->statement = record.message + " " + record.further_lines;
-        } else if (is_of_owner && record.severity == "CONTEXT") {
-            owner->context = record.message + " " + record.further_lines;
-        } else if (record.severity != "QUERY") {
-            owner = &record;
-        }
-    }
 }
 
 }  // namespace
@@ -243,7 +235,7 @@ std::vector<LogRecord> read_records(std::string_view log) {
             continue;
         }
         if (line.starts_with('\t')) {
-            if (continued != nullptr && continued->size() < k_max_message) {
+            if (continued != nullptr && continued->size() < k_max_part) {
                 *continued += (continued->empty() ? "" : " ") + std::string(trim(line));
             }
             continue;
@@ -255,7 +247,6 @@ std::vector<LogRecord> read_records(std::string_view log) {
         }
         continued = record ? add(*std::move(record), records) : nullptr;
     }
-    attach_statements(records);
     return records;
 }
 

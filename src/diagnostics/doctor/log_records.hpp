@@ -11,7 +11,7 @@ namespace patroni::doctor {
 
 /// One message in the log of PostgreSQL. All texts are untrusted.
 struct LogRecord {
-    std::string severity;      ///< "LOG", "FATAL"; also "STATEMENT" and other parts of a message.
+    std::string severity;      ///< "LOG", "FATAL"; "DETAIL" and the like if its message is missing.
     std::string message;       ///< Its first line, without the SQLSTATE of a verbose log.
     std::string time = {};     ///< As in the log; empty if the line does not begin with one.
     std::int64_t pid = 0;      ///< 0 if the line has none.
