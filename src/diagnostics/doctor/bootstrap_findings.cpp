@@ -14,16 +14,10 @@ namespace {
 
 constexpr std::size_t k_max_shown = 5;
 
-/// The fields of a line of pg_hba.conf that select a connection. Later ones can have a password.
-struct Selector {
-    std::string type;
-    std::string databases;
-    std::string users;
-    std::string address;  ///< Empty for `local`.
-};
-
-Selector selector_of(const std::string& line) {
-    Selector selector;
+/// Reads the fields of a line of pg_hba.conf that select a connection. Later ones can have a
+/// password.
+HbaRule selector_of(const std::string& line) {
+    HbaRule selector;
     std::istringstream fields(line);
     fields >> selector.type >> selector.databases >> selector.users;
     if (selector.type != "local") {
@@ -32,7 +26,7 @@ Selector selector_of(const std::string& line) {
     return selector;
 }
 
-bool is_rule_of(const Selector& line, const HbaRule& rule) {
+bool is_rule_of(const HbaRule& line, const HbaRule& rule) {
     const std::string address = line.address.substr(0, line.address.find('/'));
     const std::string bytes = address_bytes(address);
     return line.type == rule.type && line.databases == rule.databases && line.users == rule.users &&
@@ -50,7 +44,7 @@ std::vector<std::string> unused_hba_lines(const HostFacts& host, const ServerFac
     }
     for (const Value& line : *lines->if_array()) {
         const std::string text = line.if_string() != nullptr ? *line.if_string() : "#";
-        const Selector selector = selector_of(text);
+        const HbaRule selector = selector_of(text);
         if (text.find_first_of("#\"@") == std::string::npos && !contains(text, ", ") &&
             !selector.users.empty() && std::ranges::none_of(*rules, [&](const HbaRule& rule) {
                 return is_rule_of(selector, rule);

@@ -116,10 +116,8 @@ std::string wal_directory(const MemberConfig& config) {
     }
     for (const Value& option :
          options->if_array() != nullptr ? *options->if_array() : Value::Array{*options}) {
-        const Value* directory = option.find("waldir");
-        if (directory != nullptr && directory->if_string() != nullptr &&
-            directory->if_string()->starts_with('/')) {
-            return *directory->if_string();
+        if (std::string path = codec::text_field(option, "waldir"); path.starts_with('/')) {
+            return path;
         }
     }
     return {};

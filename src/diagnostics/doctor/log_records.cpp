@@ -1,6 +1,7 @@
 #include "doctor/log_records.hpp"
 
 #include "base/text.hpp"
+#include "codec/fields.hpp"
 #include "codec/json.hpp"
 
 #include <patroni/timestamp.hpp>
@@ -158,22 +159,16 @@ std::optional<LogRecord> csv_record(std::string_view line) {
                      .context = fields[context]};
 }
 
-std::string text_at(const Value& document, std::string_view key) {
-    const Value* value = document.find(key);
-    return value != nullptr && value->if_string() != nullptr ? *value->if_string() : "";
-}
-
 std::optional<LogRecord> json_record(std::string_view line) {
     const auto document = codec::parse_json(line);
     if (!document || document->find("error_severity") == nullptr) {
         return std::nullopt;
     }
-    const auto text = std::bind_front(&text_at, std::cref(*document));
-    const Value* pid = document->find("pid");
+    const auto text = std::bind_front(&codec::text_field, std::cref(*document));
     return LogRecord{.severity = text("error_severity"),
                      .message = text("message"),
                      .time = time_of(text("timestamp")),
-                     .pid = pid != nullptr && pid->if_int() != nullptr ? *pid->if_int() : 0,
+                     .pid = codec::int_field(*document, "pid").value_or(0),
                      .process = text("backend_type"),
                      .detail = text("detail"),
                      .hint = text("hint"),
@@ -268,7 +263,7 @@ std::string plain_patroni_log(std::string_view log) {
     for (const std::string_view line : split(log, '\n')) {
         const auto document = line.starts_with('{') ? codec::parse_json(line) : Error();
         if (document && document->find("levelname") != nullptr) {
-            const auto text = std::bind_front(&text_at, std::cref(*document));
+            const auto text = std::bind_front(&codec::text_field, std::cref(*document));
             plain += text("asctime") + " " + text("levelname") + ": " + text("message") + "\n" +
                      text("exc_info");
         } else {

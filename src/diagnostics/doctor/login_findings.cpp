@@ -28,8 +28,7 @@ bool is_refused(const MemberConfig& sender, const MemberConfig& receiver) {
 }
 
 std::optional<Finding> different_logins(const ClusterFacts& cluster) {
-    const Value* mode = cluster.dynamic_value("failsafe_mode");
-    if (mode == nullptr || settings::parse_bool(*mode) != true) {
+    if (!settings::is_truthy(cluster.dynamic_value("failsafe_mode"))) {
         return std::nullopt;
     }
     for (const HostFacts& sender : cluster.hosts) {

@@ -197,10 +197,9 @@ void add_trade_offs(const ClusterFacts& cluster, const MemberHealth& leader,
              .member = leader.name,
              .effect = "If its Patroni hangs or is killed, it stays a primary after a failover"});
     }
-    const Value* mode = cluster.dynamic_value("failsafe_mode");
     // It exists since Patroni 3.0.
     if (leader.patroni_version >= "3" && !cluster.dynamic.is_null() &&
-        (mode == nullptr || settings::parse_bool(*mode) != true)) {
+        !settings::is_truthy(cluster.dynamic_value("failsafe_mode"))) {
         findings.push_back({.kind = "no_failsafe_mode",
                             .cause = "failsafe_mode is off",
                             .severity = std::nullopt,

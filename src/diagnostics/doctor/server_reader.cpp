@@ -1,6 +1,5 @@
 #include "doctor/server_reader.hpp"
 
-#include "base/host.hpp"
 #include "base/text.hpp"
 #include "codec/json.hpp"
 #include "doctor/log_errors.hpp"

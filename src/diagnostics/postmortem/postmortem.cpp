@@ -1,7 +1,6 @@
 #include "postmortem/postmortem.hpp"
 
 #include "base/cluster_name.hpp"
-#include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "doctor/cluster_reader.hpp"
@@ -47,9 +46,8 @@ Source read_source(const doctor::Request& request) {
         for (const Cluster& one : clusters) {
             source.published = one.scope == source.status.scope ? one : source.published;
         }
-        const Value* failsafe = source.published.config.find("failsafe_mode");
         source.past.has_failsafe_mode =
-            failsafe != nullptr && settings::parse_bool(*failsafe) == true;
+            settings::is_truthy(source.published.config.find("failsafe_mode"));
         if (const auto key = source.published.keys.find("history");
             key != source.published.keys.end()) {
             source.past.history = codec::decode_history(key->second.value).value().entries;
