@@ -107,13 +107,10 @@ void check_clusters(const StatusReport& status, const Request& request, DoctorRe
     auto& scope = report.scope;
     std::vector<std::string> faults;
     for (const auto& problem : status.problems) {
-        if (problem.kind == "addresses_unreachable") {
-            faults.push_back(problem.where + ": " + problem.message);
-        }
         const bool is_of_checked_cluster =
             std::ranges::count(status.clusters, problem.where, &ClusterStatus::scope) > 0;
         if ((problem.kind == problem_kind::two_system_identifiers && is_of_checked_cluster) ||
-            topology::hides_container(problem)) {
+            problem.kind == "addresses_unreachable" || topology::hides_container(problem)) {
             faults.push_back(problem.where + ": " + problem.message);
         }
     }

@@ -60,7 +60,7 @@ public:
         if (shown.whole() == nullptr) {
             return shown.failure();
         }
-        std::string value = shown.whole()->value_or("");
+        std::string value = *shown.whole();
         for (const Value* configured :
              {host_.parameter(name), dynamic_.find(std::string("postgresql.parameters.") + name)}) {
             if (value.empty() && configured != nullptr && !configured->is_container()) {

@@ -32,10 +32,9 @@ Read<std::vector<TlsFile>> read_tls_files(HostShell& shell, const HostFacts& hos
 
 // These two use `postgres -C`, which starts no server and changes nothing.
 
-/// Returns the value that a parameter would have at the next start. It is nullopt if there is no
+/// Returns the value that a parameter would have at the next start. It is empty if there is no
 /// data or no program, or if the configuration has an error.
-Read<std::optional<std::string>> read_parameter(HostShell& shell, const HostFacts& host,
-                                                const char* name);
+Read<std::string> read_parameter(HostShell& shell, const HostFacts& host, const char* name);
 Read<StartCheck> check_start(HostShell& shell, const HostFacts& host);
 
 }  // namespace patroni::doctor

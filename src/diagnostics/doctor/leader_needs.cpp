@@ -133,14 +133,10 @@ Read<std::string> read_archive_command(HostShell& shell, const HostFacts& host) 
     if (mode.whole() == nullptr) {
         return mode.failure();
     }
-    if (mode.whole()->value_or("off") == "off") {
+    if (mode.whole()->empty() || *mode.whole() == "off") {
         return std::string();
     }
-    const auto command = read_parameter(shell, host, "archive_command");
-    if (command.whole() == nullptr) {
-        return command.failure();
-    }
-    return command.whole()->value_or("");
+    return read_parameter(shell, host, "archive_command");
 }
 
 }  // namespace

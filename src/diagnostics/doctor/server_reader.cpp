@@ -42,8 +42,11 @@ public:
         read_settings();
         facts_.slots = postgres::read_slots(reader_);
         read_logins();
-        read_dynamic_config();
-        read_installation();
+        if (facts_.is_superuser) {
+            read_admissions();
+            read_dynamic_config();
+            read_installation();
+        }
         if (depth == Depth::risks) {
             return;
         }
@@ -212,9 +215,9 @@ private:
             facts_.logins.push_back({text_of(row[0]), text_of(row[1]), text_of(row[2]),
                                      is_true(row[3]), text_of(row[4])});
         }
-        if (!facts_.is_superuser) {
-            return;
-        }
+    }
+
+    void read_admissions() {
         facts_.hba_rules = reader_.read_all<std::vector<HbaRule>>(
             "SELECT type, array_to_string(database, ','), array_to_string(user_name, ','), "
             "address, netmask, auth_method FROM pg_hba_file_rules WHERE type IS NOT NULL",
@@ -232,9 +235,6 @@ private:
     }
 
     void read_dynamic_config() {
-        if (!facts_.is_superuser) {
-            return;
-        }
         for (const auto& row :
              rows("SELECT pg_read_file('patroni.dynamic.json', 0, 1000000, true)", 1)) {
             if (auto dynamic = codec::parse_json(text_of(row[0]))) {
@@ -245,9 +245,6 @@ private:
 
     /// /proc/self/exe is the running program, even after a package has replaced its file.
     void read_installation() {
-        if (!facts_.is_superuser) {
-            return;
-        }
         for (const auto& row :
              rows("SELECT encode(pg_read_binary_file(current_setting('hba_file'), 0, 1000000, "
                   "true), 'escape'), "

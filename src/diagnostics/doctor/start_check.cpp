@@ -78,17 +78,16 @@ void add_libraries(HostShell::Facts& facts, StartCheck& check) {
 
 }  // namespace
 
-Read<std::optional<std::string>> read_parameter(HostShell& shell, const HostFacts& host,
-                                                const char* name) {
+Read<std::string> read_parameter(HostShell& shell, const HostFacts& host, const char* name) {
     const auto read = show(shell, host, name);
     if (read.gap()) {
         return read.failure();
     }
     const HostShell::Output* output = read.whole();
     if (output == nullptr || output->status != "0") {
-        return std::optional<std::string>();
+        return std::string();
     }
-    return std::optional(output->text.substr(0, output->text.rfind('\n')));
+    return output->text.substr(0, output->text.rfind('\n'));
 }
 
 Read<StartCheck> check_start(HostShell& shell, const HostFacts& host) {

@@ -239,21 +239,22 @@ Found locked_out_patroni(const ClusterFacts& cluster, const HostFacts& host) {
     return has_session ? std::nullopt : refused_patroni(host);
 }
 
-std::vector<Finding> starting_leader(const ClusterFacts& cluster) {
+Found starting_leader(const ClusterFacts& cluster) {
     const auto* leader = cluster.status.starting_leader();
     if (leader == nullptr) {
-        return {};
+        return std::nullopt;
     }
     const std::string limit = duration_text(cluster.status.primary_start_timeout);
-    return {{.kind = "crash_recovery",
-             .cause = "is the leader, and its PostgreSQL is starting. After a crash it first "
-                      "replays its WAL (crash recovery)",
-             .severity = Severity::critical,
-             .member = leader->name,
-             .effect = "The cluster accepts no writes until it has replayed its WAL",
-             .remedy = "Wait. After " + limit +
-                       " (primary_start_timeout) Patroni promotes another member",
-             .command = cluster.command("wait", "--for primary")}};
+    return Finding{.kind = "crash_recovery",
+                   .cause =
+                       "is the leader, and its PostgreSQL is starting. After a crash it first "
+                       "replays its WAL (crash recovery)",
+                   .severity = Severity::critical,
+                   .member = leader->name,
+                   .effect = "The cluster accepts no writes until it has replayed its WAL",
+                   .remedy = "Wait. After " + limit +
+                             " (primary_start_timeout) Patroni promotes another member",
+                   .command = cluster.command("wait", "--for primary")};
 }
 
 Finding stopped_server(const HostFacts& host, std::string kind, const std::string& cause,
@@ -486,10 +487,9 @@ std::vector<Finding> startup_findings(const ClusterFacts& cluster) {
             findings.push_back(*std::move(found));
         }
     }
-    for (Finding& finding : starting_leader(cluster)) {
-        if (std::ranges::count(findings, finding.member, &Finding::member) == 0) {
-            findings.push_back(std::move(finding));
-        }
+    if (Found found = starting_leader(cluster);
+        found && std::ranges::count(findings, found->member, &Finding::member) == 0) {
+        findings.push_back(*std::move(found));
     }
     return findings;
 }

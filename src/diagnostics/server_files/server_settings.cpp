@@ -47,11 +47,6 @@ std::string without_password(std::string text, std::string_view password) {
 
 namespace {
 
-/// Without PGUSER there is no login attempt.
-bool has_login(const std::optional<HostPort>& postgres, const config::Environment& environment) {
-    return postgres && environment.set("PGUSER");
-}
-
 Error query_error(const HostPort& postgres, std::string_view text,
                   const config::Environment& environment) {
     const std::string why =
@@ -173,7 +168,7 @@ bool ServerSetting::is_same(const Value& one, const Value& other) const {
 Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
                                        const config::Environment& environment,
                                        std::string_view lines_of) {
-    if (!has_login(postgres, environment)) {
+    if (!postgres || !environment.set("PGUSER")) {
         return ServerSettings();
     }
     auto connection = connect_to(*postgres, {}, environment);
