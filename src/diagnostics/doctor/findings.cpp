@@ -90,15 +90,11 @@ const Value* ClusterFacts::dynamic_value(std::string_view key) const {
     return value_at(dynamic, key);
 }
 
-const Value& ClusterFacts::dynamic_for(const HostFacts& host) const {
-    return dynamic.is_null() && host.data.seen() != nullptr ? host.data.seen()->dynamic : dynamic;
-}
-
 std::optional<bool> ClusterFacts::is_on(std::string_view member, const std::string& key) const {
     if (const Value* own = host(member).configured("postgresql." + key)) {
         return settings::is_set(own);
     }
-    const Value& shared = dynamic_for(host(member));
+    const Value& shared = host(member).dynamic_or_copy(dynamic);
     if (shared.is_null()) {
         return std::nullopt;
     }

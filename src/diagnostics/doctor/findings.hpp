@@ -33,8 +33,6 @@ struct ClusterFacts {
     const HostFacts& host(std::string_view member) const;
     /// Returns a key of the dynamic configuration, such as "postgresql.use_slots"; nullptr: none.
     const Value* dynamic_value(std::string_view key) const;
-    /// Returns the dynamic configuration, or else the copy on this host; null if it is unknown.
-    const Value& dynamic_for(const HostFacts& host) const;
     /// Returns a switch below `postgresql`. The file of the member overrides the DCS. nullopt if
     /// neither was read.
     std::optional<bool> is_on(std::string_view member, const std::string& key) const;

@@ -33,6 +33,10 @@ const Value* HostFacts::configured(std::string_view key) const {
     return config.seen() != nullptr ? config.seen()->configuration.find(key) : nullptr;
 }
 
+const Value& HostFacts::dynamic_or_copy(const Value& dynamic) const {
+    return dynamic.is_null() && data.seen() != nullptr ? data.seen()->dynamic : dynamic;
+}
+
 std::string HostFacts::user(const std::string& purpose) const {
     const std::string key = "postgresql.authentication." + purpose + ".username";
     return config.seen() != nullptr ? config.seen()->text(key) : "";

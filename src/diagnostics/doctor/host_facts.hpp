@@ -193,6 +193,8 @@ struct HostFacts {
     const Value* parameter(const std::string& name) const {
         return configured("postgresql.parameters." + name);
     }
+    /// Returns the dynamic configuration, or else the copy on this host; null if it is unknown.
+    const Value& dynamic_or_copy(const Value& dynamic) const;
     /// Returns the user name of "superuser", "replication" or "rewind"; empty if it is unknown.
     std::string user(const std::string& purpose) const;
     /// Returns the last errors of both logs.

@@ -40,18 +40,13 @@ std::string prefix_of(const std::string& log_filename) {
     return log_filename.substr(0, std::min(log_filename.find('%'), end));
 }
 
-Value dynamic_of(const Value& published, const HostFacts& host) {
-    return published.is_null() && host.data.seen() != nullptr ? host.data.seen()->dynamic
-                                                              : published;
-}
-
 class LogReader {
 public:
     LogReader(HostShell& shell, const Value& dynamic, const HostFacts& host)
         : shell_(shell),
           host_(host),
           config_(*host.config.seen()),
-          dynamic_(dynamic_of(dynamic, host), {}, config::Dialect::patronictl) {}
+          dynamic_(host.dynamic_or_copy(dynamic), {}, config::Dialect::patronictl) {}
 
     /// If the files of PostgreSQL have an error, Patroni's configuration still has the value. It is
     /// empty if neither has one.

@@ -51,7 +51,7 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     host.start = check_start(shell, host);
     host.tls_files = read_tls_files(shell, host);
     const ClusterFacts known{.status = status, .hosts = {host}, .dynamic = dynamic};
-    host.needed_files = read_needed_files(shell, host, known.dynamic_for(host));
+    host.needed_files = read_needed_files(shell, host, host.dynamic_or_copy(dynamic));
     if (member.healthy) {
         host.api_errors = test_other_apis(shell, host, status);
     }

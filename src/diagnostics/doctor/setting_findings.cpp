@@ -91,7 +91,8 @@ void add_ignored_parameters(const HostFacts& host, const ServerFacts& server,
 void add_local_overrides(const ClusterFacts& cluster, const ServerFacts& server,
                          std::vector<Finding>& findings) {
     const HostFacts& host = cluster.host(server.member);
-    const Value* parameters = value_at(cluster.dynamic_for(host), "postgresql.parameters");
+    const Value* parameters =
+        value_at(host.dynamic_or_copy(cluster.dynamic), "postgresql.parameters");
     if (parameters == nullptr) {
         return;
     }

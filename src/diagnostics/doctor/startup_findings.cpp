@@ -275,7 +275,8 @@ bool is_altered(const HostFacts& host, const std::string& parameter) {
 
 bool is_dynamic(const HostFacts& host, const ClusterFacts& cluster, const std::string& parameter) {
     return !is_altered(host, parameter) && host.parameter(parameter) == nullptr &&
-           value_at(cluster.dynamic_for(host), "postgresql.parameters." + parameter) != nullptr;
+           value_at(host.dynamic_or_copy(cluster.dynamic), "postgresql.parameters." + parameter) !=
+               nullptr;
 }
 
 /// Returns where a parameter is set. ALTER SYSTEM takes precedence over Patroni.
