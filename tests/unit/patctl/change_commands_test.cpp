@@ -134,9 +134,11 @@ TEST_F(ChangeCommands, TheReportHasTheWarningsOfTheResult) {
 TEST_F(ChangeCommands, ASwitchoverWatchesTheDcsInsteadOfPollingIt) {
     const auto printed = patctl(with({"switchover", "--yes", "-fjson", "-vv"}, sources()[0]));
     EXPECT_EQ(outcome(printed), "done") << printed.out << printed.err;
+    // The check of the effect comes later, and reads until a replica follows.
+    const std::string until_done = printed.err.substr(0, printed.err.find("holds the leader lock"));
     const auto sent = [&](const std::string& call) {
         std::size_t count = 0;
-        for (const std::string_view line : split(printed.err, '\n')) {
+        for (const std::string_view line : split(until_done, '\n')) {
             count += line.ends_with(" " + call + ": request sent") ? 1 : 0;
         }
         return count;
