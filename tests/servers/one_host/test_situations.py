@@ -103,6 +103,7 @@ class Situations(LabTestCase):
             self.assert_exit(self.patctl("failover", *self.source, "--candidate", candidate, "--yes", *self.login, limit=60), 0)
             leader.resume()
             wait_until("its Patroni responds", leader.status, 20)
+            wait_until("its member key is back", lambda: "[gone]" not in self.screen(), 20)
             self.assertNotIn("patctl restart", self.wait_for_screen(" is running; ", '"stopped"', "patctl resume"))
             result = self.patctl("restart", *self.source, leader.name, "--yes", *self.login)
             self.assert_exit(result, 1)
