@@ -53,7 +53,7 @@ const char* remedy_for(const RepeatedErrors& errors) {
         case Kind::pg_hba:
             return "If that client should connect, add a line for it to postgresql.pg_hba. If "
                    "there is no such list yet, first copy all lines of pg_hba.conf into it";
-        case Kind::unknown_name:
+        case Kind::unknown_role:
         case Kind::account:
             return "If that client should connect, correct what the error names, usually with "
                    "ALTER ROLE, ALTER DATABASE or GRANT";
@@ -114,14 +114,30 @@ Finding finding_for(const RepeatedErrors& errors, Outcome outcome, const ServerF
     return finding;
 }
 
-/// This program tests the logins of Patroni, which have their own findings.
-bool is_login_of_patroni(const RepeatedErrors& errors, const ClusterFacts& cluster) {
-    const HostFacts* host = cluster.any_configured_host();
-    return errors.is_login() && !errors.user.empty() && host != nullptr &&
-           (errors.user == host->user("superuser") || errors.user == host->user("rewind"));
+/// This program tests the logins of Patroni. If one is refused, it has its own finding.
+bool is_test_login(const RepeatedErrors& errors, const ClusterFacts& cluster) {
+    return errors.is_login() && (errors.database.empty() || errors.database == "postgres") &&
+           std::ranges::any_of(cluster.hosts, [&](const HostFacts& host) {
+               const auto* refused = host.refused_logins.seen();
+               return (host.refuses_patroni() || (refused != nullptr && !refused->empty())) &&
+                      (errors.user == host.user("superuser") || errors.user == host.user("rewind"));
+           });
 }
 
 }  // namespace
+
+std::optional<Gap> gap_in_work(const ClusterFacts& cluster, const ServerFacts& server) {
+    for (const auto& errors : server.repeated_errors(cluster.host(server.member).postgres_log)) {
+        if (outcome_of(errors, server) == Outcome::unknown && !is_test_login(errors, cluster)) {
+            return Gap{
+                "whether other attempts succeed beside its repeated errors",
+                errors.kind == Kind::other
+                    ? "Set log_min_error_statement to error, so that the log shows which are writes"
+                    : "Repeat the command with --timeout 30"};
+        }
+    }
+    return std::nullopt;
+}
 
 std::vector<Finding> error_findings(const ClusterFacts& cluster) {
     constexpr std::size_t k_max_groups = 5;
@@ -133,7 +149,7 @@ std::vector<Finding> error_findings(const ClusterFacts& cluster) {
         for (const RepeatedErrors& errors :
              server->repeated_errors(cluster.host(member.name).postgres_log)) {
             const Outcome outcome = outcome_of(errors, *server);
-            if (outcome != Outcome::ignored && !is_login_of_patroni(errors, cluster)) {
+            if (outcome != Outcome::ignored && !is_test_login(errors, cluster)) {
                 findings.push_back(finding_for(errors, outcome, *server));
             }
         }

@@ -81,6 +81,8 @@ std::vector<Finding> capacity_findings(const ClusterFacts& cluster);
 std::vector<Finding> client_findings(const ClusterFacts& cluster);
 /// Logins and statements of applications that fail repeatedly.
 std::vector<Finding> error_findings(const ClusterFacts& cluster);
+/// Returns a gap if it is unknown whether the repeated errors of `server` are a failure.
+std::optional<Gap> gap_in_work(const ClusterFacts& cluster, const ServerFacts& server);
 /// Logins for failsafe_mode that are refused, or would be.
 std::vector<Finding> login_findings(const ClusterFacts& cluster);
 /// Certificates that expire, and files of TLS that cannot be read.

@@ -72,7 +72,31 @@ bool is_replication_command(std::string_view statement) {
            statement.starts_with("CREATE_REPLICATION_SLOT ");
 }
 
-/// Prefixes have "app@shop", or "user=app,db=shop".
+/// Follows `log_line_prefix`. A value ends at the character that follows its escape there.
+void read_client_by(std::string_view setting, std::string_view prefix, LogRecord& record) {
+    while (!setting.empty() && !prefix.empty()) {
+        if (setting.size() < 2 || setting.front() != '%') {
+            if (setting.front() != prefix.front()) {
+                return;
+            }
+            setting.remove_prefix(1);
+            prefix.remove_prefix(1);
+            continue;
+        }
+        const char escape = setting[1];
+        setting.remove_prefix(setting.substr(2).starts_with("%q") ? 4 : 2);
+        const bool is_time = escape == 't' || escape == 'm' || escape == 's';
+        const std::size_t zone = is_time ? prefix.find(' ', prefix.find(':')) + 1 : 0;
+        const std::string_view value =
+            prefix.substr(0, escape == 'q' ? 0 : prefix.find_first_of(setting.substr(0, 1), zone));
+        if ((escape == 'u' || escape == 'd') && value != "[unknown]") {
+            (escape == 'u' ? record.user : record.database) = value;
+        }
+        prefix.remove_prefix(value.size());
+    }
+}
+
+/// The usual prefixes have "app@shop", or "user=app,db=shop".
 void read_client(std::string_view prefix, LogRecord& record) {
     std::string words(prefix);
     std::ranges::replace_if(words, [](char c) { return c == ',' || c == ':'; }, ' ');
@@ -89,7 +113,7 @@ void read_client(std::string_view prefix, LogRecord& record) {
 }
 
 /// The first label counts, because a client can put a later one into its statement.
-std::optional<LogRecord> plain_record(std::string_view line) {
+std::optional<LogRecord> plain_record(std::string_view line, std::string_view line_prefix) {
     constexpr std::string_view k_after_label = ":  ";
     for (std::size_t end = line.find(k_after_label); end != std::string_view::npos;
          end = line.find(k_after_label, end + 1)) {
@@ -104,6 +128,9 @@ std::optional<LogRecord> plain_record(std::string_view line) {
                              .pid = pid_in(prefix),
                              .zone = zone_of(line)};
             read_client(prefix.substr(0, end - label->size()), record);
+            if (record.database.empty()) {
+                read_client_by(line_prefix, prefix.substr(0, end - label->size()), record);
+            }
             return record;
         }
     }
@@ -216,7 +243,7 @@ std::string* add(LogRecord record, std::vector<LogRecord>& records) {
 
 }  // namespace
 
-std::vector<LogRecord> read_records(std::string_view log) {
+std::vector<LogRecord> read_records(std::string_view log, std::string_view line_prefix) {
     std::vector<LogRecord> records;
     std::string* continued = nullptr;
     bool is_in_field = false;  // A field of csvlog can have several lines.
@@ -238,7 +265,7 @@ std::vector<LogRecord> read_records(std::string_view log) {
         auto record = csv_record(line);
         is_in_field = record && has_open_quote;
         if (!record) {
-            record = line.starts_with('{') ? json_record(line) : plain_record(line);
+            record = line.starts_with('{') ? json_record(line) : plain_record(line, line_prefix);
         }
         continued = record ? add(*std::move(record), records) : nullptr;
     }

@@ -28,7 +28,8 @@ struct LogRecord {
 };
 
 /// Reads stderr with any `log_line_prefix`, csvlog and jsonlog. Other lines are left out.
-std::vector<LogRecord> read_records(std::string_view log);
+/// With that setting in `line_prefix`, the user and the database are found in any place.
+std::vector<LogRecord> read_records(std::string_view log, std::string_view line_prefix = {});
 
 /// True if the lines have the form of PostgreSQL's messages, but the levels of another language.
 bool is_translated(std::string_view log);

@@ -45,7 +45,7 @@ std::optional<Gap> short_coverage(const LogText& log, std::string_view plain) {
 }  // namespace
 
 Read<LogSummary> summarize_postgres(const LogText& log, bool has_sessions) {
-    LogSummary summary{.known = find_errors(log.text), .repeated = count_errors(log.text)};
+    LogSummary summary{.known = find_errors(log.text), .raw_text = log.text};
     add_line(postgres_evidence(log.text, log.name, has_sessions), summary.errors);
     add_line(postgres_context(log.text, log.name), summary.context);
     if (is_translated(log.text)) {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "base/read.hpp"
-#include "doctor/repeated_errors.hpp"
 
 #include <string>
 #include <string_view>
@@ -30,7 +29,8 @@ struct LogSummary {
     std::string command_output = {};        ///< Of `archive_command` or `restore_command`.
     std::string repeated_error = {};        ///< Patroni has logged it in each of its last HA loops.
     std::string paused_since = {};
-    std::vector<RepeatedErrors> repeated = {};
+    /// Only for `count_errors`, which needs a setting of the server. Never show it.
+    std::string raw_text = {};
 };
 
 /// The last `k_log_bytes` of a log.

@@ -18,6 +18,9 @@ namespace {
 using Kind = RepeatedErrors::Kind;
 using Records = std::span<const LogRecord>;
 
+/// One login is logged twice, with and without TLS. A person who mistypes tries a few times.
+constexpr int k_min_errors = 10;
+
 bool introduces_name(std::string_view text) {
     constexpr auto k_nouns = std::to_array<std::string_view>(
         {"relation ", "table ", "constraint ", "index ", "sequence ", "schema ", "database ",
@@ -121,8 +124,8 @@ RepeatedErrors refused_login(const LogRecord& record, Records earlier) {
     std::string reason;
     if (contains(message, "pg_hba.conf")) {
         kind = Kind::pg_hba;
-    } else if (message.ends_with(" does not exist")) {
-        kind = Kind::unknown_name;
+    } else if (message.starts_with("role ") && message.ends_with(" does not exist")) {
+        kind = Kind::unknown_role;
     } else if (record.detail.starts_with("User ")) {  // `User "app" has an expired password.`
         reason = trim(record.detail.substr(0, record.detail.find("Connection matched")));
     } else if (method == "password") {
@@ -183,12 +186,15 @@ std::vector<RepeatedErrors> errors_in(Records records) {
 
 /// Without times in the log, every error counts.
 void add_earlier(const RepeatedErrors& error, RepeatedErrors& group) {
-    const auto distance = time_between(error.time, group.time);
+    const auto distance = time_between(error.time, group.time).value_or(std::chrono::seconds(0));
     if (distance >= RepeatedErrors::k_period) {
         return;
     }
     ++group.count;
-    group.latest_count += distance < RepeatedErrors::k_latest ? 1 : 0;
+    if (distance < RepeatedErrors::k_latest || group.count <= k_min_errors) {
+        group.interval =
+            std::max<std::chrono::microseconds>(distance, RepeatedErrors::k_latest) / group.count;
+    }
     const auto& message = error.messages.front();
     const auto same =
         std::ranges::find(group.messages, message.text, &RepeatedErrors::Message::text);
@@ -197,10 +203,8 @@ void add_earlier(const RepeatedErrors& error, RepeatedErrors& group) {
 
 }  // namespace
 
-std::vector<RepeatedErrors> count_errors(std::string_view log) {
-    // One login is logged twice, with and without TLS. A person who mistypes tries a few times.
-    constexpr int k_min_errors = 10;
-    const std::vector<LogRecord> records = read_records(log);
+std::vector<RepeatedErrors> count_errors(std::string_view log, std::string_view line_prefix) {
+    const std::vector<LogRecord> records = read_records(log, line_prefix);
     const auto reload = std::find_if(records.rbegin(), records.rend(), [](const LogRecord& one) {
         return one.severity == "LOG" && one.message.starts_with("received SIGHUP");
     });

@@ -15,9 +15,9 @@ struct RepeatedErrors {
         other,  ///< A read, or the end of a session.
         // The rest are logins.
         wrong_password,
-        unknown_name,  ///< The role or the database does not exist.
+        unknown_role,
         pg_hba,
-        account,
+        account,                 ///< Also a database that does not exist.
         authentication_service,  ///< LDAP, PAM or RADIUS could not check the password.
     };
     struct Message {
@@ -32,8 +32,9 @@ struct RepeatedErrors {
     Kind kind;
     std::string user = {};
     std::string database = {};
-    int count = 0;          ///< In the `k_period` before the last one.
-    int latest_count = 0;   ///< In the `k_latest` before the last one.
+    int count = 0;  ///< In the `k_period` before the last one.
+    /// The mean time between those of the last `k_latest`, or between the last ten.
+    std::chrono::microseconds interval = k_latest;
     std::string time = {};  ///< Of the last one.
     std::string zone = {};
     std::vector<Message> messages = {};  ///< The most frequent first.
@@ -43,6 +44,6 @@ struct RepeatedErrors {
 };
 
 /// Returns the groups of ten or more since the last start or promotion, the largest first.
-std::vector<RepeatedErrors> count_errors(std::string_view log);
+std::vector<RepeatedErrors> count_errors(std::string_view log, std::string_view line_prefix);
 
 }  // namespace patroni::doctor

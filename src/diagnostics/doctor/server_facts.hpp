@@ -136,12 +136,15 @@ struct ServerFacts {
 
     // Only if its log has repeated errors.
     WorkSample work = {};
-    bool logs_context = false;  ///< Its log shows in English whether an error is from a RAISE.
+    bool logs_context = false;    ///< Its log shows in English whether an error is from a RAISE.
+    bool logs_statements = true;  ///< Those that fail.
+    std::string log_line_prefix = {};
 
     /// `log` is read later than the log on the host, so it takes precedence.
     std::vector<RepeatedErrors> repeated_errors(const Read<LogSummary>& on_host) const {
         const LogSummary* newest = log.seen() != nullptr ? log.seen() : on_host.seen();
-        return newest != nullptr ? newest->repeated : std::vector<RepeatedErrors>();
+        return newest != nullptr ? count_errors(newest->raw_text, log_line_prefix)
+                                 : std::vector<RepeatedErrors>();
     }
     /// True if `lc_messages` selects another language than English.
     bool is_translated() const {

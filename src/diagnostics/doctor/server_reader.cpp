@@ -69,18 +69,25 @@ public:
     }
 
     void read_work(const Sampling& sampling) {
-        auto errors = facts_.repeated_errors(sampling.log_on_host);
-        std::erase_if(errors,
-                      [&](const auto& one) { return outcome_of(one, facts_) == Outcome::ignored; });
-        if (errors.empty() || facts_.log_read_at.empty()) {
+        const auto is_recent = [&](const auto& one) {
+            return outcome_of(one, facts_) != Outcome::ignored;
+        };
+        if (facts_.log_read_at.empty() ||
+            std::ranges::none_of(facts_.repeated_errors(sampling.log_on_host), is_recent)) {
             return;
         }
-        for (const auto& row : rows("SHOW log_error_verbosity", 1)) {
+        for (const auto& row :
+             rows("SELECT current_setting('log_error_verbosity'), "
+                  "current_setting('log_min_error_statement'), current_setting('log_line_prefix')",
+                  3)) {
+            facts_.logs_statements = row[1] != "log" && row[1] != "fatal" && row[1] != "panic";
+            facts_.log_line_prefix = text_of(row[2]);
             facts_.logs_context =
                 row[0] != "terse" && facts_.settings.whole() != nullptr && !facts_.is_translated();
         }
         if (facts_.can_monitor) {
-            sample_work(reader_, errors, sampling.end, facts_);
+            sample_work(reader_, facts_.repeated_errors(sampling.log_on_host), sampling.end,
+                        facts_);
         }
     }
 

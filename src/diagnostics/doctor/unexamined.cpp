@@ -133,7 +133,7 @@ std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& clust
                       "Add --ssh --sudo, or run patctl doctor on the host of " +
                           escape_untrusted(server.member) + " as root"};
         }
-        add(server.member, std::move(gap));
+        add(server.member, gap ? std::move(gap) : gap_in_work(cluster, server));
     }
     for (const HostFacts& host : cluster.hosts) {
         for (Gap& gap : gaps_in(host, cluster.server(host.member))) {

@@ -17,52 +17,72 @@ using postgres::integer_of;
 using postgres::text_of;
 
 /// A busy session reports its statistics once a second.
-constexpr std::chrono::milliseconds k_sample = 2s;
-constexpr std::chrono::milliseconds k_longest_sample = 6s;
+constexpr std::chrono::microseconds k_report_delay = 1s;
+constexpr std::chrono::microseconds k_shortest_sample = 2s;
 
 /// True also if one of the times is unknown.
-bool is_within(std::chrono::seconds time, const RepeatedErrors& errors, const ServerFacts& server) {
+bool is_within(std::chrono::microseconds time, const RepeatedErrors& errors,
+               const ServerFacts& server) {
     const auto age = time_between(errors.time, server.log_read_at);
     return !age || *age < time;
 }
 
-/// Returns the time in which two more of these errors are to be expected.
-std::chrono::milliseconds needed_time(const RepeatedErrors& errors) {
-    return std::max(k_sample,
-                    2 * std::chrono::milliseconds(RepeatedErrors::k_latest) / errors.latest_count);
+/// After this time without an error, they have stopped. Without a write, none is to be expected.
+std::chrono::microseconds longest_pause(const RepeatedErrors& errors) {
+    return std::max<std::chrono::microseconds>(RepeatedErrors::k_latest, 3 * errors.interval);
 }
 
 /// True if `successes` is at least a fifth of the errors that were to be expected in the sample.
 bool outweighs(std::int64_t successes, const RepeatedErrors& errors, const WorkSample& work) {
-    return successes > 0 && 5 * successes * RepeatedErrors::k_latest >=
-                                errors.latest_count * std::max(work.duration, k_sample);
+    return 5 * successes * errors.interval >=
+           std::max<std::chrono::microseconds>(work.duration, k_shortest_sample);
 }
 
-WorkSample::Database work_in(const std::string& database, const WorkSample& work) {
-    const auto found = work.databases.find(work.databases.contains(database) ? database : "");
-    return found != work.databases.end() ? found->second : WorkSample::Database();
+/// The number of rows that were committed is between these limits.
+struct CommittedRows {
+    std::int64_t least = 0;
+    std::int64_t most = 0;
+};
+
+/// The statistics also count the row of a statement that fails, such as a duplicate key.
+CommittedRows committed_rows(const RepeatedErrors& errors, const WorkSample& work) {
+    const auto found =
+        work.databases.find(work.databases.contains(errors.database) ? errors.database : "");
+    if (found == work.databases.end() || work.commits == 0 ||
+        found->second.commits <= found->second.sessions) {
+        return {};
+    }
+    const WorkSample::Database& own = found->second;
+    const std::int64_t reported_late = k_report_delay / errors.interval + 1;
+    const std::int64_t failed =
+        std::min<std::int64_t>(work.aborts, work.duration / errors.interval + 1) + reported_late;
+    const bool is_each_rolled_back = work.aborts > 0 && own.rows == own.rollbacks;
+    return {own.rows - std::min(own.rollbacks, failed), is_each_rolled_back ? 0 : own.rows};
 }
 
 Outcome outcome_of_writes(const RepeatedErrors& errors, const ServerFacts& server) {
     const WorkSample& work = server.work;
-    if (!is_within(RepeatedErrors::k_latest, errors, server)) {
+    if (!is_within(longest_pause(errors), errors, server)) {
         return Outcome::stopped;
     }
-    // A duplicate key fails after its row was counted. Many rollbacks only end a read, but
-    // in a short sample they can also be those of earlier aborts.
-    const WorkSample::Database own = work_in(errors.database, work);
-    const std::int64_t rows =
-        own.rows -
-        (work.duration < k_sample ? own.rollbacks : std::min(own.rollbacks, 2 * work.aborts));
-    const bool is_named = !errors.database.empty() && work.databases.contains(errors.database);
-    if (work.commits > 0 &&
-        outweighs(is_named ? rows : std::max(rows, work.commits), errors, work)) {
+    const CommittedRows rows = committed_rows(errors, work);
+    if (outweighs(rows.least, errors, work)) {
         return Outcome::works;
     }
-    const bool is_long_enough =
-        work.duration >= needed_time(errors) ||
-        (work.commits == 0 && work.duration >= 1s && errors.latest_count >= 20);
-    return is_long_enough ? Outcome::fails : Outcome::unknown;
+    const bool is_long_enough = work.duration >= std::max(k_shortest_sample, errors.interval);
+    return errors.kind == Kind::write && is_long_enough && !outweighs(rows.most, errors, work)
+               ? Outcome::fails
+               : Outcome::unknown;
+}
+
+/// A tool can have the role of an application, but another address or database.
+bool disproves(const WorkSample::Session& later, const RepeatedErrors& errors) {
+    const bool is_same_database = later.database == errors.database;
+    if (later.is_of_tool &&
+        (errors.kind == Kind::pg_hba || (!is_same_database && !errors.database.empty()))) {
+        return false;
+    }
+    return errors.user.empty() ? is_same_database : later.user == errors.user;
 }
 
 /// With `sslmode=prefer`, a client of a `hostnossl` line is refused with TLS, and then admitted.
@@ -82,21 +102,21 @@ Outcome outcome_of_logins(const RepeatedErrors& errors, const ServerFacts& serve
     bool has_other_logins = false;
     for (const WorkSample::Session& one : *work.sessions) {
         const bool is_later = one.started_at >= errors.time;
-        if (is_later &&
-            (errors.user.empty() ? one.database == errors.database : one.user == errors.user)) {
+        if (is_later && disproves(one, errors)) {
             return Outcome::works;
         }
         has_other_logins = has_other_logins || (is_later && one.database == errors.database);
     }
     // Short sessions show only in the statistics, which name no role.
-    const WorkSample::Database own = work_in(errors.database, work);
-    if (!errors.database.empty() && !has_other_logins && work.duration >= k_sample &&
+    const auto found = work.databases.find(errors.database);
+    const auto own = found != work.databases.end() ? found->second : WorkSample::Database();
+    if (!errors.database.empty() && !has_other_logins && work.duration >= k_shortest_sample &&
         own.sessions > 1 && outweighs(own.sessions, errors, work)) {
         return Outcome::works;
     }
-    const bool is_steady = errors.count > errors.latest_count &&
+    const bool is_steady = errors.count * errors.interval > RepeatedErrors::k_latest &&
                            is_within(RepeatedErrors::k_latest, errors, server) &&
-                           work.duration >= needed_time(errors);
+                           work.duration >= std::max(k_shortest_sample, 2 * errors.interval);
     const bool lacks_sessions =
         own.sessions_ever && (*own.sessions_ever < errors.count || is_steady);
     return may_be_first_attempts(errors, server) && !lacks_sessions ? Outcome::unknown
@@ -106,17 +126,18 @@ Outcome outcome_of_logins(const RepeatedErrors& errors, const ServerFacts& serve
 void read_sessions(postgres::RowReader& reader, WorkSample& work) {
     const auto read = reader.query(
         "SELECT usename, datname, to_char(max(backend_start) AT TIME ZONE "
-        "current_setting('log_timezone'), 'YYYY-MM-DD HH24:MI:SS.MS') FROM pg_stat_activity "
+        "current_setting('log_timezone'), 'YYYY-MM-DD HH24:MI:SS.MS'), "
+        "application_name ~* 'patctl|patroni' FROM pg_stat_activity "
         "WHERE backend_type = 'client backend' AND state IS NOT NULL AND state <> 'starting' "
-        "GROUP BY 1, 2 ORDER BY 3 DESC LIMIT 200",
-        3);
+        "GROUP BY 1, 2, 4 ORDER BY 3 DESC LIMIT 200",
+        4);
     if (read.whole() == nullptr) {
         work.sessions.reset();
         return;
     }
     auto& sessions = work.sessions ? *work.sessions : work.sessions.emplace();
     for (const auto& row : *read.whole()) {
-        sessions.push_back({text_of(row[0]), text_of(row[1]), text_of(row[2])});
+        sessions.push_back({text_of(row[0]), text_of(row[1]), text_of(row[2]), row[3] == "t"});
     }
 }
 
@@ -132,12 +153,12 @@ Counters read_counters(postgres::RowReader& reader) {
     for (const auto& row : reader.rows(
              "SELECT datname, sum(tup_inserted + tup_updated + tup_deleted), sum(xact_rollback), "
              "sum((to_jsonb(d) ->> 'sessions')::bigint), "
-             "txid_snapshot_xmax(txid_current_snapshot()) "
+             "txid_snapshot_xmax(txid_current_snapshot()), sum(xact_commit) "
              "FROM pg_stat_database d WHERE datname IS NOT NULL AND "
              "current_setting('track_counts')::bool GROUP BY ROLLUP (datname)",
-             5)) {
+             6)) {
         counters.databases[text_of(row[0])] = {
-            integer_of(row[1]), integer_of(row[2]), integer_of(row[3]),
+            integer_of(row[1]), integer_of(row[5]), integer_of(row[2]), integer_of(row[3]),
             row[3] ? std::optional(integer_of(row[3])) : std::nullopt};
         counters.next_xid = integer_of(row[4]);
     }
@@ -162,6 +183,7 @@ bool read_progress(postgres::RowReader& reader, const Counters& first, WorkSampl
     for (auto& [name, database] : last.databases) {
         if (const auto before = first.databases.find(name); before != first.databases.end()) {
             database.rows -= before->second.rows;
+            database.commits -= before->second.commits;
             database.rollbacks -= before->second.rollbacks;
             database.sessions -= before->second.sessions;
         }
@@ -176,17 +198,15 @@ bool read_progress(postgres::RowReader& reader, const Counters& first, WorkSampl
 }  // namespace
 
 Outcome outcome_of(const RepeatedErrors& errors, const ServerFacts& server) {
-    // The test logins of this program have their own findings.
-    if (!is_within(RepeatedErrors::k_period, errors, server) ||
-        (errors.is_login() &&
-         (errors.user == "patctl_probe" || (!errors.user.empty() && errors.user == server.user)))) {
+    if (!is_within(RepeatedErrors::k_period, errors, server) || errors.user == "patctl_probe") {
         return Outcome::ignored;
     }
     // A log that was read with SQL has escapes in names that are not ASCII.
     const bool is_stranger = errors.is_login() && !errors.user.empty() && server.roles &&
                              !server.roles->contains(errors.user) && !contains(errors.user, "\\");
-    if (is_stranger || errors.kind == Kind::other || errors.kind == Kind::wrong_password ||
-        errors.kind == Kind::unknown_name || (errors.kind == Kind::write && server.is_standby)) {
+    const bool may_be_write = errors.kind == Kind::write || !server.logs_statements;
+    if (is_stranger || errors.kind == Kind::wrong_password || errors.kind == Kind::unknown_role ||
+        (!errors.is_login() && (!may_be_write || server.is_standby))) {
         return Outcome::harmless;
     }
     if (!time_between(errors.time, server.log_read_at)) {
@@ -203,7 +223,9 @@ void sample_work(postgres::RowReader& reader, const std::vector<RepeatedErrors>&
                  Clock::time_point end, ServerFacts& server) {
     const auto is_open = [&](const RepeatedErrors& one) {
         const Outcome outcome = outcome_of(one, server);
-        const auto needed = needed_time(one) <= k_longest_sample ? needed_time(one) : k_sample;
+        const auto needed =
+            one.is_login() ? std::clamp(2 * one.interval, k_shortest_sample, 3 * k_shortest_sample)
+                           : longest_pause(one);
         return (outcome == Outcome::unknown || outcome == Outcome::fails) &&
                server.work.duration < needed;
     };
@@ -216,7 +238,7 @@ void sample_work(postgres::RowReader& reader, const std::vector<RepeatedErrors>&
     }
     constexpr auto k_step = 250ms;
     const auto goes_on = [&] {
-        return std::ranges::any_of(errors, is_open) && Clock::now() + 2 * k_step < end;
+        return std::ranges::any_of(errors, is_open) && Clock::now() + k_step + 100ms < end;
     };
     const Counters first = goes_on() ? read_counters(reader) : Counters();
     bool is_readable = !first.databases.empty();

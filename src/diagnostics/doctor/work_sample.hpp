@@ -19,7 +19,8 @@ struct ServerFacts;
 struct WorkSample {
     struct Database {
         std::int64_t rows = 0;  ///< Inserted, updated or deleted, even by statements that failed.
-        std::int64_t rollbacks = 0;
+        std::int64_t commits = 0;    ///< Also of reads and of logins.
+        std::int64_t rollbacks = 0;  ///< Also of reads.
         std::int64_t sessions = 0;
         std::optional<std::int64_t> sessions_ever = {};  ///< Since PostgreSQL 14.
     };
@@ -27,7 +28,8 @@ struct WorkSample {
     struct Session {
         std::string user;
         std::string database;
-        std::string started_at;  ///< In the time zone of the log.
+        std::string started_at;   ///< In the time zone of the log.
+        bool is_of_tool = false;  ///< Of Patroni or of patctl.
     };
 
     std::chrono::milliseconds duration{0};  ///< Of the counts. 0 if they were not read.
@@ -49,8 +51,8 @@ enum class Outcome {
 
 Outcome outcome_of(const RepeatedErrors& errors, const ServerFacts& server);
 
-/// Fills `server.work`. It sends no query if no outcome needs one. It watches only until each
-/// outcome is known, or until `end`.
+/// Fills `server.work`. It sends no query if no outcome needs one. It watches only while it has
+/// seen too little work, and at most until `end`.
 void sample_work(postgres::RowReader& reader, const std::vector<RepeatedErrors>& errors,
                  std::chrono::steady_clock::time_point end, ServerFacts& server);
 

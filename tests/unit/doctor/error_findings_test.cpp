@@ -10,14 +10,14 @@ using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using ::testing::Not;
 
-/// The primary has been watched for two seconds, in which nothing has succeeded.
+/// The primary has been watched for four seconds, in which nothing has succeeded.
 class ErrorFindings : public Findings {
 protected:
     ErrorFindings() {
         primary().log_read_at = "2026-12-23 05:17:20";
         primary().roles.emplace().insert("app");
         primary().logs_context = true;
-        work() = {.duration = 2s, .databases = {{"", {}}, {"shop", {}}}};
+        work() = {.duration = 4s, .databases = {{"", {}}, {"shop", {}}}};
         work().sessions.emplace();
     }
 
@@ -59,8 +59,10 @@ TEST_F(ErrorFindings, RefusedLoginsOfAnExistingRoleAreAFailure) {
     EXPECT_THAT(finding.evidence, HasSubstr("10.0.0.7"));
     EXPECT_THAT(found_in(logged({no_entry("app")}, 2)), IsEmpty());
     EXPECT_FALSE(fails(logged({no_entry("scanner")})));
-    EXPECT_FALSE(fails(logged({R"(FATAL:  database "app" does not exist)"})));
+    work().databases[""].sessions = 50;
+    EXPECT_TRUE(fails(logged({R"(app@shopp FATAL:  database "shopp" does not exist)"})));
     primary().roles.reset();
+    EXPECT_FALSE(fails(logged({R"(FATAL:  role "scanner" does not exist)"})));
     EXPECT_THAT(found_in(logged({no_entry("patctl_probe")})), IsEmpty());
     EXPECT_TRUE(fails(logged({no_entry("app")})));
 }
@@ -75,6 +77,13 @@ TEST_F(ErrorFindings, ALaterLoginOfTheRoleEndsTheFailure) {
     EXPECT_TRUE(fails(log)) << "they are those of another role";
     work().sessions->push_back({"app", "shop", "2026-12-23 05:17:16.004"});
     EXPECT_FALSE(fails(log));
+}
+
+TEST_F(ErrorFindings, AnApplicationCanUseOurOwnRole) {
+    primary().user = "app";
+    work().sessions = {{"app", "postgres", "2026-12-23 05:17:19.000", true}};
+    EXPECT_TRUE(fails(logged({no_entry("app")})));
+    EXPECT_FALSE(fails(logged({R"(FATAL:  role "app" is not permitted to log in)"})));
 }
 
 TEST_F(ErrorFindings, RefusalsWithTlsCanPrecedeLoginsWithoutIt) {
@@ -153,16 +162,50 @@ TEST_F(ErrorFindings, WritesOfAnyErrorAreAFailureOfThePrimary) {
 
 TEST_F(ErrorFindings, WritesAreComparedWithTheWorkOfTheirDatabase) {
     work().commits = 100;
-    work().databases[""].rows = 100;
+    EXPECT_TRUE(fails(logged({denied, insert}))) << "test writes commit no row";
+    work().databases[""] = {.rows = 100, .commits = 100};
     EXPECT_TRUE(fails(writes));
     EXPECT_FALSE(fails(logged({denied, insert}))) << "the log names no database";
-    work().databases["shop"] = {.rows = 20, .rollbacks = 20};
-    EXPECT_FALSE(fails(writes)) << "reads have ended with ROLLBACK";
-    work().aborts = 20;
-    EXPECT_TRUE(fails(writes)) << "a duplicate key counts as a row";
-    work().aborts = 2;
-    work().duration = 250ms;
+    work().aborts = 8;
+    work().databases["shop"] = {.rows = 16, .rollbacks = 8};
+    EXPECT_TRUE(fails(writes)) << "each transaction fails after two rows";
+    work().databases["shop"] = {.rows = 8, .commits = 50, .rollbacks = 8};
+    EXPECT_TRUE(fails(writes)) << "duplicate keys beside reads";
+    work().databases["shop"] = {.rows = 16, .commits = 8, .rollbacks = 80};
+    EXPECT_THAT(found_in(writes).at(0).effect, HasSubstr("other writes succeed"));
+    work().databases["shop"].rows = 9;
     EXPECT_THAT(found_in(writes).at(0).effect, HasSubstr("unknown")) << "statistics are late";
+}
+
+TEST_F(ErrorFindings, SlowFailuresNeedALongerSample) {
+    std::string log;
+    for (int second = 10; second < 60; second += 5) {
+        const std::string prefix = "2026-12-23 05:16:" + std::to_string(second) + " UTC [8] ";
+        log += prefix + denied + "\n" + prefix + insert + "\n";
+    }
+    primary().log_read_at = "2026-12-23 05:16:59";
+    EXPECT_FALSE(fails(log));
+    EXPECT_THAT(gap_in_work(cluster, primary()).value().remedy, HasSubstr("--timeout"));
+    work().duration = 10s;
+    EXPECT_TRUE(fails(log));
+    EXPECT_FALSE(gap_in_work(cluster, primary()));
+}
+
+TEST_F(ErrorFindings, AnErrorWithoutItsStatementCanBeAWrite) {
+    primary().logs_statements = false;
+    EXPECT_FALSE(fails(logged({denied})));
+    EXPECT_THAT(gap_in_work(cluster, primary()).value().remedy,
+                HasSubstr("log_min_error_statement"));
+    work().commits = 100;
+    work().databases[""] = {.rows = 100, .commits = 100};
+    EXPECT_FALSE(gap_in_work(cluster, primary()));
+}
+
+TEST_F(ErrorFindings, TheDatabaseIsFoundWithThePrefixOfTheServer) {
+    primary().log_line_prefix = "%t [%p] [%l-1] %c %x %q%d %u %a %h ";
+    EXPECT_THAT(found_in(logged({"[3-1] 6b.1f 0 shop app my app ::1 " + denied})).at(0).cause,
+                EndsWith("of user app in database shop"));
+    EXPECT_THAT(found_in(logged({"[3-1] 6b.1f 0 " + denied})).at(0).cause, EndsWith("errors"));
 }
 
 TEST_F(ErrorFindings, AreANoteIfTheWorkIsUnknown) {
