@@ -1,5 +1,6 @@
 #include "change_steps/hba_lockouts.hpp"
 
+#include "base/host.hpp"
 #include "base/text.hpp"
 #include "change_steps/hba_list.hpp"
 #include "cluster_settings/parameter_conflicts.hpp"
@@ -24,6 +25,8 @@ using doctor::Match;
 using Purpose = NeededLogin::Purpose;
 
 constexpr int k_named_applications = 5;
+constexpr std::size_t k_ipv4_bytes = 4;
+constexpr std::size_t k_ipv6_bytes = 16;
 
 /// What decides the logins of one server.
 struct Access {
@@ -102,6 +105,44 @@ Attempts attempts_of(const NeededLogin& needed, const Access& access) {
         }
     }
     return attempts;
+}
+
+/// A client that logs in now uses none of the routes that are refused now.
+NeededLogin without_closed_routes(const NeededLogin& needed, const Access& before) {
+    NeededLogin open = needed;
+    std::erase_if(open.routes, [&](const Login& route) {
+        return attempts_of({needed.purpose, "", {route}}, before).is_refused();
+    });
+    return open.routes.empty() || needed.changes_route ? needed : open;
+}
+
+/// Returns the rules for clients whose addresses have this many bytes, with "all" for a mask of 0.
+HbaRules rules_of_family(HbaRules rules, std::size_t address_size) {
+    std::erase_if(rules, [&](const HbaRule& rule) {
+        const std::string network = address_bytes(rule.address);
+        return !network.empty() && network.size() != address_size;
+    });
+    for (HbaRule& rule : rules) {
+        if (address_bytes(rule.netmask) == std::string(address_size, '\0')) {
+            rule.address = "all";
+        }
+    }
+    return rules;
+}
+
+/// True if it is certain that no user can log in to any database over TCP.
+bool refuses_network_clients(const Access& access) {
+    NeededLogin anyone;
+    for (const HbaRule& rule : access.rules) {
+        for (const std::string_view database : split(rule.databases, ',')) {
+            anyone.routes.push_back({.database = std::string(database)});
+        }
+    }
+    const auto refuses_family = [&](std::size_t address_size) {
+        const HbaRules rules = rules_of_family(access.rules, address_size);
+        return rules.empty() || attempts_of(anyone, {rules, access.has_tls}).is_refused();
+    };
+    return !access.rules.empty() && refuses_family(k_ipv4_bytes) && refuses_family(k_ipv6_bytes);
 }
 
 enum class Fate { unharmed, locked_out, other_method, other_encryption, undecided };
@@ -265,9 +306,23 @@ private:
         }
         if (!server.gap.empty()) {
             unread_[server.gap].push_back(shown_word(member.name));
+            check_unread_sessions(member.name, before, after);
         }
         for (const NeededLogin& needed : needed_logins(edit_, member)) {
-            add_login(needed, member.name, before, after);
+            add_login(without_closed_routes(needed, before), member.name, before, after);
+        }
+    }
+
+    /// Whichever sessions there are, they are lost if the list no longer admits any client.
+    void check_unread_sessions(const std::string& member, const Access& before,
+                               const Access& after) {
+        if (!before.rules.empty() && !refuses_network_clients(before) &&
+            refuses_network_clients(after)) {
+            applications_.add({Purpose::application,
+                               "every client that connects to a database over TCP",
+                               {Login()}},
+                              member);
+            lacks_tls_ = lacks_tls_ || !refuses_network_clients({after.rules, true});
         }
     }
 

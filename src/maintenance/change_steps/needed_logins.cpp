@@ -7,6 +7,7 @@
 #include "observe/published_addresses.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 namespace patroni::maintenance {
@@ -32,6 +33,33 @@ std::string published_ip(const MemberHealth& member) {
     return postgres && !address_bytes(postgres->ip_or_host()).empty() ? postgres->ip_or_host() : "";
 }
 
+/// Returns the addresses from which Patroni may reach its own server over TCP. It connects to
+/// localhost if the server listens there, and otherwise to the first of `listen_addresses`.
+std::vector<std::string> local_addresses(const ServerLogins& server) {
+    for (const Login& login : server.patroni) {
+        if (login.address != k_unix_socket) {
+            return {login.address};
+        }
+    }
+    std::vector<std::string> listened;
+    for (const std::string_view address : split(server.listen_addresses, ',')) {
+        listened.emplace_back(trim(address));
+    }
+    const auto has = [&](const char* address) { return std::ranges::count(listened, address) > 0; };
+    const bool has_ipv4_loopback = has("0.0.0.0") || has("127.0.0.1");
+    if (has("*") || has("localhost") || (has_ipv4_loopback && (has("::") || has("::1")))) {
+        return {"127.0.0.1", "::1"};
+    }
+    if (has_ipv4_loopback) {
+        return {"127.0.0.1"};
+    }
+    // A connection to another loopback or wildcard address does not come from that address.
+    const std::string first = listened.empty() ? "" : listened.front();
+    const bool is_source =
+        !address_bytes(first).empty() && !first.starts_with("127.") && first != "::";
+    return {is_source ? first : ""};
+}
+
 class LoginSearch {
 public:
     explicit LoginSearch(const ConfigEdit& edit) : edit_(edit), members_(edit.status.members) {
@@ -46,6 +74,7 @@ public:
 
     std::vector<NeededLogin> needed_on(const MemberHealth& member) && {
         add_patroni(member);
+        add_local_replication(member);
         add_open_logins(member, member);
         if (const auto& own = server_of(member).own) {
             needed_.push_back({Purpose::own, "the login of this command", {*own}});
@@ -125,26 +154,56 @@ private:
         return name != nullptr ? settings::scalar_text(*name) : "postgres";
     }
 
+    bool is_switched(std::string_view setting) const {
+        return settings::is_set(postgresql_setting(edit_.before, setting)) !=
+               settings::is_set(postgresql_setting(edit_.after, setting));
+    }
+
+    /// Adds a login of Patroni to its own server. The `socket_setting` can also be in patroni.yml,
+    /// so its absence from the dynamic configuration leaves both routes open.
+    void add_local(NeededLogin needed, Login login, const MemberHealth& member,
+                   std::string_view socket_setting) {
+        needed.changes_route = is_switched(socket_setting);
+        needed.routes.push_back({login.user, login.database, k_unix_socket});
+        if (!settings::is_set(postgresql_setting(edit_.after, socket_setting))) {
+            for (std::string& address : local_addresses(server_of(member))) {
+                login.address = std::move(address);
+                needed.routes.push_back(login);
+            }
+        }
+        needed_.push_back(std::move(needed));
+    }
+
     void add_patroni(const MemberHealth& member) {
-        const auto uses_socket = [](const Value& config) {
-            return settings::is_set(postgresql_setting(config, "use_unix_socket"));
-        };
         const std::vector<Login>& logins = server_of(member).patroni;
-        if (!logins.empty() && uses_socket(edit_.before) == uses_socket(edit_.after)) {
+        if (!logins.empty() && !is_switched("use_unix_socket")) {
             for (const Login& login : logins) {
                 needed_.push_back({Purpose::patroni, "Patroni", {login}});
             }
             return;
         }
         // Patroni reads the WAL position with SQL, so only a position shows that its login works.
-        if (!member.lsn && !member.replayed_lsn) {
-            return;
+        if (member.lsn || member.replayed_lsn) {
+            add_local({Purpose::patroni, "Patroni", {}}, {"", patroni_database()}, member,
+                      "use_unix_socket");
         }
-        NeededLogin unseen{Purpose::patroni, "Patroni", {{"", patroni_database(), k_unix_socket}}};
-        if (!uses_socket(edit_.after)) {
-            unseen.routes.push_back({"", patroni_database(), ""});
+    }
+
+    /// Before PostgreSQL 19, Patroni reads the timeline of a replica with this login, and cannot
+    /// decide on a rewind without it. So a timeline shows that it works. The replicas stand in for
+    /// the leader, which needs it only after a demotion.
+    void add_local_replication(const MemberHealth& member) {
+        constexpr std::int64_t k_first_with_timeline_in_sql = 190000;
+        const auto is_replica_with_timeline = [&](const MemberHealth& one) {
+            return one.timeline && !edit_.status.is_led_by(one.name);
+        };
+        const bool works_now = edit_.status.is_led_by(member.name)
+                                   ? std::ranges::any_of(members_, is_replica_with_timeline)
+                                   : is_replica_with_timeline(member);
+        if (works_now && member.server_version.value_or(0) < k_first_with_timeline_in_sql) {
+            add_local({Purpose::local_replication, "Patroni's local replication login", {}},
+                      stream_of(member), member, "use_unix_socket_repl");
         }
-        needed_.push_back(std::move(unseen));
     }
 
     /// Adds the clients of `server`, which `member` has too, or gets with a promotion.

@@ -20,12 +20,21 @@ struct ConfigEdit {
 };
 
 struct NeededLogin {
-    enum class Purpose { replica, future_replica, patroni, rewind, application, own };
+    enum class Purpose {
+        replica,
+        future_replica,
+        patroni,
+        local_replication,
+        rewind,
+        application,
+        own
+    };
 
     Purpose purpose = Purpose::application;
     std::string client;  ///< For people, escaped: "the replica pg2".
     /// The client uses one of these. There are several if its route is unknown.
     std::vector<doctor::Login> routes;
+    bool changes_route = false;  ///< The same edit can make the client use another route.
 };
 
 std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealth& member);

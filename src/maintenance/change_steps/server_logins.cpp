@@ -15,6 +15,9 @@ using postgres::is_true;
 using postgres::text_of;
 
 constexpr std::chrono::seconds k_server_timeout{3};
+constexpr const char* k_full_check =
+    ". Set PGUSER to a superuser and PGPASSWORD to its password, then repeat the command for the "
+    "full check";
 
 /// `doctor` leaves out these sessions. A Unix socket has the port -1.
 void add_local_sessions(postgres::RowReader& reader, ServerLogins& server) {
@@ -39,8 +42,10 @@ void add_local_sessions(postgres::RowReader& reader, ServerLogins& server) {
 }
 
 void add_settings(postgres::RowReader& reader, ServerLogins& server) {
-    for (const auto& row : reader.rows("SELECT current_setting('ssl')::bool", 1)) {
+    for (const auto& row : reader.rows(
+             "SELECT current_setting('ssl')::bool, current_setting('listen_addresses')", 2)) {
         server.has_tls = is_true(row[0]);
+        server.listen_addresses = text_of(row[1]);
     }
     for (const auto& row :
          reader.rows("SELECT current_setting('hba_file'), current_setting('config_file')", 2)) {
@@ -67,7 +72,8 @@ ServerLogins read_logins(const std::string& member, const postgres::Query& query
     } else if (facts.version == 0) {
         server.gap = "that needs PostgreSQL 10 or later";
     } else if (!facts.can_monitor) {
-        server.gap = "the user " + shown_word(facts.user) + " is no member of pg_monitor";
+        server.gap =
+            "the user " + shown_word(facts.user) + " is no member of pg_monitor" + k_full_check;
     } else if (server.clients.size() >= doctor::k_max_logins) {
         server.gap =
             "only " + std::to_string(server.clients.size()) + " different logins were read";
@@ -79,7 +85,7 @@ ServerLogins read_logins(const std::string& member, const postgres::Query& query
 
 ServerLogins read_server_logins(const MemberHealth& member, const ServerLogin& login) {
     if (!login.is_possible()) {
-        return {member.name, "there is no login to PostgreSQL. Set PGUSER to a superuser"};
+        return {member.name, "there is no login to PostgreSQL" + std::string(k_full_check)};
     }
     if (!member.postgres || member.error) {
         return {member.name, "the member does not respond, or has no address of PostgreSQL"};

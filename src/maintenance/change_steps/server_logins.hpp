@@ -24,6 +24,7 @@ struct ServerLogins {
     std::optional<doctor::Login> own = {};  ///< Of the connection that has read this.
     std::string rewind_user = {};
 
+    std::string listen_addresses = {};
     std::optional<bool> has_tls = {};  ///< The parameter `ssl`.
     HbaRules rules = {};
     std::string hba_file = {};

@@ -26,7 +26,7 @@ WRONG = {
     "no rule for replication": ([LOCAL, TOOLS, APP], "refusal", "replica", "refusal"),
     "only a local rule for replication": ([LOCAL, "local replication all trust", TOOLS, APP], "refusal", "replica", "refusal"),
     "hostssl while ssl is off": (WITH_TLS, "refusal", "ssl is off", "warning"),
-    "a reject on top": (["host all all all reject", *PRESENT], "refusal", "Patroni (user postgres, database postgres, from 127.0.0.1) on node2", "warning"),
+    "a reject on top": (["host all all all reject", *PRESENT], "refusal", "Patroni (user postgres, database postgres, from 127.0.0.1) on node2", "doubt"),
     "a wrong network for replication": ([LOCAL, REPLICAS.replace("127.0.0.", "127.0.1."), TOOLS, APP], "refusal", "from 127.0.0.1", "refusal"),
     "no local rule": ([REPLICAS, TOOLS, APP], "refusal", "Patroni (user postgres, database postgres, on the Unix socket) on node1.", "warning"),
     "a wrong replication user": ([LOCAL, REPLICAS.replace("replicator", "replica"), TOOLS, APP], "refusal", "user replicator", "refusal"),
@@ -124,6 +124,18 @@ class NewLists(LabTestCase):
         self.assertIn("no pg_hba.conf entry for replication", login.stderr)
         self.assert_exit(self.edit({"pg_hba": PRESENT}, "--yes"), 0)
         self.await_rule("address = '127.0.1.0'", "0")
+
+    def test_2_patroni_needs_its_local_replication_login(self):
+        rules = [*PRESENT, "local replication all trust"]
+        words = "Patroni's local replication login"
+        self.addCleanup(self.await_rule, "type = 'local'", "1")
+        self.addCleanup(self.edit, {"pg_hba": PRESENT, "use_unix_socket_repl": None}, "--yes", "--anyway")
+        self.assert_exit(self.edit({"pg_hba": rules}, "--yes"), 0)
+        self.await_rule("type = 'local'", "2")
+        self.assert_verdict("one of two ways is lost", {"pg_hba": PRESENT}, "warning", words)
+        self.assert_exit(self.edit({"use_unix_socket_repl": True}, "--yes"), 0)
+        for login in (SUPERUSER, None):
+            self.assert_verdict("its socket is lost", {"pg_hba": PRESENT}, "refusal", words, login)
 
     def test_2_the_editor_opens_again_after_a_lockout(self):
         editor = self.workspace.write("editor", """#!/bin/sh

@@ -21,6 +21,9 @@ using Lines = std::vector<std::string>;
 constexpr const char* k_local = "local all postgres peer";
 constexpr const char* k_clients = "host shop app 10.1.0.0/16 md5";
 constexpr const char* k_replicas = "host replication replicator 10.0.0.0/24 md5";
+constexpr const char* k_socket_replication = "local replication all trust";
+constexpr const char* k_loopback_replication = "host replication replicator 127.0.0.1/32 md5";
+constexpr const char* k_local_replication = "Patroni's local replication login";
 
 Value config_of(const Lines& lines, const std::string& more = "") {
     Value section = Value::parse("{" + more + "}").value();
@@ -47,7 +50,8 @@ protected:
                           healthy("pg3", 3, Role::replica)});
         for (const MemberHealth& member : edit_.status.members) {
             edit_.servers.push_back({.member = member.name,
-                                     .patroni = {{"postgres", "postgres", k_unix_socket, false}}});
+                                     .patroni = {{"postgres", "postgres", k_unix_socket, false}},
+                                     .listen_addresses = "0.0.0.0"});
         }
         primary().clients.push_back({"app", "shop", "10.1.0.7", false});
         member(0).replication = {{"pg2", "replicator", "10.0.0.2", "streaming", "async", 0},
@@ -123,7 +127,7 @@ TEST_F(HbaLockouts, APublishedAddressIsNoEvidenceBehindNat) {
 TEST_F(HbaLockouts, ACascadeOverIpv6) {
     member(0).replication.pop_back();
     member(1).replication = {{"pg3", "replicator", "fd00::3", "streaming", "async", 0}};
-    start_with({k_local, k_clients, k_replicas, "host replication all all md5"});
+    start_with({k_local, k_clients, k_replicas, "host replication all ::/0 md5"});
     const auto with = [&](const std::string& network) {
         return findings(
             {k_local, k_clients, k_replicas, "host replication all " + network + " md5"});
@@ -155,6 +159,48 @@ TEST_F(HbaLockouts, PatroniNeedsTheRouteThatItUses) {
     }
     EXPECT_THAT(findings(over_tcp), IsEmpty());
     EXPECT_THAT(findings({k_local, k_clients, k_replicas}), ElementsAre(refusal("Patroni")));
+}
+
+TEST_F(HbaLockouts, PatroniNeedsOneOfTheWaysOfItsLocalReplicationLogin) {
+    const Lines without = {k_local, k_clients, k_replicas};
+    for (const char* way : {k_socket_replication, k_loopback_replication}) {
+        start_with({k_local, k_clients, k_replicas, way});
+        EXPECT_THAT(findings(without), ElementsAre(refusal(k_local_replication))) << way;
+        EXPECT_THAT(findings({way, k_local, k_clients, k_replicas}), IsEmpty()) << way;
+    }
+    EXPECT_THAT(findings({k_local, k_clients, k_replicas, k_socket_replication}),
+                ElementsAre(refusal("from 127.0.0.1) on pg1, pg2, pg3")));
+    start_with({k_local, k_clients, k_replicas, k_socket_replication, k_loopback_replication});
+    for (const char* way : {k_socket_replication, k_loopback_replication}) {
+        EXPECT_THAT(findings({k_local, k_clients, k_replicas, way}),
+                    ElementsAre(unchecked(k_local_replication)))
+            << way;
+    }
+}
+
+TEST_F(HbaLockouts, TheSettingsShowTheWayOfTheLocalReplicationLogin) {
+    const std::string socket = R"("use_unix_socket_repl": true)";
+    const Lines on_socket = {k_local, k_clients, k_replicas, k_socket_replication};
+    const Lines over_tcp = {k_local, k_clients, k_replicas, k_loopback_replication};
+    start_with({k_local, k_clients, k_replicas, k_socket_replication, k_loopback_replication},
+               "off", socket);
+    EXPECT_THAT(findings(on_socket, socket), IsEmpty());
+    EXPECT_THAT(findings(over_tcp, socket), ElementsAre(refusal(k_local_replication)));
+    start_with(on_socket, "off", socket);
+    EXPECT_THAT(findings(over_tcp), ElementsAre(unchecked(k_local_replication)));
+    start_with(over_tcp);
+    for (ServerLogins& server : edit_.servers) {
+        server.listen_addresses = "10.0.0.9, 10.5.0.9";
+    }
+    EXPECT_THAT(findings({k_local, k_clients, k_replicas}), IsEmpty());
+}
+
+TEST_F(HbaLockouts, AReplicaWithoutATimelineHasNoLocalReplicationLoginToLose) {
+    start_with({k_local, k_clients, k_replicas, k_socket_replication});
+    member(1).timeline.reset();
+    EXPECT_THAT(findings({k_local, k_clients, k_replicas}), ElementsAre(refusal("on pg1, pg3.")));
+    member(2).timeline.reset();
+    EXPECT_THAT(findings({k_local, k_clients, k_replicas}), IsEmpty());
 }
 
 TEST_F(HbaLockouts, AnOpenSessionIsADoubt) {
@@ -218,20 +264,48 @@ TEST_F(HbaLockouts, AMemberWithItsOwnListIsNotJudged) {
 TEST_F(HbaLockouts, WithoutALoginTheRestApiShowsTheReplicas) {
     forget_servers();
     const auto sessions = unchecked("open sessions of pg1, pg2, pg3");
-    EXPECT_THAT(findings({k_local, k_replicas}), ElementsAre(sessions));
-    EXPECT_THAT(findings({k_local, "host replication all 10.0.1.0/24 md5"}),
-                ElementsAre(refusal("replica"), sessions));
-    EXPECT_THAT(findings({k_local, "hostssl replication all all md5"}),
+    EXPECT_THAT(findings({k_local, "host shop ann all md5", k_replicas}), ElementsAre(sessions));
+    EXPECT_THAT(findings({k_local, k_clients, "host replication all 10.0.1.0/24 md5"}),
+                ElementsAre(refusal("replica"), unchecked(k_local_replication), sessions));
+    EXPECT_THAT(findings({k_local, k_clients, "hostssl replication all all md5"}),
                 ElementsAre(unchecked("replica"), sessions));
-    EXPECT_THAT(findings({"host all,replication all all md5"}),
-                ElementsAre(unchecked("Patroni"), sessions));
+}
+
+TEST_F(HbaLockouts, WithoutALoginTheOldListShowsTheWayOfPatroni) {
+    const Lines over_tcp = {"host all all all md5", k_replicas};
+    forget_servers();
+    EXPECT_THAT(findings(over_tcp), ::testing::Contains(refusal("on the Unix socket")));
+    edit_.before = config_of({k_local, k_replicas}, R"("use_unix_socket": true)");
+    EXPECT_THAT(findings(over_tcp), ::testing::Each(StartsWith("warning")));
+    edit_.before = config_of({k_local, over_tcp[0], k_replicas});
+    EXPECT_THAT(findings(over_tcp), ElementsAre(unchecked("Patroni"), unchecked("open sessions")));
+}
+
+TEST_F(HbaLockouts, WithoutALoginTheLossOfAllNetworkClientsIsADoubt) {
+    forget_servers();
+    const auto all_clients = ::testing::Contains(doubt("every client"));
+    for (const char* line : {"host all all all reject", "host all all 0.0.0.0/0 reject"}) {
+        EXPECT_THAT(findings({line, k_local, k_clients, k_replicas}), all_clients) << line;
+    }
+    EXPECT_THAT(findings({k_local, k_replicas}), all_clients);
+    for (const char* line : {"host all all ::/0 reject", "host all all 10.1.0.0/24 reject",
+                             "host all ann all reject", "hostnossl all all all reject"}) {
+        EXPECT_THAT(findings({line, k_local, k_clients, k_replicas}),
+                    ::testing::Each(StartsWith("warning")))
+            << line;
+    }
+    const std::string off = R"("parameters": {"ssl": "off"})";
+    edit_.before = config_of({k_local, k_clients, k_replicas}, off);
+    EXPECT_THAT(findings({k_local, "hostssl all all all md5", k_replicas}, off), all_clients);
+    edit_.before = config_of({k_local, k_replicas});
+    EXPECT_THAT(findings({k_replicas, k_local}), ::testing::Each(StartsWith("warning")));
 }
 
 TEST_F(HbaLockouts, WithoutALoginPatroniNeedsSomeRuleIfItWorksNow) {
     forget_servers();
     member(2).replayed_lsn.reset();
     EXPECT_THAT(findings({k_clients, k_replicas}),
-                ::testing::Contains(refusal("Patroni on pg1, pg2.")));
+                ::testing::Contains(refusal("on the Unix socket) on pg1, pg2.")));
 }
 
 TEST_F(HbaLockouts, AFirstListNeedsARuleForReplication) {
