@@ -248,6 +248,7 @@ const (
 	ProblemNotQueried           ProblemKind = "not_queried"
 	ProblemSeedFailed           ProblemKind = "seed_failed"
 	ProblemEmptyDirectory       ProblemKind = "empty_directory"
+	ProblemAlarmsUnread         ProblemKind = "alarms_unread"
 	ProblemPartialView          ProblemKind = "partial_view"
 	ProblemPartnerUnread        ProblemKind = "partner_unread"
 	ProblemStaleEntry           ProblemKind = "stale_entry"

@@ -11,7 +11,8 @@ import sys
 from documents import ROOT, Report, enumerators, patctl, read, rows, section
 
 STATUS = ["src/client/report/**/*.cpp", "src/client/observe/*.cpp", "src/client/discovery/*.cpp", "src/client/status/seed_members.cpp",
-          "src/client/sql_check/evidence.cpp", "src/client/codec/cluster*.cpp", "src/client/entry_points/partner_check.cpp"]
+          "src/client/status/status_round.cpp", "src/client/sql_check/evidence.cpp", "src/client/codec/cluster*.cpp",
+          "src/client/entry_points/partner_check.cpp"]
 KIND = r'(?:"|problem_kind::)([a-z0-9_]+)"?\s*,'
 REASON = r"\badd_reason\(\s*" + KIND
 PROBLEM = r"\b(?:(?:push_back|emplace_back|insert)\(\s*(?:[\w.>-]+begin\(\),\s*)?\{?|add_problem\(\s*cluster,|return (?:ClusterProblem)?\{\s*\{?)\s*" + KIND

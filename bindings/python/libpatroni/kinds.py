@@ -59,9 +59,9 @@ ProblemKind = Literal[
 ]
 #: A problem that only a source can have. docs/reference/problems.md explains the problems.
 SourceProblemKind = Literal[
-    "addresses_unreachable", "config_unread", "empty_directory", "local_address", "no_state", "not_host_port", "not_queried",
-    "partial_view", "partner_unread", "postgres_unread", "same_member", "seed_failed", "seed_without_cluster",
-    "stale_entry", "unlisted_container", "unplaced_container",
+    "addresses_unreachable", "alarms_unread", "config_unread", "empty_directory", "local_address", "no_state",
+    "not_host_port", "not_queried", "partial_view", "partner_unread", "postgres_unread", "same_member", "seed_failed",
+    "seed_without_cluster", "stale_entry", "unlisted_container", "unplaced_container",
 ]
 #: A problem is `critical` if writes are impossible or can be lost.
 Severity = Literal["warning", "critical"]

@@ -43,6 +43,13 @@ std::size_t requests_to(std::span<const ClusterStatus> clusters,
     return sum;
 }
 
+/// Only for a timeout. A proxy or a missing permission would cause this note in every status.
+Problem unread_alarms(const Error& timeout) {
+    return {"alarms_unread", timeout.endpoint.raw(),
+            "etcd did not report its alarms in time, so it is unknown whether it accepts writes. "
+            "If this recurs, run patctl doctor"};
+}
+
 }  // namespace
 
 bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster) {
@@ -172,6 +179,8 @@ void StatusRound::read_alarm() {
                                  [self = shared_from_this()](const Result<StoreAlarm>& alarm) {
                                      if (alarm) {
                                          self->memory_->alarm = *alarm;
+                                     } else if (alarm.error().kind == ErrorKind::timeout) {
+                                         self->unread_alarms_ = unread_alarms(alarm.error());
                                      }
                                      self->end_step();
                                  }));
@@ -486,6 +495,9 @@ Result<StatusReport> StatusRound::make_report() {
                                    "no cluster there is known to have the system identifier " +
                                        seeds_.system_identifier +
                                        ". To see all clusters, omit it"});
+    }
+    if (unread_alarms_ && memory_->alarm == StoreAlarm::none && !report.is_remembered) {
+        report.problems.push_back(*unread_alarms_);
     }
     if (accepts_published_) {
         topology::set_verdicts_from_pods(members_.discovery(), wall_now(), report);

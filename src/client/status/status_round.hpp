@@ -119,6 +119,7 @@ private:
     std::chrono::steady_clock::time_point started_at_;
     MemberPoll members_;
     std::optional<Error> error_;  ///< Of the repeated poll.
+    std::optional<Problem> unread_alarms_;
     std::vector<std::weak_ptr<OverviewQuery>> queries_;
     std::vector<topology::OverviewAnswer> overviews_;
     std::vector<Discovery> stored_;  ///< Patroni's keys beside those of registrator.

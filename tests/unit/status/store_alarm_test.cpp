@@ -122,7 +122,7 @@ TEST_F(StatusWithAnAlarm, KeepsItUntilEtcdReportsItsEnd) {
     EXPECT_NE(recovered.heir(), nullptr);
 }
 
-TEST_F(StatusWithAnAlarm, ReportsNothingAndDoesNotRepeatTheRequestIfItIsUnknown) {
+TEST_F(StatusWithAnAlarm, KeepsItsVerdictAndDoesNotRepeatTheRequestIfItIsUnknown) {
     const std::optional<std::string> responses[] = {
         std::nullopt,
         http_answer(404, "404 page not found"),
@@ -136,6 +136,19 @@ TEST_F(StatusWithAnAlarm, ReportsNothingAndDoesNotRepeatTheRequestIfItIsUnknown)
         const auto before = alarm_requests();
         EXPECT_EQ(status().verdict, Verdict::ok);
         EXPECT_EQ(alarm_requests() - before, 1);
+    }
+}
+
+TEST_F(StatusWithAnAlarm, NamesTheGapOnlyAfterATimeout) {
+    respond_with(std::nullopt);
+    const StatusReport report = client_.status(30s);
+    EXPECT_EQ(report.clusters.at(0).verdict, Verdict::ok);
+    ASSERT_EQ(report.problems.size(), 1U);
+    EXPECT_EQ(report.problems[0].kind, "alarms_unread");
+    EXPECT_THAT(report.problems[0].where, HasSubstr(etcd_.text()));
+    for (const int code : {200, 403, 404, 502}) {
+        respond_with(http_answer(code, "{}"));
+        EXPECT_TRUE(client_.status(30s).problems.empty()) << code;
     }
 }
 
