@@ -56,6 +56,26 @@ bool can_lose_commits_now(const OperationPlan& plan) {
     return plan.leader_request && !plan.leader_request->scheduled_at && !plan.seen.standby_cluster;
 }
 
+/// A leader change has its own check. A removal only deletes, which a full etcd allows.
+bool writes_key(const OperationPlan& plan) {
+    return std::holds_alternative<ChangeConfig>(plan.action) ||
+           std::holds_alternative<SetPause>(plan.action) ||
+           std::holds_alternative<DemoteCluster>(plan.action) ||
+           std::holds_alternative<PromoteCluster>(plan.action) ||
+           std::holds_alternative<CancelScheduledSwitchover>(plan.action);
+}
+
+void check_dcs_alarm(Requests& requests, OperationPlan& plan) {
+    if (plan.refusal || !writes_key(plan)) {
+        return;
+    }
+    if (const StoreAlarm alarm = requests.read_alarm(); alarm != StoreAlarm::none) {
+        change::add_findings(plan, {make_refusal(Finding::Kind::dcs_unreachable, "",
+                                                 "the DCS rejects writes: " + alarm_cause(alarm) +
+                                                     ". " + alarm_remedy(alarm))});
+    }
+}
+
 void set_aliases(OperationResult& result, const Cluster& seen) {
     change::set_new_leader_alias(result.outcome, seen);
     for (OperationResult::Step& step : result.steps) {
@@ -118,6 +138,7 @@ Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, Oper
 Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& partner) {
     OperationPlan& plan = report.plan;
     check_approval(plan, change::action_facts(plan));
+    check_dcs_alarm(session_.requests(), plan);
     if (auto checked = check_members(plan); !checked) {
         return checked;
     }

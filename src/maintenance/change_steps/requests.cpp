@@ -5,6 +5,7 @@
 #include "base/operation_of.hpp"
 #include "change_rules/plan.hpp"
 #include "codec/member_decoder.hpp"
+#include "entry_points/shared_store.hpp"
 #include "observe/cluster_choice.hpp"
 #include "requests/dispatcher.hpp"
 #include "rest/address_map.hpp"
@@ -17,6 +18,9 @@ namespace patroni::maintenance {
 namespace {
 
 using std::chrono::milliseconds;
+
+/// Without a response, the change goes ahead.
+constexpr milliseconds k_alarm_timeout{1500};
 
 Error without_store() {
     return {.kind = ErrorKind::unsupported,
@@ -101,6 +105,20 @@ Result<Cluster> Requests::read(const std::string& scope, std::optional<int> grou
         return std::move(groups).error();
     }
     return topology::pick_cluster(*std::move(groups), scope, group);
+}
+
+StoreAlarm Requests::read_alarm() {
+    if (!store_) {
+        return StoreAlarm::none;
+    }
+    const auto backend = open_store(calls_, seeds_);  // It shares the connection of `store_`.
+    if (!backend || !(*backend)->has_alarms()) {
+        return StoreAlarm::none;
+    }
+    const auto deadline = deadline_after(std::min(k_alarm_timeout, limits_.store_timeout / 2));
+    const auto alarm = loop_.run<StoreAlarm>(
+        [&](auto done) { return (*backend)->start_read_alarm(deadline, std::move(done)); });
+    return alarm ? *alarm : StoreAlarm::none;
 }
 
 Result<StoreOutcome> Requests::write(StoreWrite write) {

@@ -3,6 +3,7 @@
 #include "change_rules/member_statuses.hpp"
 #include "change_steps/member_reader.hpp"
 #include "change_steps/step_loop.hpp"
+#include "codec/store_alarm.hpp"
 #include "entry_points/call_loop.hpp"
 #include "rest/member_access.hpp"
 #include "rest/member_caller.hpp"
@@ -57,6 +58,8 @@ public:
     Result<std::vector<Cluster>> read_groups(const std::string& scope);
     /// Reads a cluster, or one of its Citus groups. It is empty if it does not exist.
     Result<Cluster> read(const std::string& scope, std::optional<int> group);
+    /// Why the DCS rejects writes. Also `none` if that is unknown.
+    StoreAlarm read_alarm();
     Result<StoreOutcome> write(StoreWrite write);
     /// Deletes all keys of a cluster, or of one of its Citus groups.
     Result<StoreOutcome> remove(const std::string& scope, std::optional<int> group);
