@@ -198,8 +198,10 @@ std::string first_failure(const DoctorReport& report) {
     if (!report.store_message.empty()) {
         return safe(report.store_message);
     }
+    const bool has_working_endpoint =
+        std::ranges::any_of(report.endpoints, [](const auto& one) { return !one.diagnosis.error; });
     for (const auto& endpoint : report.endpoints) {
-        if (endpoint.diagnosis.error && !(has_finding && report.is_store_read())) {
+        if (endpoint.diagnosis.error && !(has_finding && has_working_endpoint)) {
             return endpoint.diagnosis.endpoint.text() + " " + describe(endpoint);
         }
     }

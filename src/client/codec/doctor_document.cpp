@@ -99,8 +99,13 @@ Value doctor_document(const DoctorReport& report) {
 namespace patroni {
 
 bool DoctorReport::is_store_read() const {
-    return std::any_of(endpoints.begin(), endpoints.end(),
-                       [](const auto& each) { return !each.diagnosis.error; });
+    // A full etcd fails only at the later step "write".
+    const auto is_read = [](const DiagnosisStep& step) {
+        return step.name == "read" && step.state == DiagnosisStep::State::ok;
+    };
+    return std::ranges::any_of(endpoints, [&](const Endpoint& each) {
+        return !each.diagnosis.error || std::ranges::any_of(each.diagnosis.steps, is_read);
+    });
 }
 
 // A single failed endpoint is unhealthy, even if the cluster is readable.

@@ -60,6 +60,7 @@ class FullEtcd(LabTestCase):
 
     def test_all_programs_agree_and_recover(self):
         self.assert_healthy()
+        self.etcd.control("put", "/retired/old/initialize", "1")
         fill(self.etcd)
 
         status = self.run_patctl("status", "demo", "--check", "-f", "json")
@@ -74,12 +75,19 @@ class FullEtcd(LabTestCase):
         replica = self.cluster.replicas()[0].name
         for command in (["doctor", "demo"],
                         ["drain", "127.0.0.1", "--dry-run"],
+                        ["pause", "demo", "--dry-run"],
+                        ["edit-config", "demo", "-p", "work_mem=8MB", "--dry-run"],
+                        ["edit-config", "demo", "-p", "work_mem=8MB", "--yes", *self.login_of_members()],
                         ["switchover", "demo", "--dry-run"],
                         ["failover", "demo", "--candidate", replica, "--dry-run"]):
             with self.subTest(command[0]):
                 result = self.run_patctl(*command, "-f", "pretty")
                 self.assertNotEqual(result.exit, 0)
                 self.assertIn("etcd is full (alarm NOSPACE)", result.out + result.err)
+        with self.subTest("doctor examines the members"):
+            self.assertIn(replica, self.run_patctl("doctor", "demo", "-f", "pretty").out)
+        self.assert_exit(self.run_patctl("reload", "demo", "--dry-run"), 0)
+        self.assert_exit(self.run_patctl("remove", "old", "--namespace", "retired", "--yes"), 0)
         wait_until("the page of the cluster shows it", lambda: "NOSPACE" in self.page("/c/etcd3/demo"), 40)
         self.assertNotIn("can take over", self.page("/c/etcd3/demo"))
         self.assertIn("NOSPACE", self.page("/"))
