@@ -3,6 +3,7 @@
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "change_rules/fingerprint.hpp"
+#include "change_rules/step_rules.hpp"
 #include "change_steps/changer.hpp"
 #include "change_steps/server_files.hpp"
 
@@ -16,6 +17,47 @@ bool is_unfenced(const ClusterStatus& cluster, const std::string& member) {
     return std::ranges::any_of(cluster.problems, [&](const ClusterProblem& problem) {
         return problem.kind == problem_kind::unfenced_leader && problem.member == member;
     });
+}
+
+/// The members that have restarted, but do not report now that PostgreSQL is running.
+std::vector<std::string> not_running(Requests& requests, const ChangeReport& report) {
+    std::vector<const PublishedMember*> members;
+    for (const OperationResult::Step& step : report.steps) {
+        const PublishedMember* member = report.plan.seen.find(step.member);
+        if (member != nullptr && step.outcome && step.outcome->kind == OutcomeKind::done) {
+            members.push_back(member);
+        }
+    }
+    const change::Statuses statuses = requests.poll(report.plan, members, k_member_poll_timeout);
+    std::vector<std::string> names;
+    for (const PublishedMember* member : members) {
+        const auto found = statuses.find(member->name);
+        if (found == statuses.end() || found->second.state != "running") {
+            names.push_back(member->name);
+        }
+    }
+    return names;
+}
+
+/// Patroni reports a successful restart even if it can no longer log in to PostgreSQL, and the
+/// member key keeps the state "running".
+void check_running(Requests& requests, ChangeReport& report) {
+    using std::chrono::steady_clock;
+    StepLoop& loop = requests.loop();
+    const auto end = steady_clock::now() + std::min(k_reconnect_time, loop.time_left() / 2);
+    auto members = not_running(requests, report);
+    while (!members.empty() && !loop.is_cancelled() && steady_clock::now() < end) {
+        loop.sleep(std::chrono::seconds(1));
+        members = not_running(requests, report);
+    }
+    if (!members.empty()) {
+        report.problem = {.kind = Finding::Kind::not_running,
+                          .member = members.front(),
+                          .message = "the restart was carried out, but Patroni on " +
+                                     joined(members, ", ", &in_quotes) +
+                                     " does not report that PostgreSQL is running. Find the cause",
+                          .command = "doctor"};
+    }
 }
 
 }  // namespace
@@ -87,8 +129,11 @@ void Changer::check_result(const std::string& cluster, ChangeReport& report) {
         check_new_files(cluster, report);
     }
     const auto* restart = std::get_if<RestartMembers>(&plan.action);
-    if (restart != nullptr && restart->how.only_if_pending && !restart->how.schedule &&
-        run_options().waits) {
+    if (restart == nullptr || restart->how.schedule || !run_options().waits) {
+        return;
+    }
+    check_running(session_.requests(), report);
+    if (restart->how.only_if_pending && !report.problem) {
         std::vector<std::string> restarted;
         for (const auto& request : plan.requests) {
             restarted.push_back(request.member);
