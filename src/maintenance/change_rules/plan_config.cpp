@@ -157,6 +157,13 @@ void warn_of_blocked_commits(OperationPlan& plan, const ChangeConfig& action, co
                            .message = "synchronous_mode_strict blocks commits while there is no "
                                       "synchronous standby"});
     }
+    if (settings::is_read_only(config) && !settings::is_read_only(before) &&
+        !settings::is_standby_cluster(config)) {
+        warn(plan, Finding{.kind = Finding::Kind::downtime,
+                           .member = leader,
+                           .message = "with default_transaction_read_only, the primary rejects "
+                                      "writes in every session that does not override it"});
+    }
 }
 
 /// Leaves out a map that is only empty before its first setting is added, or after its last one is

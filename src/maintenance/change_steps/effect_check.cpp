@@ -5,7 +5,6 @@
 #include "base/text.hpp"
 #include "change_rules/step_rules.hpp"
 #include "change_steps/findings.hpp"
-#include "change_steps/own_logins.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
@@ -132,7 +131,9 @@ EffectCheck::EffectCheck(Session& session, const OperationPlan& plan, std::vecto
         for (const MemberHealth& member : before->members) {
             members.insert(member.name);
         }
-        logins_ = try_logins(members, *before, login).accepted;
+        LoginResults results = try_logins(members, *before, login);
+        logins_ = std::move(results.accepted);
+        was_writable_ = results.has_writable_primary;
     }
 }
 
@@ -163,7 +164,9 @@ void EffectCheck::judge(ChangeReport& report, std::optional<ClusterStatus> now) 
         return;
     }
     judge_commits(report);
-    judge_logins(report);
+    const LoginResults results = try_logins(logins_, *after_, session_.login());
+    judge_writes(report, results.read_only_primary);
+    judge_logins(report, results);
 }
 
 std::optional<std::string> EffectCheck::missing(const ClusterStatus& now) const {
@@ -234,8 +237,21 @@ void EffectCheck::judge_commits(ChangeReport& report) const {
     }
 }
 
-void EffectCheck::judge_logins(ChangeReport& report) const {
-    const LoginResults results = try_logins(logins_, *after_, session_.login());
+void EffectCheck::judge_writes(ChangeReport& report, const std::string& read_only_primary) const {
+    if (!was_writable_ || read_only_primary.empty()) {
+        return;
+    }
+    const bool is_announced =
+        std::holds_alternative<ChangeConfig>(report.plan.action) &&
+        std::ranges::count(accepted_, Finding::Kind::downtime, &Finding::kind) > 0;
+    add_effect(report,
+               make_warning(Finding::Kind::downtime, read_only_primary,
+                            "the primary " + in_quotes(read_only_primary) +
+                                " is read-only, because default_transaction_read_only is now on"),
+               !is_announced);
+}
+
+void EffectCheck::judge_logins(ChangeReport& report, const LoginResults& results) const {
     if (results.refused.empty()) {
         return;
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "change_steps/own_logins.hpp"
 #include "change_steps/session.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
@@ -13,11 +14,12 @@
 namespace patroni::maintenance {
 
 /// Compares what works after a change with what worked before it: commits, our own login, and
-/// replication. Blocked commits and a refused login become the `problem` of the report.
+/// replication. Blocked commits, a read-only primary and a refused login become the `problem`.
 ///
 /// They are only warnings if the accepted plan has announced them, with one of these findings:
 ///
 /// - `no_standby` for a member: commits are blocked while that member is the primary;
+/// - `downtime` of a ChangeConfig: the primary becomes read-only;
 /// - `risk` of a ChangeConfig: our own login is refused on its member, or on all.
 class EffectCheck {
 public:
@@ -37,7 +39,8 @@ private:
     void await_standbys();
     void await_reload();
     void judge_commits(ChangeReport& report) const;
-    void judge_logins(ChangeReport& report) const;
+    void judge_writes(ChangeReport& report, const std::string& read_only_primary) const;
+    void judge_logins(ChangeReport& report, const LoginResults& results) const;
 
     Session& session_;
     std::string cluster_;
@@ -47,6 +50,7 @@ private:
     bool checks_commits_ = false;
     bool had_commits_ = false;      ///< Commits were possible before the change.
     bool had_follower_ = false;     ///< A replica should stream from the new leader.
+    bool was_writable_ = false;     ///< Our login has seen that the primary was not read-only.
     std::set<std::string> logins_;  ///< The members that accepted our login before the change.
 
     std::optional<ClusterStatus> after_;  ///< The last status after the change.

@@ -38,6 +38,21 @@ std::string reason_of(const postgres::Connection& failed, const ServerLogin& log
     return escape_untrusted(trim(text.substr(0, text.find('\n'))), 300);
 }
 
+/// A value of our own role or session says nothing about other clients.
+void read_write_mode(postgres::Connection& connection, const std::string& member,
+                     LoginResults& results) {
+    const postgres::QueryAnswer answer = connection.query(
+        "SELECT setting FROM pg_catalog.pg_settings WHERE name = 'default_transaction_read_only' "
+        "AND source NOT IN ('user', 'database user', 'client', 'session') "
+        "AND NOT pg_catalog.pg_is_in_recovery()");
+    using Rows = std::vector<postgres::QueryResult::Row>;
+    if (answer.result.rows == Rows{{"off"}}) {
+        results.has_writable_primary = true;
+    } else if (answer.result.rows == Rows{{"on"}}) {
+        results.read_only_primary = member;
+    }
+}
+
 }  // namespace
 
 LoginResults try_logins(const std::set<std::string>& members, const ClusterStatus& now,
@@ -49,10 +64,13 @@ LoginResults try_logins(const std::set<std::string>& members, const ClusterStatu
             continue;
         }
         const auto end = steady_clock::now() + k_login_timeout;
-        const auto connection = postgres::Connection::open_warily(
-            parameters_for(*member.postgres, login), k_login_timeout);
+        auto connection = postgres::Connection::open_warily(parameters_for(*member.postgres, login),
+                                                            k_login_timeout);
         if (connection && connection->is_open()) {
             results.accepted.insert(member.name);
+            if (member.name == now.primary) {
+                read_write_mode(*connection, member.name, results);
+            }
         } else if (!connection || steady_clock::now() >= end) {
             break;
         } else if (is_refusal(connection->login_error())) {

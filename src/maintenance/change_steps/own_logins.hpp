@@ -14,6 +14,8 @@ namespace patroni::maintenance {
 struct LoginResults {
     std::set<std::string> accepted;
     std::map<std::string, std::string> refused;  ///< The reason of each member, escaped.
+    bool has_writable_primary = false;
+    std::string read_only_primary;  ///< It has `default_transaction_read_only` on. Or empty.
 };
 
 /// Logs in to those of `members` that are running. A member is in neither list if its PostgreSQL is

@@ -98,6 +98,42 @@ class Effects(test_changes.Changes):
         self.assertIn("dba", " ".join(result.json["warnings"]))
         self.assertIn("refuses your login", " ".join(result.json["notices"]))
 
+    def test_a_restart_that_locks_out_patroni_fails(self):
+        replica = self.cluster.replicas()[0]
+        self.configure([*LOCAL, REPLICATION, CLIENTS], is_strict=False)
+        locked = replica.data / "locked.conf"
+        locked.write_text(f"{REPLICATION}\n")
+        locked.chmod(0o644)
+        settings = replica.data / "postgresql.auto.conf"
+        settings.write_text(f"hba_file = '{locked}'\n")
+        try:
+            document = self.change("restart", *self.source, replica.name, "--yes", code=1, limit=120)
+        finally:
+            settings.write_text("")
+            locked.write_text((replica.data / "pg_hba.conf").read_text())
+            os.kill(int((replica.data / "postmaster.pid").read_text().split()[0]), signal.SIGHUP)
+        self.assert_outcome(document, "done")
+        self.assertRegex(document["problem"], "was carried out.*does not report")
+        self.cluster.wait_until_healthy()
+        self.assertIsNone(self.change("restart", *self.source, replica.name, "--yes")["problem"])
+
+    def test_a_primary_that_becomes_read_only(self):
+        login = {"PGUSER": "dba", "PGPASSWORD": "dba-pass"}
+        options = [*self.source, *self.login, "--yes", "-f", "json"]
+        announced = self.patctl("edit-config", *options, "-p", "default_transaction_read_only=on", environment=login, limit=60)
+        self.change("edit-config", *self.source, "-p", "default_transaction_read_only=null", "--yes")
+        self.assert_exit(announced, 0)
+        self.assertIn("rejects writes", " ".join(announced.json["warnings"]))
+        self.assertIn("is read-only", " ".join(announced.json["notices"]))
+
+        primary = self.cluster.primary()
+        primary.sql("ALTER SYSTEM SET default_transaction_read_only = on")
+        self.addCleanup(primary.sql, "SELECT pg_reload_conf()")
+        self.addCleanup(primary.sql, "ALTER SYSTEM RESET default_transaction_read_only")
+        result = self.patctl("reload", *options, environment=login, limit=60)
+        self.assert_exit(result, 1)
+        self.assertRegex(result.json["problem"], "is read-only.*was carried out")
+
     def test_a_restart_cancels_the_scheduled_one(self):
         replica = self.cluster.replicas()[0]
         self.change("restart", *self.source, replica.name, "--scheduled", "2099-01-01T00:00Z", "--yes")

@@ -120,5 +120,13 @@ TEST_F(EffectOfAChange, CommitsThatWereAnnouncedOrBlockedBeforeAreNoFailure) {
     EXPECT_TRUE(edit(R"({"ttl": 40})").succeeded());
 }
 
+TEST_F(EffectOfAChange, ThePlanAnnouncesAReadOnlyPrimary) {
+    start(1s);
+    const auto report =
+        edit(R"({"postgresql": {"parameters": {"default_transaction_read_only": "on"}}})");
+    EXPECT_THAT(report.plan.warnings, Contains(HasSubstr("rejects writes")));
+    EXPECT_THAT(edit(R"({"ttl": 40})").plan.warnings, IsEmpty());
+}
+
 }  // namespace
 }  // namespace patroni::testing
