@@ -195,6 +195,7 @@ struct HostFacts {
     }
     /// Returns the dynamic configuration, or else the copy on this host; null if it is unknown.
     const Value& dynamic_or_copy(const Value& dynamic) const;
+    const Value& dynamic_or_copy(const Value&& dynamic) const = delete;
     /// Returns the user name of "superuser", "replication" or "rewind"; empty if it is unknown.
     std::string user(const std::string& purpose) const;
     /// Returns the last errors of both logs.
