@@ -73,6 +73,8 @@ class Backup:
         for later in set(self.primary.workspace.archive.iterdir()) - self._archived:  # The recovery would replay these files.
             later.unlink(missing_ok=True)
         shutil.rmtree(self.primary.data)
+        # Until the killed postmaster is reaped, a new one takes this file for a running server.
+        (self.primary.workspace.path / f".s.PGSQL.{self.primary.postgres_port}.lock").unlink(missing_ok=True)
         self.folder.rename(self.primary.data)
         self.primary.resume()
         wait_until("the restored member is the primary", lambda: self.primary.sql("SELECT pg_is_in_recovery()") == "f", LIMIT, 0.25)
