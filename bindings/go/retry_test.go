@@ -59,8 +59,9 @@ func TestErrorsOfACommit(t *testing.T) {
 	}
 	for _, row := range strings.Split(strings.TrimSpace(string(table)), "\n")[1:] {
 		columns := strings.Fields(row)
-		err, expected := errorWithSeverity{sqlError(columns[0]), columns[1]}, columns[3]
-		if ErrorIsRetryable(err) != (expected == "retry") || OutcomeIsUnknown(err) != (expected == "unknown") {
+		err, meaning := errorWithSeverity{sqlError(columns[0]), columns[1]}, columns[2]
+		isUnknown := meaning == "unknown"
+		if ErrorIsRetryable(err) != (!isUnknown && meaning != "failed") || OutcomeIsUnknown(err) != isUnknown {
 			t.Errorf("%s: retryable %v, unknown %v", row, ErrorIsRetryable(err), OutcomeIsUnknown(err))
 		}
 	}

@@ -89,6 +89,7 @@ def test_a_pool_without_a_connection(fake, monkeypatch, conninfo, expected):
 @pytest.mark.parametrize("row", (REPOSITORY / "conformance" / "sqlstates.txt").read_text().splitlines()[1:])
 def test_errors_of_a_commit(row):
     error = Exception()
-    error.sqlstate, error.severity_en, _, expected = row.split()[:4]
+    error.sqlstate, error.severity_en, meaning = row.split()[:3]
+    expected = meaning if meaning in ("failed", "unknown") else "retry"
     results = {(True, True): "retry", (False, True): "unknown", (False, False): "failed"}
     assert results[is_retryable(error), is_retryable(error, idempotent=True)] == expected

@@ -2,6 +2,7 @@
 #include "unit/pool/pool_fixture.hpp"
 
 #include <fstream>
+#include <map>
 #include <sstream>
 
 namespace patroni::testing::pool {
@@ -31,16 +32,20 @@ std::string result_of_commit(Pool<DriverWithState>& pool, bool ends_session) {
 
 TEST_F(PoolTest, JudgesTheErrorsOfACommitAsTheTableDoes) {
     Pool<DriverWithState> pool(*monitor_, DriverWithState{{&database_}});
+    const std::map<std::string, std::string> result_by_meaning{
+        {"failed", "failed"},     {"conflict", "failed"},  {"read_only", "failed"},
+        {"rolled_back", "retry"}, {"no_login", "unknown"}, {"unknown", "unknown"}};
     std::ifstream table(PATRONI_CONFORMANCE_FILES "/sqlstates.txt");
     std::string row;
     ASSERT_TRUE(std::getline(table, row)) << "the heading";
     while (std::getline(table, row)) {
         std::string sqlstate;
         std::string severity;
-        std::string expected;
-        std::istringstream(row) >> sqlstate >> severity >> expected;
+        std::string meaning;
+        std::istringstream(row) >> sqlstate >> severity >> meaning;
         database_.commit_errors = {sqlstate};
-        EXPECT_EQ(result_of_commit(pool, severity != "ERROR"), expected) << row;
+        EXPECT_EQ(result_of_commit(pool, severity != "ERROR"), result_by_meaning.at(meaning))
+            << row;
     }
 }
 
