@@ -10,7 +10,7 @@ using namespace std::chrono_literals;
 int main(int argc, char** argv) {
     auto seeds = patroni::Seeds::api(argc > 1 ? argv[1] : "http://127.0.0.1:8008");
     if (!seeds) {
-        std::cerr << to_line(seeds.error()) << '\n';
+        std::cerr << seeds.error() << '\n';
         return 2;
     }
 
@@ -20,7 +20,7 @@ int main(int argc, char** argv) {
 
     client.start_status(2s, [&](patroni::Result<patroni::StatusReport> report) {
         if (!report) {
-            std::cerr << to_line(report.error()) << '\n';
+            std::cerr << report.error() << '\n';
             return;
         }
         for (const auto& cluster : report->clusters) {

@@ -20,14 +20,14 @@ asio::awaitable<void> show(patroni::AsioMonitor& monitor, patroni::AsioClient& c
     const auto primary =
         co_await monitor.async_select(for_writes, std::chrono::seconds(2), asio::use_awaitable);
     if (!primary) {
-        std::cerr << to_line(primary.error()) << '\n';
+        std::cerr << primary.error() << '\n';
         co_return;
     }
     std::cout << "writes go to " << primary->postgres.text() << '\n';
 
     const auto report = co_await client.async_status(std::chrono::seconds(2), asio::use_awaitable);
     if (!report) {
-        std::cerr << to_line(report.error()) << '\n';
+        std::cerr << report.error() << '\n';
         co_return;
     }
     for (const auto& cluster : report->clusters) {
@@ -39,7 +39,7 @@ asio::awaitable<void> show(patroni::AsioMonitor& monitor, patroni::AsioClient& c
 int main(int argc, char** argv) {
     auto seeds = patroni::Seeds::api(argc > 1 ? argv[1] : "http://127.0.0.1:8008");
     if (!seeds) {
-        std::cerr << to_line(seeds.error()) << '\n';
+        std::cerr << seeds.error() << '\n';
         return 2;
     }
     asio::io_context io;

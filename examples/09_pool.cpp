@@ -46,7 +46,7 @@ int main(int argc, char** argv) {
             });
         }
     } catch (const patroni::Failure& failure) {
-        std::cerr << to_line(failure.error()) << '\n';
+        std::cerr << failure.error() << '\n';
         return 1;
     }
 }

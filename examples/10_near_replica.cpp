@@ -39,7 +39,7 @@ int main(int argc, char** argv) {
             std::this_thread::sleep_for(std::chrono::seconds(1));
         }
     } catch (const patroni::Failure& failure) {
-        std::cerr << to_line(failure.error()) << '\n';
+        std::cerr << failure.error() << '\n';
         return 1;
     }
 }

@@ -161,6 +161,8 @@ struct ClusterOverview {
 
     /// The member with the role leader or standby_leader.
     const PublishedMember* leader() const;
+    /// Returns the member with this name, or nullptr.
+    const PublishedMember* find(std::string_view member) const;
 };
 
 /// Patroni's key `/sync`: the members that can be promoted in synchronous mode without losing a

@@ -72,7 +72,7 @@ std::string_view to_string(TlsCause cause) noexcept;
 
 /// One failure: the cause, the endpoint and the progress of the request. Callbacks get it in a
 /// `Result`; blocking functions throw it as a `Failure`. In code, check `kind` and `delivery`. For
-/// people, print `to_line(error)`.
+/// people, print it with `<<`, or call `to_line`.
 ///
 /// All fields have defaults: `Error{.kind = ErrorKind::config, .message = "no file"}`.
 struct Error {

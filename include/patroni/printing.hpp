@@ -13,8 +13,10 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+struct Error;
 struct HostPort;
 struct Origin;
+struct Timestamp;
 struct Url;
 class Lsn;
 
@@ -34,6 +36,20 @@ template <class Traits, class Printed>
 std::basic_ostream<char, Traits>& operator<<(std::basic_ostream<char, Traits>& out,
                                              const Printed& value) {
     return out << UntrustedText(value.text()).escaped();
+}
+
+/// Prints `to_line(error)`.
+template <class Traits, std::same_as<Error> Printed>
+std::basic_ostream<char, Traits>& operator<<(std::basic_ostream<char, Traits>& out,
+                                             const Printed& error) {
+    return out << to_line(error);
+}
+
+/// Prints `iso()`. It is escaped, because it can be the text of a server.
+template <class Traits, std::same_as<Timestamp> Printed>
+std::basic_ostream<char, Traits>& operator<<(std::basic_ostream<char, Traits>& out,
+                                             const Printed& timestamp) {
+    return out << UntrustedText(timestamp.iso()).escaped();
 }
 
 }  // namespace patroni

@@ -15,7 +15,7 @@ namespace [[gnu::visibility("default")]] patroni {
 ///     if (auto seeds = patroni::Seeds::etcd3("10.0.0.1")) {
 ///         use(*seeds);
 ///     } else {
-///         std::cerr << to_line(seeds.error()) << '\n';
+///         std::cerr << seeds.error() << '\n';
 ///     }
 ///
 /// A default-constructed Result has an Error of kind `internal`.
@@ -68,6 +68,16 @@ public:
             throw Failure(error());
         }
         return **this;
+    }
+    /// Returns the value, or `fallback` if there is an Error.
+    template <class Fallback = T>
+    T value_or(Fallback&& fallback) const& {
+        return value_.value_or(std::forward<Fallback>(fallback));
+    }
+    /// Returns the value, or `fallback` if there is an Error.
+    template <class Fallback = T>
+    T value_or(Fallback&& fallback) && {
+        return std::move(value_).value_or(std::forward<Fallback>(fallback));
     }
 
 private:

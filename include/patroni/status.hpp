@@ -304,6 +304,10 @@ struct StatusReport {
     std::chrono::microseconds elapsed{};         ///< How long that took.
     KnownStore store = {};                       ///< `Discovery::store`.
     std::vector<Partnership> partnerships = {};  ///< Those of `clusters`.
+
+    /// Returns the cluster with this scope, or nullptr. If several have it, this is the one that
+    /// `patctl` would choose, and nullptr if it would refuse. An empty scope fits any cluster.
+    const ClusterStatus* find(std::string_view scope) const;
 };
 
 }  // namespace patroni

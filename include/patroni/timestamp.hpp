@@ -1,6 +1,7 @@
 #pragma once
 
 #include <patroni/language_detail.hpp>
+#include <patroni/printing.hpp>
 
 #include <chrono>
 #include <optional>

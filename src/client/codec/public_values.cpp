@@ -70,6 +70,10 @@ bool SyncState::contains(std::string_view member) const {
     });
 }
 
+const PublishedMember* ClusterOverview::find(std::string_view member) const {
+    return find_member(members, member);
+}
+
 const PublishedMember* Cluster::find(std::string_view member) const {
     return find_member(members, member);
 }

@@ -97,24 +97,8 @@ bool may_be_in_other_cluster(const MemberHealth& member) {
            !member.observed_at && !memory.responded_at && memory.cluster_source == FactSource::none;
 }
 
-}  // namespace
-
-Result<std::string> only_scope(const std::set<std::string>& scopes) {
-    if (scopes.size() > 1) {
-        return Error{.kind = ErrorKind::config,
-                     .message = "the source has several clusters: choose one by its scope (" +
-                                some_scopes({scopes.begin(), scopes.end()}) + ")"};
-    }
-    return scopes.empty() ? std::string() : *scopes.begin();
-}
-
-bool has_no_response(const ClusterRef& cluster) {
-    return std::ranges::none_of(
-        cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
-}
-
-Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
-                                     const std::string& name) {
+Result<const ClusterStatus*> find_cluster(const std::vector<ClusterStatus>& clusters,
+                                          std::string_view name) {
     std::vector<const ClusterStatus*> selected;
     for (const ClusterStatus& cluster : clusters) {
         if (selects_cluster(name, cluster.scope)) {
@@ -139,7 +123,32 @@ Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
     if (selected.size() > 1) {
         return several_of_one_scope(selected);
     }
-    return *selected.front();
+    return selected.front();
+}
+
+}  // namespace
+
+Result<std::string> only_scope(const std::set<std::string>& scopes) {
+    if (scopes.size() > 1) {
+        return Error{.kind = ErrorKind::config,
+                     .message = "the source has several clusters: choose one by its scope (" +
+                                some_scopes({scopes.begin(), scopes.end()}) + ")"};
+    }
+    return scopes.empty() ? std::string() : *scopes.begin();
+}
+
+bool has_no_response(const ClusterRef& cluster) {
+    return std::ranges::none_of(
+        cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
+}
+
+Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
+                                     const std::string& name) {
+    auto found = find_cluster(clusters, name);
+    if (!found) {
+        return std::move(found).error();
+    }
+    return **found;
 }
 
 Result<ClusterStatus> select_cluster_to_change(const StatusReport& report,
@@ -288,3 +297,7 @@ void ClusterChoice::note_members(const ObservedCluster& chosen, const Namesakes&
 }
 
 }  // namespace patroni::topology
+
+const patroni::ClusterStatus* patroni::StatusReport::find(std::string_view scope) const {
+    return topology::find_cluster(clusters, scope).value_or(nullptr);
+}

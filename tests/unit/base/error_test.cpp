@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <memory>
 #include <set>
 #include <sstream>
 
@@ -66,6 +67,15 @@ TEST(Result, HoldsAValueOrAnError) {
     }
     EXPECT_TRUE(Result<void>());
     EXPECT_THROW(Result<void>(error).value(), Failure);
+}
+
+TEST(Result, HasAFallbackForAnError) {
+    const Result<std::string> good = std::string("pg1");
+    const Result<std::string> bad = Error{};
+    EXPECT_EQ(good.value_or("none"), "pg1");
+    EXPECT_EQ(bad.value_or("none"), "none");
+    EXPECT_EQ(bad.value_or({}), "");
+    EXPECT_EQ(*Result<std::unique_ptr<int>>(std::make_unique<int>(7)).value_or(nullptr), 7);
 }
 
 }  // namespace

@@ -17,6 +17,15 @@ TEST(Printing, GoogleTestShowsEnumsAndAddresses) {
     EXPECT_EQ(PrintToString(patroni::Lsn(0x10)), "0/10");
 }
 
+TEST(Printing, ShowsAnErrorAndATimestamp) {
+    using testing::PrintToString;
+    const patroni::Error error{.kind = patroni::ErrorKind::config, .message = "no file"};
+    EXPECT_EQ(PrintToString(error), to_line(error));
+    const patroni::Timestamp time = patroni::Timestamp::parse("2016-07-08 06:03:11 UTC").value();
+    EXPECT_EQ(PrintToString(time), time.iso());
+    EXPECT_EQ(PrintToString(patroni::Timestamp{.text = "noon\n", .time = {}}), "noon\\n");
+}
+
 TEST(Printing, ShowsNoPasswordAndNoControlCharacter) {
     using testing::PrintToString;
     EXPECT_EQ(PrintToString(patroni::parse_url("http://me:hush@db1:1").value()).find("hush"),
