@@ -3,6 +3,8 @@
 /// @file
 /// The parameters of a statement for the driver Libpq.
 
+#include <patroni/language_detail.hpp>
+
 #include <array>
 #include <charconv>
 #include <cmath>
