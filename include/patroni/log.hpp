@@ -14,9 +14,9 @@ namespace [[gnu::visibility("default")]] patroni {
 /// The importance of a LogEvent, the lowest first.
 enum class LogLevel {
     trace,    ///< A step of a request, such as connecting.
-    debug,    ///< A request has received its response, or was cancelled.
-    info,     ///< A Monitor has observed a change of a cluster.
-    warning,  ///< A request has failed, connections are stale, or the DCS is lost.
+    debug,    ///< A request has received its response, was cancelled, or has failed again.
+    info,     ///< A Monitor has observed a change of a cluster, or a Pool has received a notice.
+    warning,  ///< A server begins to fail or has warned, connections are stale, or the DCS is lost.
 };
 
 std::string_view to_string(LogLevel level) noexcept;

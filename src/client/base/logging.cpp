@@ -4,6 +4,26 @@
 #include <utility>
 
 namespace patroni {
+namespace {
+
+/// A server that cannot be reached fails in the same way for each path. But a server can also hang
+/// for one path, and respond for another.
+bool begins_failure(const RequestEvent& request, WarningCauses& causes) {
+    const std::string& server = request.endpoint.raw();
+    const std::string any_request = "* ";
+    const std::string this_request = request.method + " " + request.path.raw() + " ";
+    if (!request.error) {
+        causes.end(server, any_request);
+        causes.end(server, this_request);
+        return false;
+    }
+    const Error& error = *request.error;
+    const std::string& affected = error.delivery == Delivery::not_sent ? any_request : this_request;
+    return error.kind != ErrorKind::cancelled &&
+           causes.begins(server, affected + std::string(to_string(error.kind)));
+}
+
+}  // namespace
 
 std::string_view to_string(LogLevel level) noexcept {
     constexpr std::array<std::string_view, 4> k_names{"trace", "debug", "info", "warning"};
@@ -16,9 +36,8 @@ void write_log(const Log& log, LogLevel level, std::string message) {
     }
 }
 
-void write_log(const Log& log, RequestEvent request) {
-    const bool has_failed = request.error && request.error->kind != ErrorKind::cancelled;
-    const LogLevel level = has_failed ? LogLevel::warning : LogLevel::debug;
+void write_log(const Log& log, RequestEvent request, WarningCauses& causes) {
+    const LogLevel level = begins_failure(request, causes) ? LogLevel::warning : LogLevel::debug;
     if (!log.is_enabled(level)) {
         return;
     }

@@ -37,6 +37,9 @@ public:
     std::span<char> read_buffer() { return shared_->read_buffer(); }
     UnansweredCalls& unanswered() { return shared_->unanswered(); }
     const Log& log() const noexcept { return options_.log; }
+    void log_request(RequestEvent request) const {
+        write_log(log(), std::move(request), *options_.warning_causes);
+    }
     bool is_tracing() const { return log().is_enabled(LogLevel::trace); }
     void trace(std::string line) const { write_log(log(), LogLevel::trace, std::move(line)); }
     /// `deadline` must outlive the Connector.

@@ -326,7 +326,7 @@ void HttpCall::trace(std::string_view text) {
 }
 
 void HttpCall::log_result(const Result<protocol::Response>& result) {
-    if (!core_.log().is_enabled(result ? LogLevel::debug : LogLevel::warning)) {
+    if (!core_.log().is_enabled(LogLevel::warning)) {
         return;
     }
     RequestEvent event{.endpoint = call_.origin.text(),
@@ -339,7 +339,7 @@ void HttpCall::log_result(const Result<protocol::Response>& result) {
     } else {
         event.error = result.error();
     }
-    write_log(core_.log(), std::move(event));
+    core_.log_request(std::move(event));
 }
 
 std::string HttpCall::path() const {

@@ -74,6 +74,10 @@ const Log& HttpClient::log() const {
     return core_->options().log;
 }
 
+void HttpClient::log_request(RequestEvent request) const {
+    core_->log_request(std::move(request));
+}
+
 Operation HttpClient::find_services(std::string name, Callback<void(Result<ServiceRecords>)> done) {
     return core_->resolver()->find_services(std::move(name), std::move(done));
 }

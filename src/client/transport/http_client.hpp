@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/warning_causes.hpp"
 #include "http_protocol/http_message.hpp"
 #include "transport/budget.hpp"
 
@@ -121,6 +122,8 @@ public:
         /// False: calls of this client and of others don't wait for each other.
         bool shares_hosts = true;
         std::shared_ptr<Resolver> resolver = nullptr;  ///< nullptr: the hosts file and DNS.
+        /// Clients with a copy of these options warn only once of the same failure.
+        std::shared_ptr<WarningCauses> warning_causes = std::make_shared<WarningCauses>();
     };
 
     explicit HttpClient(boost::asio::io_context& context);
@@ -153,6 +156,8 @@ public:
 
     boost::asio::io_context& context() const;
     const Log& log() const;
+    /// For a request that does not use HTTP.
+    void log_request(RequestEvent request) const;
 
     /// An activity that must end with the client.
     class Companion {

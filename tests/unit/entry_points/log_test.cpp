@@ -58,6 +58,22 @@ TEST_F(Logging, WarnsOnlyOfFailedRequests) {
     EXPECT_EQ(events_[0].request.value().error.value().kind, ErrorKind::connect_refused);
 }
 
+TEST_F(Logging, WarnsOnceOfEachOutageOfAMember) {
+    Member member(sim_.api("pg2").text(), {.log = log(LogLevel::debug)});
+    const auto fail = [&](const char* target) {
+        EXPECT_THROW(member.call(RawRequest{.target = target}), Failure);
+        return events_.back().level;
+    };
+    for (int outage = 1; outage <= 2; ++outage) {
+        sim_.kill("pg2");
+        EXPECT_EQ(fail("/patroni"), LogLevel::warning) << outage;
+        EXPECT_EQ(fail("/patroni"), LogLevel::debug) << outage;
+        EXPECT_EQ(fail("/history"), LogLevel::debug) << outage;
+        sim_.start("pg2");
+        member.call(RawRequest{.target = "/liveness"});
+    }
+}
+
 TEST_F(Logging, AndATraceEachGetTheirOwnLines) {
     std::vector<std::string> lines;
     Member member(sim_.api("pg1").text(),

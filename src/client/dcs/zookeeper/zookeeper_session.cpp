@@ -1,7 +1,5 @@
 #include "dcs/zookeeper/zookeeper_session.hpp"
 
-#include "base/logging.hpp"
-
 #include <algorithm>
 #include <utility>
 
@@ -83,7 +81,7 @@ Callback<void(Result<void>)> Session::with_log(std::shared_ptr<const Dialogue> d
         if (!result) {
             event.error = result.error();
         }
-        write_log(http_.log(), std::move(event));
+        http_.log_request(std::move(event));
         done(std::move(result));
     };
 }
