@@ -141,9 +141,9 @@ std::optional<std::string> Pgbouncer::pause(patroni::postgres::Connection& conso
     }
     std::filesystem::remove(settings_.mark, ignored);
     // If all databases are paused already, this one is paused when they are resumed.
-    return failure->text.find("already") == std::string::npos
-               ? std::optional(failure_text(command("PAUSE"), failure->text))
-               : std::nullopt;
+    return contains(failure->text, ":  already suspended/paused")
+               ? std::nullopt
+               : std::optional(failure_text(command("PAUSE"), failure->text));
 }
 
 std::optional<std::string> Pgbouncer::resume(patroni::postgres::Connection& console) {

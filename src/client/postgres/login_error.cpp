@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 
+#include <algorithm>
 #include <system_error>
 
 namespace patroni::postgres {
@@ -16,31 +17,50 @@ bool is_location(std::string_view line) {
            parse_integer<int>(line.substr(colon + 1));
 }
 
+/// Returns what follows the first label of a line, such as "FATAL:  " or "LOCATION:  ", or "".
+std::string_view after_label(std::string_view line) {
+    const std::size_t at = line.find(k_after_severity);
+    return at == std::string_view::npos ? "" : line.substr(at + k_after_severity.size());
+}
+
 std::string without_sqlstate(std::string line) {
-    const std::size_t severity_end = line.find(k_after_severity);
-    if (severity_end == std::string::npos) {
-        return line;
-    }
-    const std::size_t code = severity_end + k_after_severity.size();
-    if (line.find(": ", code) == code + k_sqlstate_length) {
-        line.erase(code, k_sqlstate_length + 2);
+    const std::string_view rest = after_label(line);
+    if (rest.find(": ") == k_sqlstate_length) {
+        line.erase(line.size() - rest.size(), k_sqlstate_length + 2);
     }
     return line;
 }
 
+/// PgBouncer has one SQLSTATE for all errors, and only English texts.
+bool is_wrong_password_for_pgbouncer(std::string_view line) {
+    constexpr std::string_view k_sqlstate = "08P01: ";
+    std::string_view text = after_label(line);
+    if (!text.starts_with(k_sqlstate)) {
+        return false;
+    }
+    text.remove_prefix(k_sqlstate.size());
+    text = text.substr(text.find(' ') + 1);  // After the method, such as SASL.
+    return text.starts_with("authentication failed");
+}
+
 }  // namespace
 
+/// Names of users, databases and hosts can contain any words, so each text has a fixed place.
 LoginError login_error_of(std::string_view verbose_message) {
+    const auto lines = split(verbose_message, '\n');
     const auto has_sqlstate = [&](const std::string& code) {
-        return contains(verbose_message, std::string(k_after_severity) + code + ": ");
+        return std::ranges::any_of(lines, [&](std::string_view line) {
+            return after_label(line).starts_with(code + ": ");
+        });
     };
     const auto is_from = [&](const std::string& function) {
-        return contains(verbose_message, " " + function + ", ");
+        return std::ranges::any_of(lines, [&](std::string_view line) {
+            return is_location(line) && after_label(line).starts_with(function + ", ");
+        });
     };
-    // LDAP and PAM have the SQLSTATE of a missing line in pg_hba.conf. PgBouncer has one SQLSTATE
-    // for all errors, and only English texts.
+    // LDAP and PAM have the SQLSTATE of a missing line in pg_hba.conf.
     if (has_sqlstate("28P01") || is_from("auth_failed") ||
-        (has_sqlstate("08P01") && contains(verbose_message, "authentication failed"))) {
+        std::ranges::any_of(lines, is_wrong_password_for_pgbouncer)) {
         return LoginError::wrong_password;
     }
     if (has_sqlstate("53300")) {
@@ -55,8 +75,9 @@ LoginError login_error_of(std::string_view verbose_message) {
     }
     const std::string refused = std::make_error_code(std::errc::connection_refused).message();
     const bool has_response = contains(verbose_message, k_after_severity);
-    return contains(verbose_message, refused) && !has_response ? LoginError::port_closed
-                                                               : LoginError::other;
+    const bool is_refused = std::ranges::any_of(
+        lines, [&](std::string_view line) { return line.ends_with(": " + refused); });
+    return is_refused && !has_response ? LoginError::port_closed : LoginError::other;
 }
 
 std::string plain_login_message(std::string_view verbose_message) {
