@@ -119,7 +119,8 @@ struct DemoteCluster {
 struct PromoteCluster {};
 
 /// Deletes all keys of the cluster (or group) in the DCS, including its configuration. Stop the
-/// members first, because running members write their keys again.
+/// members first, because running members write their keys again. With registrator as the source,
+/// it deletes the keys below `Seeds::name_space` in registrator's etcd or Consul.
 struct RemoveCluster {
     bool anyway = false;  ///< Also removes a running cluster.
 };

@@ -39,7 +39,8 @@ struct UnusedOptions {
 };
 constexpr UnusedOptions k_unused_options[] = {
     // They need the DCS as their source.
-    {"watch,dcs dump,serve,remove,psql,logs", "registrator,api,members"},
+    {"watch,dcs dump,serve,psql,logs", "registrator,api,members"},
+    {"remove", "api,members"},
     // They need Kubernetes.
     {"psql,logs", "etcd3,etcd,consul,zookeeper,user,password-file,token-file"},
     // They query no member.

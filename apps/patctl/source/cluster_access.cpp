@@ -81,8 +81,13 @@ Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
     }
     std::string scope =
         source_.pod ? source_.seeds.scope : options_.scope.value_or(source_.seeds.scope);
+    const bool has_keys =
+        is_store(source_.seeds.kind) || source_.seeds.kind == patroni::Seeds::Kind::registrator;
+    if (scope.empty() && must_be_named && has_keys) {
+        return misuse("the cluster name (SCOPE) is missing");
+    }
     if (scope.empty() && is_store(source_.seeds.kind)) {
-        auto only = must_be_named ? misuse("the cluster name (SCOPE) is missing") : only_cluster();
+        auto only = only_cluster();
         if (!only) {
             return only;
         }

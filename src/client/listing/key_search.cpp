@@ -8,6 +8,17 @@
 
 namespace patroni {
 
+std::vector<Seeds> stores_beside(Seeds registrator, std::string scope) {
+    const bool is_etcd = registrator.registry == Seeds::Registry::etcd2;
+    registrator.kind = is_etcd ? Seeds::Kind::etcd2 : Seeds::Kind::consul;
+    registrator.scope = std::move(scope);
+    std::vector<Seeds> all{registrator};
+    if (is_etcd) {
+        all.emplace_back(std::move(registrator)).kind = Seeds::Kind::etcd3;
+    }
+    return all;
+}
+
 std::vector<Seeds> KeySearch::sources(const Seeds& registrator, const Census& polled,
                                       const roster::Observations& observations,
                                       const std::vector<std::size_t>& members, bool needs_names) {
@@ -30,16 +41,11 @@ std::vector<Seeds> KeySearch::sources(const Seeds& registrator, const Census& po
     if (scopes.empty()) {
         return {};
     }
-    Seeds source = registrator;
-    source.kind =
-        source.registry == Seeds::Registry::etcd2 ? Seeds::Kind::etcd2 : Seeds::Kind::consul;
-    source.scope = scopes.size() == 1 ? *scopes.begin() : "";
-    std::vector<Seeds> all{source};
+    std::vector<Seeds> all = stores_beside(registrator, scopes.size() == 1 ? *scopes.begin() : "");
     if (scopes.contains("")) {
         stopped_.clear();
-        if (source.kind == Seeds::Kind::etcd2) {  // Its two APIs have separate keys.
-            all.emplace_back(source).kind = Seeds::Kind::etcd3;
-        }
+    } else {
+        all.resize(1);  // Only a name is missing, and such an old Patroni does not use the v3 API.
     }
     return all;
 }

@@ -13,6 +13,10 @@
 
 namespace patroni {
 
+/// Where Patroni's keys can be in registrator's own etcd or Consul. The two APIs of etcd have
+/// separate keys; v2 is the first.
+std::vector<Seeds> stores_beside(Seeds registrator, std::string scope);
+
 /// Patroni's own keys are often in the DCS that registrator writes to. They have the cluster of a
 /// silent container, and the names that Patroni before 1.6.1 does not report. This class decides
 /// when they are read: once for each container that lacks one of these facts.

@@ -242,6 +242,12 @@ bool needs_checks(const OperationPlan& plan) {
     return check_for(plan) != nullptr;
 }
 
+std::vector<Finding> check_responding_members(const OperationPlan& plan, const ClusterStatus& now) {
+    CheckedChange change{plan, now};
+    check_removal(change);
+    return std::move(change.findings);
+}
+
 std::vector<Finding> check_change(const OperationPlan& plan, const ClusterStatus& now,
                                   bool is_announced) {
     CheckedChange change{plan, now, is_announced};

@@ -16,6 +16,9 @@ bool needs_checks(const OperationPlan& plan);
 std::vector<Finding> check_change(const OperationPlan& plan, const ClusterStatus& now,
                                   bool is_announced);
 
+/// The check of a removal, even if the cluster has no member key.
+std::vector<Finding> check_responding_members(const OperationPlan& plan, const ClusterStatus& now);
+
 /// True if the only reason for a refusal is a candidate that may be about to reconnect.
 bool waits_for_stream(const std::vector<Finding>& findings, const ClusterStatus& now);
 

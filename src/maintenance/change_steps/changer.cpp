@@ -76,6 +76,18 @@ void check_dcs_alarm(Requests& requests, OperationPlan& plan) {
     }
 }
 
+/// A container can run without a member key: it has lost its DCS, or uses another one.
+void check_containers(Session& session, OperationPlan& plan) {
+    const auto* removal = std::get_if<RemoveCluster>(&plan.action);
+    if (removal == nullptr || removal->anyway || plan.refusal ||
+        session.seeds().kind != Seeds::Kind::registrator) {
+        return;
+    }
+    if (const auto now = session.status(plan.scope)) {
+        change::add_findings(plan, change::check_responding_members(plan, *now));
+    }
+}
+
 void set_aliases(OperationResult& result, const Cluster& seen) {
     change::set_new_leader_alias(result.outcome, seen);
     for (OperationResult::Step& step : result.steps) {
@@ -107,6 +119,13 @@ Result<OperationPlan> Changer::plan(const std::string& scope, std::optional<int>
     }
     if (planned->refusal && planned->refusal->reason == Reason::no_cluster && !group) {
         planned->refusal->message += session_.missing_cluster_hint(planned->scope);
+        if (session_.seeds().kind == Seeds::Kind::registrator &&
+            std::holds_alternative<RemoveCluster>(planned->action)) {
+            planned->refusal->message += " in the namespace " +
+                                         in_quotes(session_.seeds().name_space) +
+                                         " of registrator's DCS. If Patroni's keys are elsewhere, "
+                                         "use that DCS as the source";
+        }
     }
     change::check_silent_namesake(*planned, run_options().anyway);
     if (run_options().announce) {
@@ -139,6 +158,7 @@ Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& pa
     OperationPlan& plan = report.plan;
     check_approval(plan, change::action_facts(plan));
     check_dcs_alarm(session_.requests(), plan);
+    check_containers(session_, plan);
     if (auto checked = check_members(plan); !checked) {
         return checked;
     }

@@ -52,6 +52,7 @@ bool needs_group(const OperationPlan& plan) {
 
 Result<OperationPlan> read_plan(Requests& requests, const std::string& scope,
                                 std::optional<int> group, Action action) {
+    requests.prepare_for(action);
     auto clusters = requests.read_groups(scope);
     if (!clusters) {
         return std::move(clusters).error();

@@ -3,9 +3,11 @@
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
+#include "base/text.hpp"
 #include "change_rules/plan.hpp"
 #include "codec/member_decoder.hpp"
 #include "entry_points/shared_store.hpp"
+#include "listing/key_search.hpp"
 #include "observe/cluster_choice.hpp"
 #include "requests/dispatcher.hpp"
 #include "rest/address_map.hpp"
@@ -25,6 +27,11 @@ constexpr milliseconds k_alarm_timeout{1500};
 Error without_store() {
     return {.kind = ErrorKind::unsupported,
             .message = "this change needs access to the DCS: use the DCS as the source"};
+}
+
+/// An old etcd has no v3 API.
+bool lacks_api(const Error& error) {
+    return error.kind == ErrorKind::unsupported || error.http_status == 404;
 }
 
 /// The requests of one poll.
@@ -67,15 +74,53 @@ Requests::Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, Re
       seeds_(std::move(seeds)),
       member_reads_{.known = std::move(known), .is_for_change = true},
       limits_(std::move(limits)),
-      access_(member_access(options, limits_)) {
+      access_(member_access(options, limits_)),
+      store_options_{.writable = true, .log = log_of(options)} {
     if (is_store(seeds_.kind)) {
-        store_.emplace(loop.runtime(), seeds_,
-                       StoreOptions{.writable = true, .log = log_of(options)});
+        store_.emplace(loop.runtime(), seeds_, store_options_);
     }
+}
+
+void Requests::prepare_for(const Action& action) {
+    needs_keys_ =
+        seeds_.kind == Seeds::Kind::registrator && std::holds_alternative<RemoveCluster>(action);
+}
+
+Result<void> Requests::find_keys(const std::string& scope) {
+    const auto is_wanted = [this](const Cluster& cluster) {
+        const std::string& chosen = seeds_.system_identifier;
+        return !cluster.keys.empty() && (chosen.empty() || cluster.initialize == chosen);
+    };
+    std::optional<Store> found;
+    Result<void> unread;
+    for (const Seeds& source : stores_beside(seeds_, scope)) {
+        Store store(loop_.runtime(), source, store_options_);
+        const auto clusters = read_from(store, scope);
+        if (!clusters && !lacks_api(clusters.error())) {
+            unread = clusters.error();
+        }
+        if (!clusters || std::ranges::none_of(*clusters, is_wanted)) {
+            continue;
+        }
+        if (found) {
+            return Error{.kind = ErrorKind::conflict,
+                         .message = in_quotes(scope) +
+                                    " has keys in both APIs of etcd. Use etcd:// or etcd3:// as "
+                                    "the source"};
+        }
+        found.emplace(std::move(store));
+    }
+    store_ = std::move(found);
+    return store_ ? Result<void>() : unread;
 }
 
 Result<std::vector<Cluster>> Requests::read_groups(const std::string& scope) {
     using Clusters = std::vector<Cluster>;
+    if (needs_keys_ && !store_) {
+        if (auto searched = find_keys(scope); !searched) {
+            return std::move(searched).error();
+        }
+    }
     if (!store_) {
         const auto deadline = deadline_after(std::min(k_members_timeout, limits_.store_timeout));
         return loop_.run<Clusters>([&](auto done) {
@@ -83,13 +128,17 @@ Result<std::vector<Cluster>> Requests::read_groups(const std::string& scope) {
                                      access_.to({}, deadline), scope, std::move(done));
         });
     }
+    return read_from(*store_, scope);
+}
+
+Result<std::vector<Cluster>> Requests::read_from(Store& store, const std::string& scope) {
     try {
-        store_->path(scope, std::nullopt);
+        store.path(scope, std::nullopt);
     } catch (const Failure& failure) {  // The name is not valid.
         return failure.error();
     }
-    auto clusters = loop_.run<Clusters>([&](auto done) {
-        return store_->start_clusters(scope, limits_.store_timeout, std::move(done));
+    auto clusters = loop_.run<std::vector<Cluster>>([&](auto done) {
+        return store.start_clusters(scope, limits_.store_timeout, std::move(done));
     });
     if (clusters) {
         for (Cluster& cluster : *clusters) {

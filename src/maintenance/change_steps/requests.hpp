@@ -54,6 +54,9 @@ public:
     StepLoop& loop() { return loop_; }
     bool has_dcs() const { return store_.has_value(); }
 
+    /// Call it before the first read for an action. Registrator lists only containers, so a removal
+    /// uses Patroni's keys in the same etcd or Consul as its DCS, if the cluster has keys there.
+    void prepare_for(const Action& action);
     /// Reads a cluster with all its Citus groups, from the DCS or else from the members.
     Result<std::vector<Cluster>> read_groups(const std::string& scope);
     /// Reads a cluster, or one of its Citus groups. It is empty if it does not exist.
@@ -89,13 +92,19 @@ public:
     std::chrono::milliseconds member_timeout(std::chrono::milliseconds usual) const;
 
 private:
+    /// Makes the DCS with this cluster's keys the source. Without such a DCS, nothing changes.
+    Result<void> find_keys(const std::string& scope);
+    Result<std::vector<Cluster>> read_from(Store& store, const std::string& scope);
+
     StepLoop& loop_;
     CallLoop calls_;
     Seeds seeds_;
     MemberReads member_reads_;
     RequestLimits limits_;
     rest::MemberAccess access_;
+    StoreOptions store_options_;
     std::optional<Store> store_;  ///< nullopt if the seeds name members.
+    bool needs_keys_ = false;
 };
 
 /// Calls `on_change` with the present state of a plan's cluster, and with each later one. nullptr

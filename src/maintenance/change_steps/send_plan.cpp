@@ -73,6 +73,7 @@ public:
     PlanSender(Requests& requests, const OperationPlan& plan) : requests_(requests), plan_(plan) {}
 
     Result<OperationResult> run() {
+        requests_.prepare_for(plan_.action);
         auto now = requests_.read(plan_.scope, plan_.group);
         if (is_cancelled()) {
             return requests_.loop().interruption();

@@ -280,6 +280,7 @@ private:
 Outcome verify_plan(Requests& requests, const OperationPlan& plan, const OperationResult& result,
                     milliseconds timeout, const PlanWatch* watch) {
     const StepLoop::Waiting waiting(requests.loop(), "the result in the cluster");
+    requests.prepare_for(plan.action);
     Verification verification(requests, plan, result, timeout);
     std::optional<PlanWatch> own_watch;
     if (!verification.can_watch()) {

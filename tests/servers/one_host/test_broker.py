@@ -92,7 +92,9 @@ class LifeCycle:
         with_shop = self.descriptors()
         self.remove_container(replacement)
         self.remove_container(replica)
-        self.delete_keys("/service/shop")
+        self.assertIn("the cluster is running", self.ask("remove billing"))
+        answer = wait_until("the member keys have expired", lambda: "the cluster is running" not in (one := self.ask("remove shop")) and one, 90, 1)
+        self.assertEqual(answer, "done")
         self.assertEqual(self.ask("forget shop"), "done")
         wait_until("the broker has closed its sockets", lambda: self.descriptors() <= with_shop - 2, 60)
         second = self.new_cluster("shop", 2)
@@ -105,15 +107,11 @@ class LifeCycle:
 
 
 class LifeCycle41(LifeCycle, WithContainers):
-    def delete_keys(self, prefix):
-        self.etcd.control("del", "--prefix", prefix + "/")
+    """Patroni's keys are in etcd's v3 API."""
 
 
 class LifeCycle090(LifeCycle, WithContainers):
     make_cluster = staticmethod(cluster.old_cluster)
-
-    def delete_keys(self, prefix):
-        self.etcd.v2_delete(prefix)
 
 
 class ReusedPorts(WithContainers):

@@ -1,6 +1,6 @@
 // A service broker for tests/servers/one_host/test_broker.py: broker_tour SOURCE LOGIN
-// Each line of its input is `wait SCOPE`, `forget SCOPE`, `write SCOPE POOL` or `closed SCOPE
-// POOL`.
+// Each line of its input is `wait SCOPE`, `remove SCOPE`, `forget SCOPE`, `write SCOPE POOL` or
+// `closed SCOPE POOL`.
 #include <patroni/drivers/libpq.hpp>
 #include <patroni/maintenance.hpp>
 
@@ -23,6 +23,11 @@ public:
         if (command == "forget") {
             monitor_.forget(scope);
             return "done";
+        }
+        if (command == "remove") {
+            const Change task{.action = RemoveCluster{}, .cluster = scope};
+            const Outcome outcome = maintenance_.run(task).outcome.value();
+            return outcome.kind == OutcomeKind::done ? "done" : to_line(outcome);
         }
         if (command == "wait") {
             const WaitFor task{.state = WaitFor::State::healthy, .cluster = scope, .members = 2};

@@ -1,0 +1,92 @@
+// Registrator lists only containers. Patroni's keys are in the same etcd, and outlive them.
+#include <patroni/maintenance.hpp>
+#include <patroni/operations.hpp>
+#include <patroni/simulator.hpp>
+#include <patroni/store.hpp>
+
+#include <gmock/gmock.h>
+
+#include <chrono>
+#include <string>
+
+namespace patroni::testing {
+namespace {
+
+using ::testing::HasSubstr;
+
+class RemovalWithRegistrator : public ::testing::Test {
+protected:
+    /// The containers of "old" are gone, and those of "batman" are running.
+    RemovalWithRegistrator() {
+        sim_.add_cluster({});
+        sim_.register_in_etcd("pg");
+    }
+
+    void leave_keys(SimulatedStore api) {
+        sim_.put(api, "/service/old/initialize", "7002");
+        sim_.put(api, "/service/old/config", "{}");
+    }
+    bool has_keys(SimulatedStore api, const std::string& scope = "old") {
+        const std::string scheme = api == SimulatedStore::etcd2 ? "etcd://" : "etcd3://";
+        const auto plan = Operations(Seeds::from_url(scheme + sim_.etcd().text()).value())
+                              .prepare(scope, RemoveCluster{.anyway = true});
+        return !plan.seen.keys.empty();
+    }
+    ChangeReport remove(const std::string& scope) {
+        return Maintenance(seeds_).run(Change{.action = RemoveCluster{}, .cluster = scope});
+    }
+
+    Simulator sim_;
+    Seeds seeds_ = Seeds::registrator("etcd://" + sim_.etcd().text() + "/pg-8008").value();
+};
+
+TEST_F(RemovalWithRegistrator, DeletesTheKeysInEitherApi) {
+    for (const auto api : {SimulatedStore::etcd2, SimulatedStore::etcd3}) {
+        leave_keys(api);
+        const ChangeReport report = remove("old");
+        EXPECT_EQ(report.outcome.value().kind, OutcomeKind::done) << to_line(*report.outcome);
+        EXPECT_TRUE(report.is_verified);
+        EXPECT_FALSE(has_keys(api));
+        EXPECT_THAT(remove("old").plan.refusal.value().message, HasSubstr("keys are elsewhere"));
+    }
+}
+
+TEST_F(RemovalWithRegistrator, WorksInSeparateSteps) {
+    leave_keys(SimulatedStore::etcd3);
+    Operations operations(seeds_);
+    const auto plan = operations.prepare("old", RemoveCluster{});
+    const auto result = operations.execute(plan);
+    EXPECT_EQ(operations.verify(plan, result, std::chrono::seconds(30)).kind, OutcomeKind::done);
+    EXPECT_FALSE(has_keys(SimulatedStore::etcd3));
+}
+
+TEST_F(RemovalWithRegistrator, KeepsTheKeysOfARunningCluster) {
+    seeds_.name_space = "other";
+    sim_.put(SimulatedStore::etcd3, "/other/batman/config", "{}");
+    EXPECT_THAT(remove("batman").plan.refusal.value().message, HasSubstr("responds"));
+
+    seeds_.name_space = "service";
+    leave_keys(SimulatedStore::etcd3);
+    sim_.put(SimulatedStore::etcd3, "/service/old/leader", "unlisted");
+    EXPECT_THAT(remove("old").plan.refusal.value().message, HasSubstr("the cluster is running"));
+    EXPECT_TRUE(has_keys(SimulatedStore::etcd3));
+}
+
+TEST_F(RemovalWithRegistrator, KeepsTheKeysOfANamesake) {
+    leave_keys(SimulatedStore::etcd3);
+    seeds_.system_identifier = "7003";
+    EXPECT_TRUE(remove("old").plan.refusal);
+    EXPECT_TRUE(has_keys(SimulatedStore::etcd3));
+}
+
+TEST_F(RemovalWithRegistrator, DoesNotGuessWhereTheKeysAre) {
+    leave_keys(SimulatedStore::etcd2);
+    leave_keys(SimulatedStore::etcd3);
+    EXPECT_THAT([&] { remove("old"); }, ::testing::ThrowsMessage<Failure>(HasSubstr("both APIs")));
+    EXPECT_THROW(remove(""), Failure);
+    sim_.fault_etcd(Fault::reset_after_request().on("/v3/kv"));
+    EXPECT_THROW(remove("unknown"), Failure);
+}
+
+}  // namespace
+}  // namespace patroni::testing
