@@ -6,6 +6,7 @@
 #include <exception>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace [[gnu::visibility("default")]] patroni {
 
@@ -56,4 +57,14 @@ concept PoolDriverWithQuery =
         { driver.query_value(connection, statement) } -> std::same_as<std::string>;
     };
 
+namespace detail {
+
+/// Within `connect`, returns the key of that connection for `log_notice`. It is nullptr unless a
+/// Pool has called `connect`.
+void* notice_key_of_new_connection() noexcept;
+/// Passes a notice to the log of the pool's Monitor. It ignores an unknown or outdated key.
+void log_notice(const void* key, std::string_view severity, std::string_view sqlstate,
+                std::string_view message) noexcept;
+
+}  // namespace detail
 }  // namespace patroni

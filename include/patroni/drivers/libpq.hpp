@@ -24,6 +24,9 @@ namespace [[gnu::visibility("default")]] patroni {
 /// Its exception is LibpqError. It refuses to commit after an ignored SQL error, or during an
 /// unfinished COPY. PostgreSQL logs a rejected login twice, because libpq shows the SQLSTATE only
 /// for a second attempt.
+///
+/// Notices go to the log of the Monitor, and to a notice processor that you have set. Your own
+/// notice receiver replaces both.
 struct Libpq {
     using Connection = libpq_detail::Connection;  ///< A `std::unique_ptr` to a `PGconn`.
     using Rows = libpq_detail::Rows;              ///< A `std::unique_ptr` to a `PGresult`.
@@ -90,6 +93,9 @@ struct Libpq {
         if (PQstatus(connection.get()) != CONNECTION_OK) {
             const std::string message = PQerrorMessage(connection.get());
             throw LibpqError(message, libpq_detail::login_sqlstate(text, message));
+        }
+        if (libpq_detail::log_notices(connection.get())) {
+            libpq_detail::print_no_notices(connection.get());
         }
         return connection;
     }

@@ -121,15 +121,46 @@ inline std::string connection_text(const HostPort& server, const std::string& op
     return missing_limits(keywords) + keywords;
 }
 
+inline std::string_view field_of(const PGresult* notice, int field) {
+    const char* text = PQresultErrorField(notice, field);
+    return text != nullptr ? text : "";
+}
+
+/// Passes the notices of a pool's connection to its log, and then to the notice processor, as libpq
+/// does. The handlers of libpqxx are processors. Returns false if no pool has opened it.
+inline bool log_notices(PGconn* connection) {
+    void* key = detail::notice_key_of_new_connection();
+    if (key == nullptr) {
+        return false;
+    }
+    static const PQnoticeReceiver of_libpq = PQsetNoticeReceiver(connection, nullptr, nullptr);
+    const PQnoticeReceiver receive = [](void* argument, const PGresult* notice) {
+        // Before PostgreSQL 9.6, there is only the translated severity.
+        const std::string_view english = field_of(notice, PG_DIAG_SEVERITY_NONLOCALIZED);
+        detail::log_notice(argument, english.empty() ? field_of(notice, PG_DIAG_SEVERITY) : english,
+                           field_of(notice, PG_DIAG_SQLSTATE),
+                           field_of(notice, PG_DIAG_MESSAGE_PRIMARY));
+        of_libpq(nullptr, notice);
+    };
+    PQsetNoticeReceiver(connection, receive, key);
+    return true;
+}
+
+/// Replaces libpq's own notice processor, which prints to standard error.
+inline void print_no_notices(PGconn* connection) {
+    PQsetNoticeProcessor(connection, [](void*, const char*) {}, nullptr);
+}
+
 /// libpq puts this after the severity of a server's message, in every language: "FATAL:  ".
 constexpr std::string_view k_after_severity = ":  ";
 
-/// Returns the last SQLSTATE in a verbose message, as in "FATAL:  28P01: password ...", or "".
+/// Returns the last SQLSTATE in a verbose message, as in "FATAL:  28P01: password ...", or "". The
+/// rest of such a line can quote any name.
 inline std::string last_sqlstate(std::string_view message) {
     const auto is_of_code = [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z'); };
     std::string found;
     for (auto at = message.find(k_after_severity); at != std::string_view::npos;
-         at = message.find(k_after_severity, at + 1)) {
+         at = message.find(k_after_severity, message.find('\n', at))) {
         const std::string_view rest = message.substr(at + k_after_severity.size());
         const std::string_view code = rest.substr(0, 5);
         if (rest.substr(code.size()).starts_with(": ") && std::ranges::all_of(code, is_of_code)) {
@@ -141,18 +172,23 @@ inline std::string last_sqlstate(std::string_view message) {
 
 /// Returns the SQLSTATE of a failed attempt to connect, or "". libpq shows it only in a verbose
 /// message, which cannot be requested for the first attempt. So this makes a second one, if the
-/// server has responded.
+/// server has sent an error.
 inline std::string login_sqlstate(const std::string& text, std::string_view message) {
-    if (message.find("fe_sendauth: no password supplied") != std::string_view::npos) {
-        return "28P01";
-    }
+    constexpr const char* invalid_password = "28P01";
     if (message.find(k_after_severity) == std::string_view::npos) {
-        return "";
+        const bool lacks_password =
+            message.find("fe_sendauth: no password supplied\n") != std::string_view::npos;
+        return lacks_password ? invalid_password : "";
     }
     const Connection again = owned(PQconnectStart(text.c_str()));
     PQsetErrorVerbosity(again.get(), PQERRORS_VERBOSE);
+    print_no_notices(again.get());
     PQreset(again.get());
-    return PQstatus(again.get()) == CONNECTION_OK ? "" : last_sqlstate(PQerrorMessage(again.get()));
+    if (PQstatus(again.get()) == CONNECTION_OK) {
+        return "";
+    }
+    return PQconnectionNeedsPassword(again.get()) != 0 ? invalid_password
+                                                       : last_sqlstate(PQerrorMessage(again.get()));
 }
 
 inline std::string server_of(const PGconn* connection) {

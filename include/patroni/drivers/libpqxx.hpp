@@ -40,6 +40,12 @@ template struct PqxxHandle<&pqxx::connection::raw_connection>;
 
 #if PQXX_VERSION_MAJOR >= 7
 using PqxxConnection = pqxx::connection;
+
+inline PqxxConnection connect_pqxx(const std::string& text) {
+    PqxxConnection connection(text);
+    log_notices(handle_of(connection));
+    return connection;
+}
 #else
 /// libpqxx 6 would reconnect on its own, even to a former primary.
 struct PqxxConnection : pqxx::connection {
@@ -48,8 +54,13 @@ struct PqxxConnection : pqxx::connection {
 #pragma GCC diagnostic ignored "-Wdeprecated-declarations"
         inhibit_reactivation(true);
 #pragma GCC diagnostic pop
+        log_notices(handle_of(*this));
     }
 };
+
+inline PqxxConnection connect_pqxx(const std::string& text) {
+    return PqxxConnection(text);  // It cannot be moved.
+}
 #endif
 
 }  // namespace libpq_detail
@@ -59,7 +70,8 @@ struct PqxxConnection : pqxx::connection {
 ///     patroni::Pool pool{monitor, patroni::Libpqxx{"dbname=app user=app"}};
 ///     pool.transaction([](pqxx::work& work) { work.exec("insert into orders values (7)"); });
 ///
-/// Its exceptions are those of libpqxx. A rejected login is a `pqxx::broken_connection`.
+/// Its exceptions are those of libpqxx. A rejected login is a `pqxx::broken_connection`. Notices
+/// go to the log of the Monitor, and to the handlers that you have given to the connection.
 struct Libpqxx {
     using Connection = libpq_detail::PqxxConnection;  ///< A `pqxx::connection`.
 
@@ -99,7 +111,7 @@ struct Libpqxx {
     Connection connect(const HostPort& server) const {
         const std::string text = libpq_detail::connection_text(server, options);
         try {
-            return Connection(text);
+            return libpq_detail::connect_pqxx(text);
         } catch (const pqxx::broken_connection& error) {
             throw libpq_detail::PqxxConnectError(error.what(),
                                                  libpq_detail::login_sqlstate(text, error.what()));

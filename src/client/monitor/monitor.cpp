@@ -90,6 +90,7 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
         });
     watcher_->store_warning().add(store_log_);
     watcher_->set_rest_api_log(warnings);
+    notice_log_ = std::make_shared<monitoring::NoticeLog>(warnings);
     post([warnings](ClusterWatcher& watcher) { watcher.start(warnings); });
     if (own_) {
         own_->impl().on_discarded_exception = [this, is_logging = false]() mutable {
@@ -167,6 +168,19 @@ void Monitor::Impl::forget(std::string scope) {
     }
     const std::lock_guard lock(observed_mutex_);
     observed_.clear();  // The next call of `observe` states its interest again.
+}
+
+void Monitor::Impl::log_notice(const HostPort& postgres, monitoring::Notice notice) const {
+    if (notice_log_->is_enabled(level_of(notice))) {
+        post([log = notice_log_, server = postgres.text(),
+              notice = std::move(notice)](ClusterWatcher&) { log->write(server, notice); });
+    }
+}
+
+void Monitor::Impl::report_session_opened(const HostPort& postgres) const {
+    post([log = notice_log_, server = postgres.text()](ClusterWatcher&) {
+        log->on_session_opened(server);
+    });
 }
 
 template <class Start>

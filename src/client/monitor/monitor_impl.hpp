@@ -4,6 +4,7 @@
 #include "monitor/cluster_watcher.hpp"
 #include "monitor/hang_watch.hpp"
 #include "monitor/identity_checks.hpp"
+#include "monitor/notice_log.hpp"
 #include "monitor/status_calls.hpp"
 
 #include <patroni/monitor.hpp>
@@ -92,6 +93,10 @@ public:
                               Callback<void(Result<void>)> done) const;
     /// For a program that wants only the warnings of these checks. Call it before the loop runs.
     void set_identity_log(Log log) { identity_checks_->set_log(std::move(log)); }
+    /// Passes a notice of this server to the log. Thread-safe.
+    void log_notice(const HostPort& postgres, monitoring::Notice notice) const;
+    /// See `NoticeLog::on_session_opened`. Thread-safe.
+    void report_session_opened(const HostPort& postgres) const;
     /// See `ClusterWatcher::report_dropped`. Thread-safe.
     void report_dropped(const Selector& pool, const HostPort& postgres) const {
         post([pool, postgres](ClusterWatcher& watcher) { watcher.report_dropped(pool, postgres); });
@@ -119,6 +124,7 @@ private:
     std::shared_ptr<monitoring::IdentityChecks> identity_checks_;
     std::shared_ptr<monitoring::StatusCalls> status_calls_;
     std::shared_ptr<monitoring::StoreWarning::Listener> store_log_;
+    std::shared_ptr<monitoring::NoticeLog> notice_log_;
     std::stop_source closed_;  ///< Ends blocked selections, even if the loop is not running.
     std::mutex observed_mutex_;
     std::set<std::string, std::less<>> observed_;  ///< Scopes.

@@ -2,6 +2,7 @@
 
 #include "base/descriptor.hpp"
 #include "base/stall_detector.hpp"
+#include "monitor/notice_log.hpp"
 #include "pool/pool_queue.hpp"
 
 #include <patroni/lsn.hpp>
@@ -10,6 +11,7 @@
 #include <atomic>
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -38,6 +40,7 @@ struct PoolEntry : PoolCore::Slot {
     /// A driver closes its socket after an error, and the number can be reused.
     Descriptor duplicate;
     StallDetector stall_detector;
+    std::unique_ptr<monitoring::NoticeRoute> notices;
     std::uint64_t generation = 0;
     Time opened_at;
     Time idle_since;  ///< Only if the pool has a limit for it.

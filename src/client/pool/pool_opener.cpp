@@ -17,7 +17,24 @@ constexpr std::chrono::milliseconds k_port_timeout_after_failure{1000};
 /// For `PoolGuard::report_error`.
 constexpr std::string_view k_server_not_responding = "08001";
 
+/// Each thread of a PoolOpener calls the driver's `connect` once, and then ends.
+thread_local monitoring::NoticeRoute* route_of_new_connection = nullptr;
+
 }  // namespace
+
+void* detail::notice_key_of_new_connection() noexcept {
+    return route_of_new_connection;
+}
+
+void detail::log_notice(const void* key, std::string_view severity, std::string_view sqlstate,
+                        std::string_view message) noexcept {
+    try {
+        monitoring::NoticeRoute::deliver(
+            key, {std::string(severity), std::string(sqlstate), std::string(message)});
+    } catch (const std::exception&) {
+        return;  // Without memory, the notice is lost. No exception may pass through libpq.
+    }
+}
 
 PoolOpener::PoolOpener(Monitor::Impl& monitor, PoolCore::Connect connect,
                        const PoolSessions& sessions, PoolConnections& connections, PoolGuard& guard,
@@ -140,6 +157,11 @@ void PoolOpener::run(Opening& opening) {
 }
 
 PoolOpener::Outcome PoolOpener::connect(const HostPort& endpoint, std::uint64_t generation) {
+    auto notices = std::make_unique<monitoring::NoticeRoute>(
+        [&monitor = monitor_, endpoint](monitoring::Notice notice) {
+            monitor.log_notice(endpoint, std::move(notice));
+        });
+    route_of_new_connection = notices.get();
     PoolCore::Slot slot;
     try {
         slot = connect_(endpoint);
@@ -163,7 +185,11 @@ PoolOpener::Outcome PoolOpener::connect(const HostPort& endpoint, std::uint64_t 
                     pool_driver_error(ErrorKind::timeout, "no connection could be opened in time",
                                       endpoint, exception)};
     }
-    return {.entry = connections_.add(std::move(slot), generation)};
+    PoolEntry* entry = connections_.add(std::move(slot), generation);
+    if (entry != nullptr) {
+        entry->notices = std::move(notices);
+    }
+    return {.entry = entry};
 }
 
 PoolOpener::Outcome PoolOpener::identify(PoolEntry& entry, PoolCall::Time deadline) {
@@ -174,6 +200,7 @@ PoolOpener::Outcome PoolOpener::identify(PoolEntry& entry, PoolCall::Time deadli
             failed.error = std::move(checked).error();
             failed.error->kind = ErrorKind::timeout;  // The call fails with it only at its end.
         } else if (entry.cut == PoolEntry::Cut::none && connections_.is_current(entry)) {
+            monitor_.report_session_opened(entry.endpoint);
             return {.entry = &entry};
         }
     } catch (...) {

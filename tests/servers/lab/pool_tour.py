@@ -2,6 +2,7 @@
 
 import os
 import subprocess
+import tempfile
 
 from . import parts
 
@@ -13,8 +14,9 @@ class PoolTour:
 
     def __init__(self, driver, source, login=LOGIN, environment=None, scope="demo"):
         program = os.environ.get("POOL_TOUR") or parts.built("pool_tour")
+        self._errors = tempfile.TemporaryFile("a+")  # noqa: SIM115 (close ends it)
         self.process = subprocess.Popen([program, driver, source, scope, login], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                        stderr=subprocess.DEVNULL, text=True, env=os.environ | (environment or {}))
+                                        stderr=self._errors, text=True, env=os.environ | (environment or {}))
 
     def __call__(self, command, text="", timeout_ms=0):
         print(command, timeout_ms, text, file=self.process.stdin, flush=True)
@@ -29,6 +31,11 @@ class PoolTour:
     def read(self, position, n, timeout_ms=0):
         return self("read", f"{position} SELECT count(*) FROM written WHERE n = {n}", timeout_ms)
 
+    def errors(self) -> list[str]:
+        """Returns the lines of standard error, which has the log as "LEVEL: MESSAGE"."""
+        return os.pread(self._errors.fileno(), 1 << 24, 0).decode().splitlines()
+
     def close(self):
         self.process.kill()
         self.process.communicate()
+        self._errors.close()

@@ -6,10 +6,13 @@ $POOL_TOUR names another build of pool_tour, such as one with another libpqxx. $
 import contextlib
 import os
 import pathlib
+import shutil
+import signal
 
-from lab import cluster
+from lab import cluster, parts, processes
 from lab.etcd import Etcd
 from lab.pool_tour import LOGIN, PoolTour
+from lab.ports import free_port
 from lab.testcase import LabTestCase
 from lab.waiting import wait_until
 
@@ -33,6 +36,21 @@ SCHEMA = """
     CREATE FOREIGN TABLE remote (n int) SERVER gone;
     GRANT ALL ON written, deferred, remote TO app
 """
+POOLER = """[databases]
+session = host={host} port={port} dbname=postgres pool_mode=session
+transaction = host={host} port={port} dbname=postgres pool_mode=transaction
+[pgbouncer]
+listen_addr = {host}
+listen_port = {listen}
+unix_socket_dir =
+auth_type = md5
+auth_file = {users}
+server_login_retry = 0.2
+"""
+
+
+def warnings_of(tour: PoolTour, text: str = "") -> list[str]:
+    return [line for line in tour.errors() if line.startswith("warning: ") and text in line]
 
 
 class PoolTestCase(LabTestCase):
@@ -44,9 +62,17 @@ class PoolTestCase(LabTestCase):
         programs = pathlib.Path(os.environ["POOL_POSTGRES"]) if os.environ.get("POOL_POSTGRES") else None
         # Patroni must promote a replica that lacks a write.
         members = cluster.modern_cluster(cls.workspace, cls.etcd, size=cls.SIZE, programs=programs, dcs_extra="    maximum_lag_on_failover: 1000000000")
+        cls.place(members)
         cls.cluster = cls.started_cluster(members)
         cls.cluster.primary().sql(SCHEMA)
         cls.source = "etcd3://" + cls.etcd.address
+
+    @classmethod
+    def place(cls, members: cluster.Cluster) -> None:
+        """Can change the addresses before the members start."""
+
+    def wait_for_writers(self, member, count: int) -> None:
+        wait_until("all writers are connected", lambda: int(member.sql("SELECT count(*) FROM pg_stat_activity WHERE usename = 'app'")) >= count, 90)
 
     def tour(self, driver, source=None, **options):
         tour = PoolTour(driver, source or self.source, **options)
@@ -137,6 +163,23 @@ class Drivers(PoolTestCase):
             self.each(INSTALLED, lambda tour, state=sqlstate: self.assert_has(tour("lease"), result="driver", sqlstate=state, withdrawn=0), login=login)
             self.each(COPIED, lambda tour: self.assert_has(tour("lease", "", 500), result="timeout", withdrawn=0), login=login)
 
+    def test_quoted_text_does_not_classify_an_error(self) -> None:
+        for text in ("fe_sendauth: no password supplied", "FATAL:  57P03: the database system is starting up"):
+            self.each(INSTALLED, lambda tour: self.assert_has(tour("lease", "", 5000), result="driver", sqlstate="3D000", withdrawn=0),
+                      login=f"{LOGIN} dbname='{text}'")
+        statement = "SELECT 'FATAL:  57P01: server closed the connection unexpectedly'::int"
+        self.each(INSTALLED, lambda tour: self.assert_has(tour("transaction", statement), result="driver", sqlstate="22P02", runs=1, idle=1))
+
+    def test_notices_go_to_the_log_and_to_a_handler(self) -> None:
+        def check(tour: PoolTour) -> None:
+            self.assert_has(tour("transaction", r"DO $$ BEGIN RAISE WARNING E'low\nstock'; END $$"), result="ok")
+            self.assert_has(tour("handle", "DO $$ BEGIN RAISE NOTICE 'stock is back'; END $$"), result="ok", handled="NOTICE")
+            wait_until("the log has both", lambda: "is back" in str(tour.errors()))
+            server = f"PostgreSQL on {self.cluster.primary().postgres_address}"
+            self.assertEqual([line for line in tour.errors() if "stock" in line],
+                             [rf"warning: {server}: WARNING: low\nstock", f"info: {server}: NOTICE: stock is back"])
+        self.each(INSTALLED, check)
+
     def test_invalid_options_are_not_shown(self):
         def check(tour):
             response = tour("lease")
@@ -166,6 +209,59 @@ class Drivers(PoolTestCase):
                       "postgresql://app:app-pass@127.0.0.9:1/postgres", "postgresql://app:app-pass@127.0.0.8,127.0.0.9/postgres"):
             self.each(INSTALLED, lambda tour: self.assert_has(tour("settings"), host="127.0.0.1", port=self.cluster.primary().postgres_port),
                       login=login, environment={"PGSERVICEFILE": str(services)})
+
+
+class Crashes(PoolTestCase):
+
+    def test_each_crash_is_one_warning(self) -> None:
+        primary, tours = self.cluster.primary(), [self.tour(driver) for driver in INSTALLED]
+        for crash in (1, 2):
+            for tour in tours:
+                tour("start")
+            self.wait_for_writers(primary, 16)
+            os.kill(int(primary.sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")), signal.SIGKILL)
+            for tour in tours:
+                wait_until("the warning", lambda one=tour, count=crash: len(warnings_of(one, "crash of another server process")) >= count, 60)
+                tour("stop")
+                self.assert_has(tour("transaction", "SELECT 1"), result="ok")
+                self.assertEqual(len(warnings_of(tour, "crash of another server process")), crash, tour.errors())
+
+
+class PgbouncerOnEachMember(PoolTestCase):
+    SIZE = 2
+
+    @classmethod
+    def place(cls, members: cluster.Cluster) -> None:
+        program = shutil.which("pgbouncer", path="/usr/sbin:/usr/bin")
+        if not program:
+            raise parts.Missing("pgbouncer is not installed: scripts/install-dependencies test")
+        cls.pooler, users = free_port(), cls.workspace.write("users", '"app" "app-pass"\n')
+        for number, member in enumerate(members.members, start=1):
+            host = f"127.0.0.{number}"
+            member.postgres_address = f"{host}:{member.postgres_port}"
+            config = cls.workspace.write(f"pgbouncer{number}.ini", POOLER.format(host=host, port=member.postgres_port, listen=cls.pooler, users=users))
+            cls.addClassCleanup(processes.kill, processes.start([program, config], cls.workspace.path / f"pgbouncer{number}.log"))
+
+    def test_a_switchover_and_back(self) -> None:
+        tours = {(driver, mode): self.tour(driver, login=f"{LOGIN} port={self.pooler} dbname={mode}")
+                 for driver in INSTALLED for mode in ("session", "transaction")}
+        for _ in range(2):
+            old, new = self.cluster.primary(), self.cluster.replicas()[0]
+            old.sql("TRUNCATE written")
+            for tour in tours.values():
+                self.assert_has(tour("settings"), port=self.pooler)
+                tour("start")
+            self.wait_for_writers(old, 24)
+            old.request("POST", "/switchover", f'{{"leader": "{old.name}", "candidate": "{new.name}"}}')
+            wait_until("the new primary", new.is_primary)
+            self.wait_for_writers(new, 24)
+            counts = {name: tour("stop") for name, tour in tours.items()}
+            for name, tour in tours.items():
+                self.assertEqual(counts[name]["failed"], "0", (name, tour.errors()))
+                self.assert_has(tour("settings"), host=new.postgres_address.partition(":")[0])
+            confirmed, unknown = (sum(int(one[field]) for one in counts.values()) for field in ("confirmed", "unknown"))
+            self.assertIn(int(new.sql("SELECT count(*) FROM written")), range(confirmed, confirmed + unknown + 1))
+            self.cluster.wait_until_healthy()
 
 
 class OwnWrites(PoolTestCase):
@@ -251,3 +347,5 @@ class OwnWrites(PoolTestCase):
             self.assertEqual(self.read_from_replica(tour, kept, -3), follower.postgres_address)
             self.assert_has(tour.read(f"{int(timeline) + 5} 0/1 0/2", -4, 500), result="timeout")
         self.read_from_replica(tours[1], tours[0].write(-5), -5)
+        for tour in tours:
+            self.assertEqual(len(warnings_of(tour, f"nothing listens on {old.rest_address}")), 1, tour.errors())

@@ -1,6 +1,7 @@
 // Uses pools for the primary and for replicas as test_pool.py requests:
 //   pool_tour DRIVER SOURCE SCOPE "LIBPQ OPTIONS"
 // Each line of the input is a command. Each response is a line of NAME=VALUE, separated by tabs.
+// The log goes to standard error.
 #include <patroni/drivers/libpq.hpp>
 #include <patroni/drivers/libpqxx.hpp>
 
@@ -72,11 +73,39 @@ std::string rest_of(std::istream& words) {
     return rest;
 }
 
+void print_event(const patroni::LogEvent& event) {
+    std::osyncstream(std::cerr) << to_string(event.level) << ": " << event.message << '\n';
+}
+
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"  // Since libpqxx 7.10
+struct PqxxHandler : pqxx::errorhandler {
+    explicit PqxxHandler(pqxx::connection& connection) : errorhandler(connection) {}
+    bool operator()(const char* message) noexcept override {
+        std::cout << "handled=" << std::string_view(message).substr(0, 6) << '\t';
+        return true;
+    }
+};
+#pragma GCC diagnostic pop
+
+/// Causes a notice on a connection with the user's own handler.
+void handle_notice(pqxx::connection& connection, const std::string& statement) {
+    const PqxxHandler handler(connection);
+    execute(connection, statement);
+}
+void handle_notice(patroni::Libpq::Connection& connection, const std::string& statement) {
+    const auto print = [](void*, const char* message) {
+        std::cout << "handled=" << std::string_view(message).substr(0, 6) << '\t';
+    };
+    PQsetNoticeProcessor(connection.get(), print, nullptr);
+    execute(connection, statement);
+}
+
 template <class Driver>
 class Tour {
 public:
     Tour(const patroni::Seeds& seeds, const std::string& options)
-        : monitor_(seeds),
+        : monitor_(seeds, {.log = {patroni::LogLevel::info, print_event}}),
           writes_(monitor_, Driver{options}, {.timeout = std::chrono::seconds(90)}),
           reads_(monitor_, Driver{options},
                  {.selector = {.target = patroni::Selector::Target::replica},
@@ -164,12 +193,46 @@ private:
             const auto lease = (command == "read" ? reads_ : replicas_).acquire(call);
             const std::string value = Driver::query_value(*lease, rest_of(words).c_str());
             std::cout << "server=" << lease.endpoint() << "\tvalue=" << value << '\t';
+        } else if (command == "handle") {
+            handle_notice(*writes_.acquire(), rest_of(words));
+        } else if (command == "start") {
+            start_writers();
+        } else if (command == "stop") {
+            writers_.clear();
+            std::cout << "confirmed=" << confirmed_.exchange(0)
+                      << "\tunknown=" << unknown_.exchange(0) << "\tfailed=" << failed_.exchange(0)
+                      << '\t';
         } else if (command == "spread") {
             print_ports_of_eight_reads();
         } else if (command == "settings") {
             print_settings(handle_of(*writes_.acquire()));
         } else if (command == "pipeline") {
             PQenterPipelineMode(handle_of(*writes_.acquire()));
+        }
+    }
+
+    void start_writers() {
+        while (writers_.size() < 8) {
+            writers_.emplace_back([this](const std::stop_token& stop) {
+                while (!stop.stop_requested()) {
+                    write_row();
+                }
+            });
+        }
+    }
+
+    void write_row() {
+        try {
+            writes_.transaction([](auto& transaction) {
+                execute(transaction, "INSERT INTO written VALUES (1); SELECT pg_sleep(0.05)");
+            });
+            ++confirmed_;
+        } catch (const std::exception& error) {
+            const auto* failure = dynamic_cast<const patroni::Failure*>(&error);
+            const bool is_unknown =
+                failure && failure->error().delivery == patroni::Delivery::may_have_been_sent;
+            ++(is_unknown ? unknown_ : failed_);
+            std::osyncstream(std::cerr) << "exception:" << message_of(error) << '\n';
         }
     }
 
@@ -210,6 +273,10 @@ private:
     patroni::Pool<Driver> writes_;
     patroni::Pool<Driver> reads_;
     patroni::Pool<Driver> replicas_;  ///< Never uses the primary for a read.
+    std::atomic<int> confirmed_ = 0;
+    std::atomic<int> unknown_ = 0;
+    std::atomic<int> failed_ = 0;
+    std::vector<std::jthread> writers_;
 };
 
 template <class Driver>
