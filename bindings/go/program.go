@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -16,6 +17,9 @@ const useStatic = "Install the static patctl, and set $PATCTL to its path"
 
 // loaderMessages are those of glibc and musl.
 var loaderMessages = []string{"error while loading shared libraries", "' not found (required by", "Error relocating", "Error loading shared library"}
+
+// errorOfPatctl matches "patctl: KIND: ". The rest of that message can quote any text.
+var errorOfPatctl = regexp.MustCompile(`^patctl: [a-z_]+: `)
 
 // startError explains why a program could not be started.
 func startError(program string, err error) error {
@@ -58,7 +62,7 @@ func fileOf(program string) string {
 
 // loaderError returns nil unless this output of a program that has exited is from its loader.
 func loaderError(program, output string) error {
-	if !slices.ContainsFunc(loaderMessages, func(message string) bool { return strings.Contains(output, message) }) {
+	if errorOfPatctl.MatchString(output) || !slices.ContainsFunc(loaderMessages, func(message string) bool { return strings.Contains(output, message) }) {
 		return nil
 	}
 	first, _, _ := strings.Cut(output, "\n")

@@ -34,3 +34,10 @@ func TestProgramThatCannotStart(t *testing.T) {
 		}
 	}
 }
+
+func TestQuotedTextIsNoLoaderError(t *testing.T) {
+	output := errorOutput{text: []byte("patctl: not_found: there is no cluster 'Error relocating'")}
+	if err := output.explain("patctl", nil); !errors.Is(err, ErrNotFound) {
+		t.Error(err)
+	}
+}

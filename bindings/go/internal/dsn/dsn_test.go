@@ -11,6 +11,7 @@ func TestAddress(t *testing.T) {
 		"user=app host=old":                    "user=app host=old host='::1' port=5433",
 		"postgres://app:pw@old:1,older/shop":   "postgres://app:pw@[::1]:5433/shop?",
 		"postgres:///shop?host=/run&sslmode=a": "postgres://[::1]:5433/shop?sslmode=a",
+		"dbname=hostaddr password='a://b hostaddr=c'": "dbname=hostaddr password='a://b hostaddr=c' host='::1' port=5433",
 		// Drivers differ in the meaning of a plus sign.
 		"postgres:///shop?p%6Frt=1&options=-c%20a=b+c&c=%2B": "postgres://[::1]:5433/shop?options=-c%20a=b+c&c=%2B",
 	} {
@@ -18,7 +19,7 @@ func TestAddress(t *testing.T) {
 			t.Error(dsn, err)
 		}
 	}
-	for _, wrong := range []string{"hostaddr=127.0.0.1", "postgres://app@/shop?password=secret%zz"} {
+	for _, wrong := range []string{"hostaddr=127.0.0.1", "user='a' hostaddr = 127.0.0.1", "postgres:///shop?a=b&hostaddr=127.0.0.1", "postgres://app@/shop?password=secret%zz"} {
 		if _, err := WithAddress(wrong, "::1", 5433); err == nil || strings.Contains(err.Error(), "secret") {
 			t.Error(wrong, err)
 		}
