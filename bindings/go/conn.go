@@ -110,7 +110,7 @@ func (c *conn) report(err error) {
 		}
 		return
 	}
-	switch readonly.CauseOf(c.parameter) {
+	switch readonly.CauseOf(c.selection.HasPooler(), c.parameter) {
 	case readonly.Standby:
 		c.watcher.ReportError(c.selection, err)
 	case readonly.Unknown:

@@ -6,16 +6,15 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"strings"
 	"sync"
 	"time"
 
 	"libpatroni.internal/patroni/internal/dsn"
+	"libpatroni.internal/patroni/internal/login"
 )
 
 const (
-	dialTime   = 5 * time.Second        // For one member, unless the data source name has a connect_timeout.
-	retryDelay = 100 * time.Millisecond // Before the next attempt.
+	dialTime = 5 * time.Second // For one member, unless the data source name has a connect_timeout.
 
 	// A login at a replica takes up to ten round trips and this time.
 	loginTime       = 100 * time.Millisecond
@@ -45,10 +44,13 @@ type Connector struct {
 }
 
 // NewConnector returns a connector for sql.OpenDB. open is pq.NewConnector of lib/pq, new(stdlib.Driver).OpenConnector of pgx, or any function
-// that makes a connector of a driver from a data source name. Host and port in dsn are ignored.
+// that makes a connector of a driver from a data source name. Host and port in dsn are ignored; see BackendPort.
 func NewConnector[C driver.Connector](
 	watcher *Watcher, open func(dsn string) (C, error), dsn string, target Target, options ...SelectOption,
 ) (*Connector, error) {
+	if err := requestWith("select", options).checkBackendPort(); err != nil {
+		return nil, err
+	}
 	c := &Connector{watcher: watcher, dsn: dsn, target: target, waiting: map[*context.CancelFunc]struct{}{}}
 	c.open = func(dsn string) (driver.Connector, error) { return open(dsn) }
 	first, err := c.connectorFor("localhost", 5432)
@@ -98,44 +100,45 @@ func (c *Connector) connect(ctx context.Context) (driver.Conn, error) {
 		ctx, cancel = context.WithTimeout(ctx, defaultWait)
 		defer cancel()
 	}
-	full := map[Address]bool{} // patctl selects a full member again only if there is no other.
-	for {
-		selection, err := c.selector.Select(ctx)
-		if err != nil {
-			return nil, err
-		}
-		start := time.Now()
-		connection, err := c.dial(ctx, selection)
-		if err == nil {
-			err = c.checkIdentity(ctx, connection)
-			if err == nil && c.watcher.IsCurrent(selection) {
-				return connection, nil
-			}
-			connection.Close() // Its server is unconfirmed, or it has become stale in the meantime.
-		} else if isUnresolvedPod(selection, err) { // The member is not at fault, and other pools can reach it.
-			err = fmt.Errorf("patroni: this driver cannot check the certificate for %s at the IP address of its pod. "+
-				"With pgx, pass a function that calls stdlib.GetConnector to NewConnector: %w", selection.Host, err)
-		} else {
-			if ctx.Err() == nil || time.Since(start) >= minLoginTime(selection) {
-				selection.Generation = 0
-				c.watcher.ReportError(selection, err)
-			}
-			if ctx.Err() == nil && c.target != Primary && isFull(err) && !full[selection.pool.postgres] {
-				full[selection.pool.postgres] = true
-				continue
-			}
-			if ctx.Err() != nil || !isTemporary(err) {
-				return nil, err
-			}
-		}
-		select {
-		case <-time.After(retryDelay):
-		case <-ctx.Done():
-			if err != nil {
-				return nil, err
-			}
-		}
+	var connection *conn
+	err := c.selector.Connect(ctx, func(selection Selection) (err error) {
+		connection, err = c.logIn(ctx, selection)
+		return err
+	})
+	if err != nil {
+		return nil, err
 	}
+	return connection, nil
+}
+
+// logIn makes one attempt, and reports its failure.
+func (c *Connector) logIn(ctx context.Context, selection Selection) (*conn, error) {
+	start := time.Now()
+	connection, err := c.dial(ctx, selection)
+	if isUnresolvedPod(selection, err) { // The member is not at fault, and other pools can reach it.
+		return nil, fmt.Errorf("patroni: this driver cannot check the certificate for %s at the IP address of its pod. "+
+			"With pgx, pass a function that calls stdlib.GetConnector to NewConnector: %w", selection.Host, err)
+	}
+	if err != nil {
+		if ctx.Err() == nil || time.Since(start) >= minLoginTime(selection) {
+			selection.Generation = 0
+			c.watcher.ReportError(selection, err)
+		}
+		if OutcomeIsUnknown(err) { // The errors of lib/pq do not show that they are from a login.
+			err = loginError{err}
+		}
+		return nil, err
+	}
+	isCurrent := func() bool { return c.watcher.IsCurrent(selection) }
+	isStillCurrent, err := login.WhileCurrent(ctx, isCurrent, func(ctx context.Context) error { return c.checkIdentity(ctx, connection) })
+	if !isStillCurrent {
+		err = &Error{Kind: ErrReset, Message: login.StaleMessage(selection.Member.Name), Delivery: NotSent}
+	}
+	if err != nil {
+		connection.Close()
+		return nil, err
+	}
+	return connection, nil
 }
 
 // isUnresolvedPod is true if the driver had to resolve the name of a pod, and failed. Only the pod's namespace can resolve it.
@@ -177,7 +180,7 @@ func (c *Connector) dial(ctx context.Context, selection Selection) (*conn, error
 		made.forget()
 		return nil, err
 	}
-	if !strings.Contains(c.dsn, "connect_timeout") {
+	if !dsn.Has(c.dsn, "connect_timeout") {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, dialTime)
 		defer cancel()
@@ -210,19 +213,4 @@ func minLoginTime(selection Selection) time.Duration {
 		return loginTime + loginRoundTrips*time.Duration(*roundTrip)*time.Microsecond
 	}
 	return loginTime
-}
-
-// isFull reports whether a login has failed for lack of resources, usually because of max_connections.
-func isFull(err error) bool {
-	state, _ := stateOf(err, false)
-	return strings.HasPrefix(state, "53")
-}
-
-// isTemporary returns false if the server has rejected the user, database or password.
-func isTemporary(err error) bool {
-	if errors.Is(err, ErrReset) {
-		return true // It was cut during the login.
-	}
-	state, isKnown := stateOf(err, false)
-	return isKnown && (state == "" || strings.HasPrefix(state, "08") || strings.HasPrefix(state, "57P"))
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"libpatroni.internal/patroni/internal/socket"
+	"libpatroni.internal/patroni/internal/transaction"
 )
 
 // This package imports no driver, and database/sql does not provide the socket of a connection. So the methods of pgx and lib/pq are called by name.
@@ -32,6 +33,21 @@ func pgxOf(connection driver.Conn) pgxConn {
 	return nil
 }
 
+// firstValueOfPgx calls connection.Exec(ctx, query).ReadAll(). Through database/sql, pgx would prepare the query.
+func firstValueOfPgx(ctx context.Context, connection pgxConn, query string) (string, error) {
+	reader := reflect.ValueOf(connection).MethodByName("Exec").Call([]reflect.Value{reflect.ValueOf(ctx), reflect.ValueOf(query)})[0]
+	returned := reader.MethodByName("ReadAll").Call(nil)
+	results := returned[0]
+	if err, _ := returned[1].Interface().(error); err != nil || results.Len() == 0 {
+		return "", err
+	}
+	rows, _ := field(results.Index(0).Interface(), "Rows").Interface().([][][]byte)
+	if len(rows) == 0 || len(rows[0]) == 0 {
+		return "", nil
+	}
+	return string(rows[0][0]), nil
+}
+
 // field returns a field of nested structs, or the zero Value. lib/pq has no methods for the state of its session.
 func field(value any, names ...string) reflect.Value {
 	found := reflect.ValueOf(value)
@@ -48,13 +64,21 @@ func field(value any, names ...string) reflect.Value {
 	return found
 }
 
+// transactionStatus returns the last status that the server has reported, or 0 for an unknown driver.
+func transactionStatus(connection driver.Conn, pgx pgxConn) byte {
+	if pgx != nil {
+		return pgx.TxStatus()
+	}
+	if status := field(connection, "txnStatus"); status.Kind() == reflect.Uint8 {
+		return byte(status.Uint())
+	}
+	return 0
+}
+
 // isInTransaction is true for an open or failed transaction, even one that a statement has begun. It is false for an unknown driver.
 func (c *conn) isInTransaction() bool {
-	if c.pgx != nil {
-		return c.pgx.TxStatus() != 'I'
-	}
-	status := field(c.Conn, "txnStatus")
-	return status.Kind() == reflect.Uint8 && (status.Uint() == 'T' || status.Uint() == 'E')
+	status := transactionStatus(c.Conn, c.pgx)
+	return status == transaction.StatusOpen || status == transaction.StatusFailed
 }
 
 // isOpen is true if both the driver and its socket show that the session continues. It is false for a driver that hides its socket.

@@ -5,9 +5,13 @@ import (
 	"errors"
 	"strings"
 	"sync"
+	"time"
 )
 
-const identityQuery = "SELECT system_identifier FROM pg_catalog.pg_control_system()"
+const (
+	identityQuery = "SELECT system_identifier FROM pg_catalog.pg_control_system()"
+	retryDelay    = 100 * time.Millisecond // Before the next login.
+)
 
 // PoolSelector selects and checks the servers of one pool. Connector and pgxhook have one, so you need it only for another pool.
 type PoolSelector struct {
@@ -55,6 +59,43 @@ func (p *PoolSelector) Select(ctx context.Context) (Selection, error) {
 		p.cluster = selection.cluster
 	}
 	return selection, err
+}
+
+// Connect selects a member and calls logIn, until that succeeds. It waits until the context's deadline, or 30 s without one, and then returns the
+// error of Select or of the last login. logIn should limit its own time, call CheckIdentity, and pass its errors to Watcher.ReportError.
+//
+// It tries again after a network error, ErrReset and ErrConflict, and if the server is starting or stopping. Reads also skip each full member once.
+// Any other error is returned immediately, such as a wrong password.
+func (p *PoolSelector) Connect(ctx context.Context, logIn func(Selection) error) error {
+	if _, hasEnd := ctx.Deadline(); !hasEnd {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, defaultWait)
+		defer cancel()
+	}
+	end, _ := ctx.Deadline()
+	full := map[Address]bool{} // patctl selects a full member again only if there is no other.
+	for {
+		selection, err := p.Select(ctx)
+		if err != nil {
+			return err
+		}
+		if err = logIn(selection); err == nil || ctx.Err() != nil {
+			return err
+		}
+		if p.target != Primary && isFull(err) && !full[selection.pool.postgres] {
+			full[selection.pool.postgres] = true
+			continue
+		}
+		// At the deadline, a pool would replace the reason with the error of the context.
+		if !isTemporary(err) || time.Until(end) < retryDelay+answerTime {
+			return err
+		}
+		select {
+		case <-time.After(retryDelay):
+		case <-ctx.Done():
+			return err
+		}
+	}
 }
 
 // CheckIdentity checks that a new connection has reached the cluster, because another cluster can have got the address. queryValue runs a query on

@@ -56,7 +56,9 @@ type request struct {
 
 	SystemIdentifier string `json:"system_identifier,omitempty"`
 
-	maxHang time.Duration // Not sent.
+	// These are not sent.
+	maxHang     time.Duration
+	backendPort *int
 }
 
 // server is the field postgres of a selection.
@@ -67,7 +69,7 @@ type server struct {
 
 // requestAbout names the pool and the server of a connection.
 func requestAbout(ask string, selection Selection) request {
-	r := request{Ask: ask, Target: Replica, Scope: selection.pool.scope, Postgres: &server{Address{selection.Host, selection.Port}, selection.IP}}
+	r := request{Ask: ask, Target: Replica, Scope: selection.pool.scope, Postgres: &server{selection.pool.postgres, selection.IP}}
 	if selection.pool.isForWrites {
 		r.Target = Primary
 	}

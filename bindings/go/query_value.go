@@ -37,8 +37,11 @@ func (c *conn) hasSurvived(err error) bool {
 	return !OutcomeIsUnknown(err)
 }
 
-// firstValue uses the same protocol as the statements of the program, so it works wherever they do, as with PgBouncer.
+// firstValue uses the simple protocol, which works in every mode of PgBouncer. lib/pq does so for each query without arguments.
 func (c *conn) firstValue(ctx context.Context, query string) (string, error) {
+	if c.pgx != nil {
+		return firstValueOfPgx(ctx, c.pgx, query)
+	}
 	inner, isQueryer := c.Conn.(driver.QueryerContext)
 	if !isQueryer {
 		return "", nil

@@ -10,6 +10,8 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"libpatroni.internal/patroni/internal/transaction"
 )
 
 // ErrorIsRetryable reports whether the failed transaction is certainly not committed, and another attempt can succeed. It accepts errors of this
@@ -19,7 +21,7 @@ import (
 //   - The server rolled back after a serialization failure or a deadlock, or it is read-only (SQLSTATE 40001, 40P01, 25006).
 //     That includes a transaction that you have made read-only yourself, although repeating it does not help.
 //
-// Repeat the whole transaction, and limit the attempts. A script or procedure with its own COMMIT may have committed earlier transactions.
+// RunTransaction repeats transactions for you. A script or procedure with its own COMMIT may have committed earlier transactions.
 // Write only through a pool for Primary: in other pools, database/sql itself can repeat a statement after a lost connection.
 //
 // It is false if the connection was lost during a statement or COMMIT: see OutcomeIsUnknown.
@@ -31,7 +33,8 @@ func ErrorIsRetryable(err error) bool {
 // transaction, may then be committed or not. Repeat it only if it can run twice, like a read, or check its effect first.
 //
 // An error does not show which statement failed. If it was inside a transaction and you have not sent COMMIT, you can repeat the transaction.
-// The result is also true if the context ends while a pool waits for a connection, because the pool then returns only the context's error.
+// The result is also true if a pool returns only the context's error while it waits for a connection. The errors of RunTransaction have
+// neither of these limits.
 func OutcomeIsUnknown(err error) bool { return classify(err, false) == mayBeCommitted }
 
 // errorClass is ordered: among joined errors, the highest class takes precedence.
@@ -52,12 +55,15 @@ func classify(err error, isLogin bool) errorClass {
 		return otherError
 	}
 	_, isOwnLogin := err.(loginError)
-	isLogin = isLogin || isOwnLogin || reflect.TypeOf(err).String() == "*pgconn.ConnectError"
+	typeName := reflect.TypeOf(err).String()
+	isLogin = isLogin || isOwnLogin || typeName == "*pgconn.ConnectError"
 	lost := mayBeCommitted
 	if isLogin {
 		lost = notCommitted
 	}
 	switch typed := err.(type) {
+	case *transaction.Error:
+		return map[transaction.Outcome]errorClass{transaction.Retryable: notCommitted, transaction.Unknown: mayBeCommitted}[typed.Outcome]
 	case *Error:
 		switch {
 		case typed.Delivery == MayHaveBeenSent:
@@ -66,11 +72,11 @@ func classify(err error, isLogin bool) errorClass {
 			return notCommitted
 		}
 		return otherError
-	case interface{ SQLState() string }:
+	case serverError:
 		if !isLogin && isStatementError(typed) {
 			return classOfStatementError(typed.SQLState())
 		}
-		class := classOfState(typed.SQLState(), lost)
+		class := classOfState(sqlStateOf(typed), lost)
 		if class == otherError && !isLogin && canFollowCommit(typed.SQLState()) {
 			return mayBeCommitted
 		}
@@ -94,7 +100,7 @@ func classify(err error, isLogin bool) errorClass {
 	case io.EOF, io.ErrUnexpectedEOF, driver.ErrBadConn, net.ErrClosed, os.ErrDeadlineExceeded, context.DeadlineExceeded, context.Canceled:
 		return lost
 	}
-	if err.Error() == "conn closed" { // pgx identifies this error only by its text.
+	if strings.HasPrefix(typeName, "*pgconn.") && err.Error() == "conn closed" { // Older versions of pgx identify this error only by its text.
 		return lost
 	}
 	return classify(errors.Unwrap(err), isLogin)

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
+	"math"
 	"net"
 	"strconv"
 	"time"
@@ -21,7 +23,7 @@ const (
 	Any           Target = "any"            // Any running member.
 )
 
-// SelectOption is an option of Select: MaxLag, Tag, Names, NoPrimary, Scope, Group or MaxHang.
+// SelectOption is an option of Select: MaxLag, Tag, Names, NoPrimary, Scope, Group, MaxHang or BackendPort.
 type SelectOption interface{ choose(*request) }
 
 type selectOption func(*request)
@@ -67,10 +69,26 @@ func Group(group int) SelectOption {
 	return selectOption(func(r *request) { r.Group = &group })
 }
 
+// BackendPort connects to this port on each member instead of PostgreSQL's, to reach a pooler such as PgBouncer. It is ErrConfig unless the port is
+// between 1 and 65535. The port also replaces that of a single server, or of a fake cluster.
+//
+// If a pooler is down, reads use another member, and writes wait. Pools without the option can still use its member.
+func BackendPort(port int) SelectOption {
+	return selectOption(func(r *request) { r.backendPort = &port })
+}
+
+func (r request) checkBackendPort() error {
+	if r.backendPort == nil || *r.backendPort >= 1 && *r.backendPort <= math.MaxUint16 {
+		return nil
+	}
+	message := fmt.Sprintf("BackendPort(%d) is not a port. Pass a number from 1 to 65535, or omit the option", *r.backendPort)
+	return &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
+}
+
 // Selection is the address to connect to. Keep it with the connection, for Watcher.IsCurrent.
 type Selection struct {
 	Host       string
-	Port       int
+	Port       int    // Of PostgreSQL, or the BackendPort.
 	Generation uint64 // Of connections to this member; 0 if the attempt failed.
 	Member     Member
 	Scope      string
@@ -86,6 +104,9 @@ type Selection struct {
 
 	checksIdentity bool // False with an older patctl, a fake cluster or a single server.
 }
+
+// HasPooler reports whether Port is a BackendPort that differs from the port of the member's PostgreSQL.
+func (s Selection) HasPooler() bool { return s.Port != s.pool.postgres.Port }
 
 // dialAddress returns the address for net.Dial.
 func (s Selection) dialAddress() string {
@@ -117,6 +138,9 @@ func remainingWait(ctx context.Context) *float64 {
 func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOption) (Selection, error) {
 	r := requestWith("select", options)
 	r.Target = target
+	if err := r.checkBackendPort(); err != nil {
+		return Selection{}, err
+	}
 	if _, hasEnd := ctx.Deadline(); !hasEnd {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, defaultWait)
@@ -169,8 +193,12 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 	if w.isOtherCluster(selected.Scope) {
 		return Selection{}, w.otherClusterError(selected.Scope)
 	}
+	port := selected.Postgres.Port
+	if r.backendPort != nil {
+		port = *r.backendPort
+	}
 	return Selection{
-		Host: selected.Postgres.Host, Port: selected.Postgres.Port, Generation: selected.Generation, Member: selected.Member,
+		Host: selected.Postgres.Host, Port: port, Generation: selected.Generation, Member: selected.Member,
 		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), r.Target == Primary, selected.Postgres.Address},
 		IP: selected.Postgres.IP, maxHang: r.maxHang, checksIdentity: selected.ChecksIdentity,
 	}, nil

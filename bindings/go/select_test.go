@@ -1,6 +1,7 @@
 package patroni
 
 import (
+	"errors"
 	"testing"
 	"time"
 )
@@ -8,5 +9,21 @@ import (
 func TestLongWaitLeavesTimeForItsReason(t *testing.T) {
 	if wait := *remainingWait(within(t, time.Hour)); wait > 3599 || wait < 3570 {
 		t.Errorf("patctl waits for %v s of an hour", wait)
+	}
+}
+
+func TestBackendPort(t *testing.T) {
+	watcher := watch(t, "postgres://127.0.0.1:5433")
+	selection, err := watcher.Select(within(t, time.Minute), Primary, BackendPort(6432))
+	if err != nil || selection.Port != 6432 || !selection.HasPooler() || requestAbout("report", selection).Postgres.Port != 5433 {
+		t.Error(selection, err)
+	}
+	if selection, err = watcher.Select(within(t, time.Minute), Primary); err != nil || selection.Port != 5433 || selection.HasPooler() {
+		t.Error(selection, err)
+	}
+	for _, port := range []int{-1, 0, 65536} {
+		if _, err := watcher.Select(within(t, time.Minute), Primary, BackendPort(port)); !errors.Is(err, ErrConfig) {
+			t.Error(port, err)
+		}
 	}
 }

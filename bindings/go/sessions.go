@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"strings"
 	"time"
 
 	"libpatroni.internal/patroni/internal/readonly"
@@ -129,6 +130,9 @@ func (w *Watcher) ReportError(selection Selection, err error) {
 	if !isKnown || selection.cluster.hasEnded() { // A new cluster can have the same address and generation.
 		return
 	}
+	if selection.HasPooler() && selection.Generation == 0 && isConnectionState(state) {
+		state = tooManyConnections // PostgreSQL may be healthy. New read connections then prefer other members, and nothing else changes.
+	}
 	w.mu.Lock()
 	process, isRunning := w.process, w.lastErr == nil
 	w.mu.Unlock()
@@ -146,11 +150,14 @@ func (w *Watcher) ReportError(selection Selection, err error) {
 // tlsAlert is the Op of the error that crypto/tls returns for an alert of the server.
 const tlsAlert = "remote error"
 
+// isConnectionState is true for a failed socket, and for the class of connection exceptions.
+func isConnectionState(state string) bool { return state == "" || strings.HasPrefix(state, "08") }
+
 // stateOf returns the SQLSTATE, or "" if the socket failed. It returns false if the error does not concern the server or the connection.
 func stateOf(err error, isConnected bool) (string, bool) {
-	var server interface{ SQLState() string }
+	var server serverError
 	if errors.As(err, &server) {
-		state := server.SQLState()
+		state := sqlStateOf(server)
 		return state, !isConnected || state == readonly.State || !isStatementError(server)
 	}
 	if errors.Is(err, context.Canceled) || isConnected && errors.Is(err, context.DeadlineExceeded) {

@@ -7,6 +7,7 @@ import (
 	"math"
 	"net"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -58,7 +59,7 @@ func follow(members []string) {
 			panic(err)
 		}
 		var answer any = map[string]any{}
-		if request.Ask == "report" && request.Generation == 0 {
+		if request.Ask == "report" && request.Generation == 0 && (request.Target != patroni.Primary || request.SQLState == "") {
 			unreachable[request.Postgres.Port] = true
 		}
 		if request.Ask == "report" && request.Generation != 0 && request.SQLState == "" {
@@ -112,8 +113,10 @@ type server struct {
 	mu       sync.Mutex
 	hangs    bool
 	sessions []net.Conn
-	exits    int                 // The number of sessions that a statement has closed.
-	started  []map[string]string // The parameters of each login.
+	exits    int                                 // The number of sessions that a statement has closed.
+	refusals []pgproto3.ErrorResponse            // For the next logins.
+	failures map[string][]pgproto3.ErrorResponse // For the next statements with this first word. COMMIT succeeds after its failures.
+	started  []map[string]string                 // The parameters of each login.
 }
 
 func serve(t testing.TB) *server {
@@ -178,6 +181,39 @@ func (s *server) end(state string, most int) int {
 	return len(ended)
 }
 
+// refuse makes the next logins fail.
+func (s *server) refuse(count int, state, message string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.refusals = slices.Repeat([]pgproto3.ErrorResponse{{Severity: "FATAL", SeverityUnlocalized: "FATAL", Code: state, Message: message}}, count)
+}
+
+// fail makes the next statements with this first word fail.
+func (s *server) fail(command string, count int, state, severity string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.failures = map[string][]pgproto3.ErrorResponse{"commit": nil}
+	s.failures[command] = slices.Repeat([]pgproto3.ErrorResponse{{Severity: severity, SeverityUnlocalized: severity, Code: state}}, count)
+}
+
+func (s *server) nextRefusal() (refusal *pgproto3.ErrorResponse) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(s.refusals) > 0 {
+		refusal, s.refusals = &s.refusals[0], s.refusals[1:]
+	}
+	return refusal
+}
+
+func (s *server) nextFailure(command string) (failure *pgproto3.ErrorResponse, canCommit bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if left := s.failures[command]; len(left) > 0 {
+		failure, s.failures[command] = &left[0], left[1:]
+	}
+	return failure, s.failures != nil
+}
+
 func (s *server) talk(session net.Conn) {
 	backend := pgproto3.NewBackend(session, session)
 	for {
@@ -197,12 +233,18 @@ func (s *server) talk(session net.Conn) {
 		}
 		_, _ = session.Write([]byte("N")) // TLS is not supported.
 	}
+	if refusal := s.nextRefusal(); refusal != nil {
+		backend.Send(refusal)
+		_ = backend.Flush()
+		session.Close()
+		return
+	}
 	backend.Send(&pgproto3.AuthenticationOk{})
 	backend.Send(&pgproto3.ParameterStatus{Name: "client_encoding", Value: "UTF8"})
 	backend.Send(&pgproto3.ParameterStatus{Name: "standard_conforming_strings", Value: "on"})
 	backend.Send(&pgproto3.BackendKeyData{ProcessID: 1, SecretKey: []byte{0, 0, 0, 1}})
 	backend.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'})
-	for backend.Flush() == nil {
+	for status := byte('I'); backend.Flush() == nil; {
 		message, err := backend.Receive()
 		if err != nil || s.isHung() {
 			return
@@ -215,7 +257,30 @@ func (s *server) talk(session net.Conn) {
 		if !isQuery || query.String == "hang" {
 			continue
 		}
-		switch command, state, _ := strings.Cut(query.String, " "); strings.ToLower(command) {
+		command, state, _ := strings.Cut(query.String, " ")
+		command = strings.ToLower(command)
+		failure, canCommit := s.nextFailure(command)
+		if failure != nil {
+			command = "failure of " + command
+		} else if canCommit && command == "commit" {
+			command = "successful commit"
+		}
+		switch command {
+		case "failure of commit", "failure of insert":
+			if backend.Send(failure); failure.Severity != "ERROR" {
+				_ = backend.Flush()
+				session.Close()
+				return
+			}
+			status = map[string]byte{"failure of commit": 'I', "failure of insert": 'E'}[command]
+		case "successful commit", "rollback":
+			backend.Send(&pgproto3.CommandComplete{CommandTag: []byte(strings.ToUpper(query.String))})
+			status = 'I'
+		case "select": // pg_is_in_recovery()
+			const boolean = 16
+			backend.Send(&pgproto3.RowDescription{Fields: []pgproto3.FieldDescription{{Name: []byte("value"), DataTypeOID: boolean, DataTypeSize: 1}}})
+			backend.Send(&pgproto3.DataRow{Values: [][]byte{[]byte("t")}})
+			backend.Send(&pgproto3.CommandComplete{CommandTag: []byte("SELECT 1")})
 		case "exit", "commit":
 			s.mu.Lock()
 			s.exits++
@@ -224,8 +289,7 @@ func (s *server) talk(session net.Conn) {
 			return
 		case "begin":
 			backend.Send(&pgproto3.CommandComplete{CommandTag: []byte("BEGIN")})
-			backend.Send(&pgproto3.ReadyForQuery{TxStatus: 'T'})
-			continue
+			status = 'T'
 		case "fail":
 			backend.Send(&pgproto3.ErrorResponse{Severity: "ERROR", SeverityUnlocalized: "ERROR", Code: state})
 		case "sleep":
@@ -239,6 +303,6 @@ func (s *server) talk(session net.Conn) {
 			backend.Send(&pgproto3.DataRow{Values: [][]byte{[]byte("{a,b}")}})
 			backend.Send(&pgproto3.CommandComplete{CommandTag: []byte("SELECT 1")})
 		}
-		backend.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'})
+		backend.Send(&pgproto3.ReadyForQuery{TxStatus: status})
 	}
 }

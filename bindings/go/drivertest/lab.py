@@ -8,14 +8,16 @@
     fill      leaves no connection for the role `reader` on one replica, and prints its port
     empty     frees them
     swap      gives the port of the primary to another cluster, until `swap back`. It needs the argument `single`: one member with a long ttl
+    poolers   prints the port of the PgBouncers. It needs the argument `pgbouncer`: each member has its own address and a PgBouncer
     register  writes the entries of registrator, and prints their URL
 
-Prints the name of the primary after each other command. Without the lab, it prints "missing: REASON".
+Prints the name of the primary after each other command, such as `primary`. Without the lab, it prints "missing: REASON".
 """
 
 import contextlib
 import os
 import pathlib
+import shutil
 import signal
 import sys
 
@@ -27,12 +29,42 @@ from lab import (
     etcd,
     parts,
     port_swap,
+    ports,
     processes,
     readers,
     registrator,
     waiting,
     workspace,
 )
+
+PGBOUNCER = """[databases]
+postgres = host={host} port={postgres_port}
+statements = host={host} port={postgres_port} dbname=postgres pool_mode=statement
+dropped = host={host} port={postgres_port}
+[pgbouncer]
+listen_addr = {host}
+listen_port = {port}
+unix_socket_dir =
+auth_type = scram-sha-256
+auth_file = {users}
+pool_mode = transaction
+server_login_retry = 0.2
+"""
+
+
+def start_pgbouncers(members: cluster.Cluster) -> int:
+    """Gives each member its own loopback address, because the PgBouncers have the same port. Returns that port."""
+    program = shutil.which("pgbouncer", path="/usr/sbin:/usr/bin")
+    if not program:
+        raise parts.Missing("pgbouncer is not installed")
+    folder, port = members.workspace, ports.free_port()
+    users = folder.write("users", '"postgres" "super-pass"\n')
+    for number, member in enumerate(members.members, start=2):
+        host = f"127.0.0.{number}"
+        member.postgres_address = f"{host}:{member.postgres_port}"
+        settings = PGBOUNCER.format(host=host, postgres_port=member.postgres_port, port=port, users=users)
+        processes.start([program, folder.write(f"{member.name}.ini", settings)], folder.path / f"{member.name}-pgbouncer.log")
+    return port
 
 
 def primary_with_standby(members):
@@ -68,7 +100,9 @@ def main():
         if is_single:
             members = cluster.modern_cluster(folder, store, size=1, dcs_extra="    ttl: 900\n").start()
         else:  # Without synchronous mode, the last acknowledged rows are lost when the primary is killed.
-            members = cluster.modern_cluster(folder, store, dcs_extra="    synchronous_mode: true\n").start()
+            members = cluster.modern_cluster(folder, store, dcs_extra="    synchronous_mode: true\n")
+            pooler_port = start_pgbouncers(members) if sys.argv[1:] == ["pgbouncer"] else None
+            members.start()
     except parts.Missing as reason:
         print("missing:", reason, flush=True)
         return
@@ -89,6 +123,9 @@ def main():
         if command == "register":
             registrator.register(store, [primary, *members.replicas()])
             print("registrator+" + registrator.url(store), flush=True)
+            continue
+        if command == "poolers":
+            print(pooler_port, flush=True)
             continue
         if command == "fill":
             readers.create_role(members)

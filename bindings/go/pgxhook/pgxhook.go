@@ -26,26 +26,20 @@ const (
 	idleTime    = time.Second     // pgxpool pings a connection that was idle for longer.
 )
 
-// Follow adds hooks to the config of a new pool, and keeps the existing ones. Host and port in the config are ignored. Stale connections are closed
-// as by patroni.Connector.
+// Follow adds hooks to the config of a new pool, and keeps the existing ones. Host and port in the config are ignored; see patroni.BackendPort.
+// Stale connections are closed as by patroni.Connector.
 //
-// A login skips up to three full replicas. Its errors list these attempts as "spare member", and Conn.Config keeps the host of the first attempt.
-// If a server does not respond to a login, pgxpool returns that error, and does not try the next member.
+// Acquire waits through a leader change as Connector does: until the context's deadline, or 30 s without one. A wrong password or database fails
+// immediately.
+//
+// Set your own hooks and your Tracer before you call Follow. The login happens at the end of BeforeConnect, so a ConnectTracer does not see its
+// duration or its errors. An AcquireTracer does.
 func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) {
 	if config.ConnConfig.ConnectTimeout <= 0 {
 		config.ConnConfig.ConnectTimeout = connectTime
 	}
-	selector := watcher.NewPoolSelector(target, options...)
-	identity := &identityCheck{selector: selector}
-	next := func(ctx context.Context) (*session, error) {
-		selection, err := selector.Select(ctx)
-		if err != nil {
-			return nil, err
-		}
-		s := newSession(watcher, selection, target)
-		s.identity = identity
-		return s, nil
-	}
+	config.ConnConfig.Tracer = withCallerTracer(config.ConnConfig.Tracer)
+	logins := &logins{watcher: watcher, target: target, selector: watcher.NewPoolSelector(target, options...)}
 	beforeConnect := config.BeforeConnect
 	config.BeforeConnect = func(ctx context.Context, one *pgx.ConnConfig) error {
 		if beforeConnect != nil {
@@ -53,31 +47,7 @@ func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Tar
 				return err
 			}
 		}
-		if err := identity.awaitCluster(ctx, one, next); err != nil {
-			return err
-		}
-		first, err := next(ctx)
-		if err != nil {
-			return err
-		}
-		if err := setAddress(one, first.selection); err != nil {
-			return err
-		}
-		if target == patroni.Primary {
-			first.install(&one.Config)
-		} else {
-			installForReads(&one.Config, first, next)
-		}
-		return nil
-	}
-
-	if afterConnect := config.AfterConnect; afterConnect != nil {
-		config.AfterConnect = func(ctx context.Context, conn *pgx.Conn) error {
-			if conn.IsClosed() { // It has reached a wrong server.
-				return nil
-			}
-			return afterConnect(ctx, conn)
-		}
+		return logins.connect(ctx, one)
 	}
 
 	shouldPing := config.ShouldPing

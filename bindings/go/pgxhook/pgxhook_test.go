@@ -1,11 +1,15 @@
 package pgxhook
 
 import (
+	"context"
 	"errors"
 	"net"
 	"strings"
 	"testing"
 
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgproto3"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"libpatroni.internal/patroni"
@@ -57,5 +61,39 @@ func TestSetAddress(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// This module has the oldest supported pgx. drivertest has a new one, and a real server.
+func TestHandOver(t *testing.T) {
+	ours, theirs := net.Pipe()
+	defer ours.Close()
+	go func() {
+		defer theirs.Close()
+		server := pgproto3.NewBackend(theirs, theirs)
+		if first, _ := server.Receive(); first != nil {
+			server.Send(&pgproto3.NotificationResponse{Payload: first.(*pgproto3.Query).String})
+			server.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'})
+			_ = server.Flush()
+		}
+	}()
+	config, err := pgx.ParseConfig("postgres://app@127.0.0.1:1/shop?sslmode=require")
+	if err != nil {
+		t.Fatal(err)
+	}
+	handOver(&pgconn.HijackedConn{Conn: ours, TxStatus: 'I', ParameterStatuses: map[string]string{"TimeZone": "UTC"}}, config)
+	ctx := context.Background()
+	conn, err := pgx.ConnectConfig(ctx, config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if conn.PgConn().ParameterStatus("TimeZone") != "UTC" || conn.Config().TLSConfig == nil || conn.Config().Tracer != nil {
+		t.Errorf("a parameter is missing, or the config was not restored: %+v", conn.Config())
+	}
+	if _, err := conn.Exec(ctx, "first message"); err != nil {
+		t.Fatal(err)
+	}
+	if echo, err := conn.WaitForNotification(ctx); err != nil || echo.Payload != "first message" {
+		t.Error(echo, err)
 	}
 }

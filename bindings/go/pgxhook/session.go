@@ -34,7 +34,6 @@ type session struct {
 	isForWrites bool
 	isRetired   atomic.Bool // Only this connection is stale.
 	link        *link       // Set before isOpen. nil if the program's own hooks hide it.
-	identity    *identityCheck
 }
 
 func newSession(watcher *patroni.Watcher, selection patroni.Selection, target patroni.Target) *session {
@@ -61,7 +60,7 @@ func isUsable(conn *pgx.Conn) bool {
 
 // install sets the hooks in the config of this connection.
 func (s *session) install(config *pgconn.Config) {
-	dial, afterConnect, onError := config.DialFunc, config.AfterConnect, config.OnPgError
+	dial, onError := config.DialFunc, config.OnPgError
 	if ip := s.selection.IP; ip != "" {
 		config.LookupFunc = func(context.Context, string) ([]string, error) { return []string{ip}, nil }
 	}
@@ -72,22 +71,6 @@ func (s *session) install(config *pgconn.Config) {
 		}
 		return s.dial(ctx, connect)
 	}
-	config.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
-		if s.link = linkOf(conn.Conn()); s.link != nil {
-			s.link.slow.Stop()
-		}
-		s.isOpen.Store(true)
-		conn.CustomData()[key] = s
-		if isConfirmed, err := s.identity.confirm(ctx, s.selection, conn); !isConfirmed {
-			s.isRetired.Store(true)
-			conn.Close(ctx)
-			return err
-		}
-		if afterConnect != nil {
-			return afterConnect(ctx, conn)
-		}
-		return nil
-	}
 	config.OnPgError = func(conn *pgconn.PgConn, err *pgconn.PgError) bool {
 		if err.Code == readonly.State {
 			s.reportReadOnly(conn, err)
@@ -96,6 +79,15 @@ func (s *session) install(config *pgconn.Config) {
 		}
 		return onError == nil || onError(conn, err)
 	}
+}
+
+// opened is called after the login.
+func (s *session) opened(conn *pgconn.PgConn) {
+	if s.link = linkOf(conn.Conn()); s.link != nil {
+		s.link.slow.Stop()
+	}
+	s.isOpen.Store(true)
+	conn.CustomData()[key] = s
 }
 
 func (s *session) dial(ctx context.Context, connect func(context.Context) (net.Conn, error)) (net.Conn, error) {
@@ -145,7 +137,7 @@ func (s *session) report(err error) {
 }
 
 func (s *session) reportReadOnly(conn *pgconn.PgConn, err error) {
-	switch readonly.CauseOf(conn.ParameterStatus) {
+	switch readonly.CauseOf(s.selection.HasPooler(), conn.ParameterStatus) {
 	case readonly.Standby:
 		s.report(err)
 	case readonly.Unknown:

@@ -1,0 +1,40 @@
+package transaction
+
+import "fmt"
+
+// Outcome is what is known about a transaction without a confirmed commit.
+type Outcome int
+
+const (
+	Failed    Outcome = iota // It was not committed, and would fail again.
+	Retryable                // It was not committed, and a later attempt can succeed.
+	Unknown                  // It may be committed.
+)
+
+// Error takes precedence over its cause in ErrorIsRetryable and OutcomeIsUnknown, because the cause does not show whether COMMIT was sent.
+type Error struct {
+	Outcome Outcome
+
+	cause            error
+	isWorthRepeating bool // Within the same call.
+	attempts         uint
+}
+
+func failed(cause error) *Error  { return &Error{Outcome: Failed, cause: cause} }
+func unknown(cause error) *Error { return &Error{Outcome: Unknown, cause: cause} }
+
+func repeatable(cause error) *Error {
+	return &Error{Outcome: Retryable, cause: cause, isWorthRepeating: true}
+}
+
+func (e *Error) Unwrap() error { return e.cause }
+
+func (e *Error) Error() string {
+	switch {
+	case e.Outcome == Unknown:
+		return "patroni: the transaction may be committed. Look for its changes on the primary before you repeat it: " + e.cause.Error()
+	case e.attempts > 1:
+		return fmt.Sprintf("patroni: the transaction was not committed in %d attempts: %v", e.attempts, e.cause)
+	}
+	return "patroni: the transaction was not committed: " + e.cause.Error()
+}
