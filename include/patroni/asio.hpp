@@ -1,8 +1,9 @@
 #pragma once
 
 /// @file
-/// Boost.Asio completion tokens for Client, Monitor, Member, Store and Maintenance. This is the
-/// only public header that needs Boost (1.81 or newer). Link the CMake target patroni::asio.
+/// Boost.Asio completion tokens for Client, Monitor, Pool, Member, Store and Maintenance. Only the
+/// headers asio*.hpp need Boost (1.81 or newer). Link the CMake target patroni::asio. AsioPool has
+/// its own signature, and describes its cancellation and lifetime in asio_pool.hpp.
 ///
 ///     boost::asio::awaitable<void> watch(patroni::AsioMember& member) {
 ///         auto reply = co_await member.async_call(patroni::GetStatus{}, {},
@@ -63,6 +64,7 @@
 /// Do the same with your own aggregates.
 
 #include <patroni/asio_detail.hpp>
+#include <patroni/asio_pool.hpp>
 #include <patroni/client.hpp>
 #include <patroni/maintenance.hpp>
 #include <patroni/member.hpp>
@@ -239,6 +241,9 @@ public:
     }
 
 private:
+    template <PoolDriver>
+    friend class AsioPool;
+
     asio_detail::Hosted<asio_detail::EventfulMonitor> hosted_;
 };
 

@@ -301,6 +301,7 @@ public:
 
     /// Only for thread-safe objects.
     Object& shared() const noexcept { return *object_; }
+    const std::shared_ptr<Thread>& thread() const noexcept { return thread_; }
 
 private:
     std::shared_ptr<Thread> thread_;

@@ -20,6 +20,9 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+template <PoolDriver Driver>
+class AsioPool;
+
 /// A connection pool that follows the primary through switchovers and failovers:
 ///
 ///     patroni::Pool pool{monitor, patroni::Libpqxx{"dbname=app"}};
@@ -101,7 +104,7 @@ public:
     /// - the exception of the driver for an error of a statement, or that of `work`.
     template <std::invocable<Transaction&> Work>
     auto transaction(Work&& work, const PoolCallOptions& options = {}) {
-        return run(work, options, nullptr);
+        return run(work, options, nullptr, std::nullopt);
     }
 
     /// Like `transaction`, but returns the position of the commit for `PoolCallOptions::after`. If
@@ -110,14 +113,7 @@ public:
     template <std::invocable<Transaction&> Work>
         requires PoolDriverWithQuery<Driver>
     auto transaction_with_position(Work&& work, const PoolCallOptions& options = {}) {
-        CommitPosition position;
-        if constexpr (std::is_void_v<std::invoke_result_t<Work&, Transaction&>>) {
-            run(work, options, &position);
-            return position;
-        } else {
-            auto data = run(work, options, &position);
-            return std::pair<decltype(data), CommitPosition>(std::move(data), position);
-        }
+        return run_with_position(work, options, std::nullopt);
     }
 
     /// Returns a connection for work outside a transaction. Nothing is repeated. Throws Failure
@@ -140,6 +136,8 @@ public:
     void close() { core_->close(); }
 
 private:
+    friend class AsioPool<Driver>;
+
     static Connection& connection_of(const PoolCore::Slot& slot) noexcept {
         return *static_cast<Connection*>(slot.connection.get());
     }
@@ -187,7 +185,21 @@ private:
     }
 
     template <class Work>
-    auto run(Work& work, const PoolCallOptions& options, CommitPosition* position) {
+    auto run_with_position(Work& work, const PoolCallOptions& options,
+                           std::optional<PoolCore::Time> wait_deadline) {
+        CommitPosition position;
+        if constexpr (std::is_void_v<std::invoke_result_t<Work&, Transaction&>>) {
+            run(work, options, &position, wait_deadline);
+            return position;
+        } else {
+            auto data = run(work, options, &position, wait_deadline);
+            return std::pair<decltype(data), CommitPosition>(std::move(data), position);
+        }
+    }
+
+    template <class Work>
+    auto run(Work& work, const PoolCallOptions& options, CommitPosition* position,
+             std::optional<PoolCore::Time> wait_deadline) {
         using Data = std::remove_cvref_t<std::invoke_result_t<Work&, Transaction&>>;
         if constexpr (std::is_void_v<Data>) {
             const auto attempt = [&](const PoolCore::Slot& slot, bool& is_committing) {
@@ -197,11 +209,11 @@ private:
                 is_committing = true;
                 started.commit();
             };
-            core_->run_transaction(std::cref(attempt), options, position);
+            core_->run_transaction(std::cref(attempt), options, position, wait_deadline);
         } else {
             std::optional<Data> data;
             auto store = [&](Transaction& started) { data.emplace(work(started)); };
-            run(store, options, position);
+            run(store, options, position, wait_deadline);
             return *std::move(data);
         }
     }

@@ -11,6 +11,7 @@
 #include <patroni/pool_statistics.hpp>
 #include <patroni/url.hpp>
 
+#include <chrono>
 #include <exception>
 #include <functional>
 #include <memory>
@@ -28,6 +29,7 @@ public:
         int socket = -1;
         HostPort endpoint = {};
     };
+    using Time = std::chrono::steady_clock::time_point;
     using Connect = std::function<Slot(const HostPort&)>;
     using ReadSqlstate = std::function<std::optional<std::string>(const std::exception&)>;
     /// It calls `prepare_commit`, sets its second argument to true, and commits.
@@ -53,10 +55,20 @@ public:
     /// Stores the position of the commit unless `position` is nullptr.
     void run_transaction(const Attempt& attempt, const PoolCallOptions& options = {},
                          CommitPosition* position = nullptr);
+    /// A call from PoolWorkers has waited already, so it brings the end of its first wait. If it
+    /// has a timeout, that is also the end of the whole call.
+    void run_transaction(const Attempt& attempt, const PoolCallOptions& options,
+                         CommitPosition* position, std::optional<Time> wait_deadline);
     /// Throws if the transaction must not be committed.
     void prepare_commit(const Slot& slot, CommitPosition* position);
     PoolStatistics statistics() const;
     void close();
+
+    /// The options, with the defaults filled in.
+    const PoolOptions& options() const noexcept;
+    /// The statistics count a call as waiting until `end_queued_wait` gets the returned time.
+    Time begin_queued_wait() noexcept;
+    void end_queued_wait(Time since) noexcept;
 
 private:
     class Impl;

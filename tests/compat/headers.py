@@ -13,8 +13,8 @@ Node = dict[str, Any]
 
 
 def promised(include: pathlib.Path) -> list[str]:
-    """Returns the headers that a release promises. Examples test asio.hpp, which needs Boost; asio_detail.hpp is internal."""
-    return sorted(path.name for path in (include / "patroni").glob("*.hpp") if path.name not in ("asio.hpp", "asio_detail.hpp"))
+    """Returns the headers that a release promises. Examples test those for Asio, which need Boost."""
+    return sorted(path.name for path in (include / "patroni").glob("*.hpp") if not path.name.startswith("asio"))
 
 
 def dumped(include: pathlib.Path, *options: str) -> str:

@@ -20,10 +20,13 @@ constexpr std::size_t k_max_driver_text = 1024;
 }  // namespace
 
 PoolCall::PoolCall(const PoolCallOptions& options, milliseconds wait_limit,
-                   const std::stop_token& closed)
-    : options_(options), wait_limit_(wait_limit), closed_(closed) {
+                   const std::stop_token& closed, std::optional<Time> first_wait_deadline)
+    : options_(options),
+      wait_limit_(wait_limit),
+      closed_(closed),
+      first_wait_deadline_(first_wait_deadline) {
     if (options.timeout.count() != 0) {
-        deadline_ = deadline_after(options.timeout);
+        deadline_ = first_wait_deadline ? *first_wait_deadline : deadline_after(options.timeout);
     }
 }
 
@@ -32,7 +35,8 @@ bool PoolCall::is_overdue() const {
 }
 
 void PoolCall::begin_wait() noexcept {
-    wait_deadline_ = deadline_;
+    wait_deadline_ = deadline_ ? deadline_ : first_wait_deadline_;
+    first_wait_deadline_.reset();
     last_error.reset();
 }
 
@@ -69,11 +73,31 @@ bool PoolCall::is_cancelled() const noexcept {
 
 void PoolCall::throw_if_cancelled() const {
     if (closed_.stop_requested()) {
-        throw Failure(Error{.kind = ErrorKind::cancelled, .message = "the pool was closed"});
+        throw Failure(pool_was_closed());
     }
     if (options_.stop.stop_requested()) {
-        throw Failure(Error{.kind = ErrorKind::cancelled, .message = "the call was cancelled"});
+        throw Failure(pool_call_cancelled());
     }
+}
+
+Error pool_was_closed() {
+    return {.kind = ErrorKind::cancelled, .message = "the pool was closed"};
+}
+
+Error pool_call_cancelled() {
+    return {.kind = ErrorKind::cancelled, .message = "the call was cancelled"};
+}
+
+Error pool_exhausted(std::size_t max_connections) {
+    return {.kind = ErrorKind::timeout,
+            .message = "all " + std::to_string(max_connections) +
+                       " connections of the pool are in use or being opened. Release them sooner, "
+                       "or raise PoolOptions::max_connections"};
+}
+
+Error with_pool_statistics(Error timeout, const PoolStatistics& statistics) {
+    timeout.message += "\nPool: " + to_line(statistics);
+    return timeout;
 }
 
 Error pool_driver_error(ErrorKind kind, std::string message, const HostPort& endpoint,

@@ -2,8 +2,10 @@
 
 #include <patroni/error.hpp>
 #include <patroni/pool_options.hpp>
+#include <patroni/pool_statistics.hpp>
 
 #include <chrono>
+#include <cstddef>
 #include <exception>
 #include <optional>
 #include <stop_token>
@@ -18,8 +20,9 @@ public:
     using Time = std::chrono::steady_clock::time_point;
 
     /// `wait_limit` applies if the call has no timeout. `closed` is the state of the pool.
+    /// `PoolCore::run_transaction` describes `first_wait_deadline`.
     PoolCall(const PoolCallOptions& options, std::chrono::milliseconds wait_limit,
-             const std::stop_token& closed);
+             const std::stop_token& closed, std::optional<Time> first_wait_deadline = std::nullopt);
 
     const PoolCallOptions& options() const noexcept { return options_; }
     /// The end of the whole call, if it has a timeout.
@@ -64,9 +67,16 @@ private:
     const std::chrono::milliseconds wait_limit_;
     const std::stop_token& closed_;
     std::optional<Time> deadline_;
+    std::optional<Time> first_wait_deadline_;  ///< It is empty once that wait has begun.
     std::optional<Time> wait_deadline_;
     std::optional<Cancellation> cancellation_;
 };
+
+Error pool_was_closed();
+Error pool_call_cancelled();
+/// The timeout of a call that never got its turn.
+Error pool_exhausted(std::size_t max_connections);
+Error with_pool_statistics(Error timeout, const PoolStatistics& statistics);
 
 /// An error with the text of the driver's exception.
 Error pool_driver_error(ErrorKind kind, std::string message, const HostPort& endpoint,

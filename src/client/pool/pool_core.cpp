@@ -52,6 +52,7 @@ public:
           reads_(*monitor.impl(), options_.selector, supply_, history_) {}
 
     const OwningProcess& owner() const noexcept { return owner_; }
+    const PoolOptions& options() const noexcept { return options_; }
     PoolSupply& supply() noexcept { return supply_; }
 
     PoolEntry& lend(const PoolCallOptions& options) {
@@ -71,14 +72,14 @@ public:
     }
 
     void run_transaction(const Attempt& attempt, const PoolCallOptions& options,
-                         CommitPosition* position) {
+                         CommitPosition* position, std::optional<Time> wait_deadline) {
         refuse_if_inherited(owner_);
         if (position != nullptr && options_.selector.target != Selector::Target::primary) {
             throw Failure(Error{.kind = ErrorKind::config,
                                 .message = "only the primary has the position of a commit. Call "
                                            "transaction_with_position on a pool for the primary"});
         }
-        PoolCall call(options, options_.timeout, is_closed_);
+        PoolCall call(options, options_.timeout, is_closed_, wait_deadline);
         milliseconds delay = k_first_delay;
         for (int number = 1;; ++number) {
             const bool is_last = number == options_.max_attempts;
@@ -186,7 +187,12 @@ void PoolCore::release(const Slot& slot, bool is_reusable) noexcept {
 
 void PoolCore::run_transaction(const Attempt& attempt, const PoolCallOptions& options,
                                CommitPosition* position) {
-    impl_->run_transaction(attempt, options, position);
+    impl_->run_transaction(attempt, options, position, std::nullopt);
+}
+
+void PoolCore::run_transaction(const Attempt& attempt, const PoolCallOptions& options,
+                               CommitPosition* position, std::optional<Time> wait_deadline) {
+    impl_->run_transaction(attempt, options, position, wait_deadline);
 }
 
 void PoolCore::prepare_commit(const Slot& slot, CommitPosition* position) {
@@ -201,6 +207,18 @@ void PoolCore::close() {
     if (!impl_->owner().is_inherited()) {
         impl_->close();
     }
+}
+
+const PoolOptions& PoolCore::options() const noexcept {
+    return impl_->options();
+}
+
+PoolCore::Time PoolCore::begin_queued_wait() noexcept {
+    return impl_->supply().begin_wait();
+}
+
+void PoolCore::end_queued_wait(Time since) noexcept {
+    impl_->supply().end_wait(since);
 }
 
 }  // namespace patroni

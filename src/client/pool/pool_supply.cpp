@@ -15,17 +15,14 @@ namespace patroni {
 /// Counts a call that has its turn as waiting while it exists.
 class PoolSupply::Waiting {
 public:
-    explicit Waiting(PoolSupply& supply) : supply_(supply) { ++supply_.waiting_; }
-    ~Waiting() {
-        supply_.count_wait(since_);
-        --supply_.waiting_;
-    }
+    explicit Waiting(PoolSupply& supply) : supply_(supply) {}
+    ~Waiting() { supply_.end_wait(since_); }
     Waiting(const Waiting&) = delete;
     Waiting& operator=(const Waiting&) = delete;
 
 private:
     PoolSupply& supply_;
-    const std::chrono::steady_clock::time_point since_ = steady_now();
+    const std::chrono::steady_clock::time_point since_ = supply_.begin_wait();
 };
 
 PoolSupply::PoolSupply(Monitor& monitor, const PoolOptions& options, PoolCore::Connect connect,
@@ -59,10 +56,7 @@ PoolQueue::Turn PoolSupply::wait_for_turn(PoolCall& call) {
     if (turn) {
         return turn;
     }
-    throw Failure(Error{.kind = ErrorKind::timeout,
-                        .message = "all " + std::to_string(options_.max_connections) +
-                                   " connections of the pool are in use or being opened. Release "
-                                   "them sooner, or raise PoolOptions::max_connections"});
+    throw Failure(pool_exhausted(options_.max_connections));
 }
 
 PoolEntry* PoolSupply::find(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector) {
@@ -94,6 +88,16 @@ void PoolSupply::pause(PoolCall& call, std::chrono::milliseconds time) {
     call.pause(time);
 }
 
+PoolCall::Time PoolSupply::begin_wait() noexcept {
+    ++waiting_;
+    return steady_now();
+}
+
+void PoolSupply::end_wait(PoolCall::Time since) noexcept {
+    count_wait(since);
+    --waiting_;
+}
+
 PoolStatistics PoolSupply::statistics() const {
     PoolStatistics statistics = connections_.statistics();
     statistics.waiting = waiting_ + queue_.length();
@@ -102,8 +106,7 @@ PoolStatistics PoolSupply::statistics() const {
 }
 
 Error PoolSupply::with_statistics(Error timeout) const {
-    timeout.message += "\nPool: " + to_line(statistics());
-    return timeout;
+    return with_pool_statistics(std::move(timeout), statistics());
 }
 
 void PoolSupply::count_wait(std::chrono::steady_clock::time_point since) noexcept {

@@ -39,6 +39,10 @@ public:
     /// Like `PoolCall::pause`, and counts the call as waiting.
     void pause(PoolCall& call, std::chrono::milliseconds time);
 
+    /// The statistics count a call as waiting until `end_wait` gets the returned time.
+    PoolCall::Time begin_wait() noexcept;
+    void end_wait(PoolCall::Time since) noexcept;
+
     PoolStatistics statistics() const;
     /// Adds them to the message of a timeout.
     Error with_statistics(Error timeout) const;
@@ -54,7 +58,7 @@ private:
 
     Monitor::Impl& monitor_;  ///< `guard_` keeps it alive.
     const PoolOptions& options_;
-    std::atomic<std::size_t> waiting_ = 0;  ///< Calls that have their turn.
+    std::atomic<std::size_t> waiting_ = 0;  ///< Without the calls in `queue_`.
     std::atomic<std::chrono::nanoseconds::rep> nanoseconds_waited_ = 0;
     // Each of these uses those before it.
     PoolGuard guard_;

@@ -1,0 +1,171 @@
+#pragma once
+
+/// @file
+/// A Pool for programs with Boost.Asio. patroni/asio.hpp includes this header, and describes the
+/// completion of an operation.
+
+#include <patroni/asio_detail.hpp>
+#include <patroni/asio_pool_detail.hpp>
+#include <patroni/pool.hpp>
+#include <patroni/pool_workers.hpp>
+
+#include <boost/asio/any_io_executor.hpp>
+#include <boost/asio/async_result.hpp>
+
+#include <chrono>
+#include <concepts>
+#include <memory>
+#include <type_traits>
+#include <utility>
+
+namespace [[gnu::visibility("default")]] patroni {
+
+class AsioMonitor;
+
+/// The limits of one call of an AsioPool. The cancellation slot replaces `PoolCallOptions::stop`.
+struct AsioPoolCallOptions {
+    /// This limits the whole call: the wait in the queue, the statements and all attempts. Zero:
+    /// only `PoolOptions::timeout` applies, which also includes the wait in the queue.
+    std::chrono::milliseconds timeout{0};
+    /// See `PoolCallOptions::after`.
+    CommitPosition after = {};
+};
+
+/// A Pool with completion tokens:
+///
+///     patroni::AsioPool pool{io.get_executor(), monitor, patroni::Libpq{"dbname=app"}};
+///     co_await pool.async_transaction(
+///         [&](auto& transaction) { transaction.execute("insert into orders values ($1)", {id}); },
+///         {.timeout = std::chrono::seconds(5)}, boost::asio::use_awaitable);
+///
+/// The work blocks, so it runs on a thread of the pool. The pool starts up to `max_connections`
+/// such threads when it needs them. Further calls wait in order, without a thread. The handler is
+/// called only after the work has ended and was destroyed, so the work may use the locals of its
+/// coroutine. Anything that it shares with other handlers needs a lock.
+///
+/// While the queue is long, handlers are posted together, up to 2 ms after their commits.
+///
+/// ### Results and errors
+/// The signature is `void(std::exception_ptr, T)`, or `void(std::exception_ptr)` for work without a
+/// result. It is not `Result<T>`, because an Error cannot carry the exception of the driver or of
+/// the work. So `co_await` and `future::get` throw what `Pool::transaction` throws.
+///
+/// Beside an exception, the handler gets an empty T. A type that has no default constructor arrives
+/// as a `std::optional<T>`, except `Libpq::Rows`.
+///
+/// ### Cancellation and timeouts
+/// The cancellation types `terminal` and `partial` end a call with Failure (cancelled), and its
+/// timeout ends it with Failure (timeout).
+///
+/// | state of the call | effect | delivery |
+/// |---|---|---|
+/// | queued, or waiting for a connection | it ends immediately, and its work does not run |
+/// `not_sent` | | running its work | its socket is shut down, and it ends when the work returns |
+/// `not_sent` | | committing | its socket is shut down | `may_have_been_sent` | | the commit is
+/// confirmed | it succeeds | |
+///
+/// Use `timeout` instead of a timer with the operator `||`, which discards the delivery.
+///
+/// ### Lifetime
+/// All functions are thread-safe. The monitor may be destroyed before the pool, but the contexts of
+/// the executors must outlive it. After `fork`, a call in the child ends with Failure (config), and
+/// the child may destroy its copy.
+///
+/// ### GCC 11 and 12
+/// They destroy the captures of a lambda twice if it is created within a `co_await` expression. So
+/// with them, a lambda that owns memory does not compile as an rvalue. Capture by reference, or
+/// give the lambda a name. If it cannot be copied, store it in a named Callback, and move that.
+template <PoolDriver Driver>
+class AsioPool {
+public:
+    using executor_type = boost::asio::any_io_executor;
+    /// The argument of the work.
+    using Transaction = typename Pool<Driver>::Transaction;
+
+    /// `executor` calls the handlers that have no executor of their own. Throws like Pool.
+    AsioPool(executor_type executor, Monitor& monitor, Driver driver, PoolOptions options = {})
+        : executor_(std::move(executor)), pool_(monitor, std::move(driver), std::move(options)) {}
+    /// Uses an AsioMonitor, and keeps its AsioLoop running.
+    template <std::same_as<AsioMonitor> Source>
+    AsioPool(executor_type executor, Source& monitor, Driver driver, PoolOptions options = {})
+        : loop_(monitor.hosted_.thread()),
+          executor_(std::move(executor)),
+          pool_(monitor.hosted_.shared().monitor, std::move(driver), std::move(options)) {}
+    /// Cancels all calls, and posts their handlers. It blocks until running work has returned, and
+    /// while the driver's `connect` is running. So the work must not wait for the executor.
+    ~AsioPool() {
+        close();
+        workers_->stop();
+    }
+    AsioPool(const AsioPool&) = delete;
+    AsioPool& operator=(const AsioPool&) = delete;
+
+    executor_type get_executor() const noexcept { return executor_; }
+
+    /// `Pool::transaction`, with a copy of `work`. An rvalue is moved.
+    template <std::invocable<Transaction&> Work, class Token>
+    auto async_transaction(Work&& work, AsioPoolCallOptions options, Token&& token) {
+        const auto run = [](Pool<Driver>& pool, auto& kept, const PoolCallOptions& limits,
+                            PoolCore::Time end) { return pool.run(kept, limits, nullptr, end); };
+        return launch(run, std::forward<Work>(work), options, std::forward<Token>(token));
+    }
+    /// The same without options.
+    template <std::invocable<Transaction&> Work, class Token>
+    auto async_transaction(Work&& work, Token&& token) {
+        return async_transaction(std::forward<Work>(work), {}, std::forward<Token>(token));
+    }
+
+    /// `Pool::transaction_with_position`.
+    template <std::invocable<Transaction&> Work, class Token>
+        requires PoolDriverWithQuery<Driver>
+    auto async_transaction_with_position(Work&& work, AsioPoolCallOptions options, Token&& token) {
+        const auto run = [](Pool<Driver>& pool, auto& kept, const PoolCallOptions& limits,
+                            PoolCore::Time end) {
+            return pool.run_with_position(kept, limits, end);
+        };
+        return launch(run, std::forward<Work>(work), options, std::forward<Token>(token));
+    }
+    /// The same without options.
+    template <std::invocable<Transaction&> Work, class Token>
+        requires PoolDriverWithQuery<Driver>
+    auto async_transaction_with_position(Work&& work, Token&& token) {
+        return async_transaction_with_position(std::forward<Work>(work), {},
+                                               std::forward<Token>(token));
+    }
+
+    /// `Pool::statistics`. The queued calls count as waiting.
+    PoolStatistics statistics() const { return pool_.statistics(); }
+
+    /// Like `Pool::close`: queued, waiting and future calls end with Failure (cancelled). Running
+    /// transactions continue, and this function does not wait for them.
+    void close() {
+        workers_->close();
+        pool_.close();
+    }
+
+private:
+    template <class Run, class Work, class Token>
+    auto launch(Run run, Work&& work, AsioPoolCallOptions options, Token&& token) {
+        static_assert(!asio_detail::is_unsafe_temporary<Work>(),
+                      "GCC 11 and 12 would destroy the captures of this work twice in a co_await "
+                      "expression. Capture by reference, or give it a name. If it cannot be "
+                      "copied, store it in a named patroni::Callback, and move that");
+        auto call = [run, pool = &pool_, kept = std::forward<Work>(work)](
+                        const PoolCallOptions& limits, PoolCore::Time wait_deadline) mutable {
+            return run(*pool, kept, limits, wait_deadline);
+        };
+        using T = std::invoke_result_t<decltype(call)&, const PoolCallOptions&, PoolCore::Time>;
+        using Signature = typename asio_detail::PoolCompletion<T>::Signature;
+        return boost::asio::async_initiate<Token, Signature>(
+            asio_detail::PoolInitiation<T>(workers_, executor_), token, std::move(call),
+            PoolCallOptions{.timeout = options.timeout, .after = options.after});
+    }
+
+    std::shared_ptr<asio_detail::Thread> loop_;  ///< It is empty with a plain Monitor.
+    executor_type executor_;
+    Pool<Driver> pool_;
+    /// A deferred operation or a cancellation slot can outlive the pool, so they share this.
+    std::shared_ptr<PoolWorkers> workers_ = std::make_shared<PoolWorkers>(*pool_.core_);
+};
+
+}  // namespace patroni
