@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares patroni::Pool with pgxpool and with a bare connection:  bench/pool.py [--rounds N]
+"""Compares patroni::Pool with pgxpool, a bare connection and patroni::AsioPool:  bench/pool.py [--rounds N]
 
 Uses the release build of bench/run, starts a real cluster, and prints the table for bench/README.md. The compared programs take turns, so
 that other load affects them equally. Fails if a target is missed. Needs Go, libpq-dev and scripts/lab-install.
@@ -22,6 +22,7 @@ from lab.workspace import Workspace  # type: ignore[import-not-found]
 BUILD = ROOT / "build/bench"
 LOGIN = "dbname=postgres user=postgres password=super-pass sslmode=disable"
 Sample = tuple[float, float, float]  # the pool and the other side in microseconds, and their ratio
+COROUTINES = "1,000 coroutines; ratio of transactions a second"  # only here, a higher ratio is better
 ROWS = {  # title: the other side, the target
     "longest wait": ("pgxpool", 2.0),
     "wait, 99th percentile": ("pgxpool", None),
@@ -30,6 +31,7 @@ ROWS = {  # title: the other side, the target
     "`SELECT 1` with a lease of a read pool": ("bare connection", 1.05),
     "`SELECT 1` in a transaction": ("bare connection", 1.05),
     "control: `SELECT 1` without the pool": ("bare connection", None),
+    COROUTINES: ("blocking pool", 0.9),
 }
 
 
@@ -54,7 +56,7 @@ def measure_round(source: str, port: int) -> list[Sample]:
     for part in ("wait", "acquire"):
         theirs = output(BUILD / "pool_pgx", part, f"{LOGIN} host=127.0.0.1 port={port}").split()
         samples += [(pool, float(other), pool / float(other)) for pool, other in zip(ours(part), theirs, strict=True)]
-    for part in ("query", "read", "transaction", "control"):
+    for part in ("query", "read", "transaction", "control", "coroutines"):
         pool, bare, ratio = ours(part)
         samples.append((pool, bare, ratio))
     return samples
@@ -73,8 +75,9 @@ def print_table(rounds: list[list[Sample]]) -> bool:
         ratios = [sample[2] for sample in samples]
         verdict = ""
         if target is not None:
-            all_met &= ratio <= target
-            verdict = f"<= {target}: {'met' if ratio <= target else 'MISSED'}"
+            sign, is_met = (">=", ratio >= target) if title == COROUTINES else ("<=", ratio <= target)
+            all_met &= is_met
+            verdict = f"{sign} {target}: {'met' if is_met else 'MISSED'}"
         print(f"| {title} | {time_text(pool)} | {other_side}: {time_text(other)} | {ratio:.2f} | {min(ratios):.2f} to {max(ratios):.2f} | {verdict} |")
     return all_met
 

@@ -1,8 +1,14 @@
 // Measures patroni::Pool for bench/pool.py:  pool_load PART SOURCE "LIBPQ OPTIONS"
 // Prints the figures of one round. bench/pool_pgx does the same for `wait` and `acquire`.
+#include <patroni/asio.hpp>
 #include <patroni/drivers/libpq.hpp>
 
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <iostream>
 #include <mutex>
@@ -12,11 +18,13 @@
 
 namespace {
 
+namespace asio = boost::asio;
 using std::chrono::steady_clock;
 using Pool = patroni::Pool<patroni::Libpq>;
 
 constexpr int k_connections = 4;
 constexpr int k_threads = 8;
+constexpr int k_coroutines = 1000;
 constexpr std::chrono::seconds k_round{1};
 
 double microseconds_since(steady_clock::time_point start) {
@@ -113,6 +121,65 @@ void measure_acquire(Pool& pool) {
     std::cout << quantile(times, 0.5) << '\n';
 }
 
+void select_one(patroni::Libpq::Transaction& transaction) {
+    transaction.execute("SELECT 1");
+}
+
+/// Returns the time for each transaction of `k_threads` threads that share `count` transactions.
+double run_threads(Pool& pool, int count) {
+    std::atomic<int> left = count;
+    const auto run = [&] {
+        while (left-- > 0) {
+            pool.transaction(select_one);
+        }
+    };
+    const auto start = steady_clock::now();
+    std::vector<std::jthread> threads(k_threads);
+    std::ranges::generate(threads, [&] { return std::jthread(run); });
+    threads.clear();
+    return microseconds_since(start) / count;
+}
+
+// NOLINTNEXTLINE(cppcoreguidelines-avoid-reference-coroutine-parameters): its caller waits
+asio::awaitable<void> run_coroutine(patroni::AsioPool<patroni::Libpq>& pool, int& left) {
+    while (left-- > 0) {
+        co_await pool.async_transaction(select_one, asio::use_awaitable);
+    }
+}
+
+/// The same for `k_coroutines` coroutines on this thread.
+double run_coroutines(asio::io_context& io, patroni::AsioPool<patroni::Libpq>& pool, int count) {
+    int left = count;
+    const auto start = steady_clock::now();
+    for (int i = 0; i < k_coroutines; ++i) {
+        asio::co_spawn(io, run_coroutine(pool, left), [](const std::exception_ptr& error) {
+            if (error) {
+                std::rethrow_exception(error);
+            }
+        });
+    }
+    io.restart();
+    io.run();
+    return microseconds_since(start) / count;
+}
+
+/// Prints the time for each transaction of the AsioPool and of the blocking pool, and the ratio of
+/// their transactions a second. Each pool has a connection for each thread.
+void measure_coroutines(patroni::Monitor& monitor, const patroni::Libpq& driver) {
+    constexpr int batch = 10 * k_coroutines;
+    asio::io_context io;
+    patroni::AsioPool awaited{io.get_executor(), monitor, driver, {.max_connections = k_threads}};
+    Pool blocking{monitor, driver, {.max_connections = k_threads}};
+    run_coroutines(io, awaited, k_coroutines);  // No round measures a login.
+    run_threads(blocking, k_coroutines);
+    // In this order, a steady change of other load affects both alike.
+    double awaited_time = run_coroutines(io, awaited, batch) / 2;
+    const double blocking_time = (run_threads(blocking, batch) + run_threads(blocking, batch)) / 2;
+    awaited_time += run_coroutines(io, awaited, batch) / 2;
+    std::cout << awaited_time << ' ' << blocking_time << ' ' << blocking_time / awaited_time
+              << '\n';
+}
+
 }  // namespace
 
 int main(int argc, char** argv) try {
@@ -122,6 +189,10 @@ int main(int argc, char** argv) try {
     }
     const std::string part = argv[1];
     patroni::Monitor monitor{argv[2]};
+    if (part == "coroutines") {
+        measure_coroutines(monitor, patroni::Libpq{argv[3]});
+        return 0;
+    }
     patroni::PoolOptions options{.max_connections = k_connections};
     if (part == "read") {
         options.selector = {.target = patroni::Selector::Target::replica,
