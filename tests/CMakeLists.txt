@@ -236,12 +236,18 @@ foreach(source IN ITEMS examples/08_always_write examples/09_pool examples/10_ne
     target_link_libraries(${program} PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)
     set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)
 endforeach()
+target_link_libraries(pool_load PRIVATE patroni_boost_headers)
+
+# The HTTP server of tests/servers/one_host/test_asio_pool.py. It has its own Boost, like the program of a user.
+add_executable(14_http_server "${PROJECT_SOURCE_DIR}/examples/14_http_server.cpp")
+target_link_libraries(14_http_server PRIVATE patroni::asio patroni_compiler PkgConfig::libpq)
+set_target_properties(14_http_server PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" DISABLE_PRECOMPILE_HEADERS ON)
 
 # What the tests with real servers run.
 add_custom_target(test_programs)
 add_dependencies(test_programs patctl patroni-router console_day simulation simulated-etcd capability_table
     broker_tour directory_tour member_tour monitor_tour pool_tour registrator_tour store_tour
-    08_always_write 09_pool 10_near_replica 11_maintenance 13_failover failover_writer replica_reader)
+    08_always_write 09_pool 10_near_replica 11_maintenance 13_failover 14_http_server failover_writer replica_reader)
 
 # The pool and its drivers, for tests/servers/one_host/test_broker.py and test_pool.py.
 foreach(tour IN ITEMS broker_tour pool_tour)
