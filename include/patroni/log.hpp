@@ -16,7 +16,7 @@ enum class LogLevel {
     trace,    ///< A step of a request, such as connecting.
     debug,    ///< A request has received its response, was cancelled, or has failed again.
     info,     ///< A Monitor has observed a change of a cluster, or a Pool has received a notice.
-    warning,  ///< A server begins to fail or has warned, connections are stale, or the DCS is lost.
+    warning,  ///< A new failure, a PostgreSQL warning, stale connections, or a lost DCS.
 };
 
 std::string_view to_string(LogLevel level) noexcept;

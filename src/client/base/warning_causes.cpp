@@ -6,8 +6,13 @@ namespace patroni {
 
 bool WarningCauses::begins(const std::string& server, const std::string& cause) {
     const auto now = steady_now();
-    std::erase_if(last_seen_, [&](const auto& one) { return now - one.second > k_max_silence; });
-    return last_seen_.insert_or_assign({server, cause}, now).second;
+    const auto is_outdated = [&](Time time) { return now - time > k_max_silence; };
+    if (is_outdated(pruned_at_)) {
+        std::erase_if(last_seen_, [&](const auto& one) { return is_outdated(one.second); });
+        pruned_at_ = now;
+    }
+    const auto [seen, is_new] = last_seen_.try_emplace({server, cause}, now);
+    return is_new || is_outdated(std::exchange(seen->second, now));
 }
 
 void WarningCauses::end(const std::string& server, const std::string& prefix) {

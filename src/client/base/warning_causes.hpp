@@ -20,8 +20,10 @@ public:
 
 private:
     using ServerAndCause = std::pair<std::string, std::string>;
+    using Time = std::chrono::steady_clock::time_point;
 
-    std::map<ServerAndCause, std::chrono::steady_clock::time_point> last_seen_;
+    std::map<ServerAndCause, Time> last_seen_;
+    Time pruned_at_;
 };
 
 }  // namespace patroni

@@ -56,5 +56,12 @@ TEST_F(RequestLog, WarnsAgainOnlyAfterALongTimeWithoutThatFailure) {
     EXPECT_TRUE(warns("db1", "/patroni", refused_));
 }
 
+/// This would take minutes if each failure visited all others.
+TEST_F(RequestLog, CopesWithManyFailingServers) {
+    for (int server = 0; server < 100'000; ++server) {
+        ASSERT_TRUE(causes_.begins(std::to_string(server), "refused"));
+    }
+}
+
 }  // namespace
 }  // namespace patroni
