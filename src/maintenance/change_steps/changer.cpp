@@ -83,8 +83,13 @@ void check_containers(Session& session, OperationPlan& plan) {
         session.seeds().kind != Seeds::Kind::registrator) {
         return;
     }
-    if (const auto now = session.status(plan.scope)) {
+    const auto now = session.status(plan.scope);
+    if (now) {
         change::add_findings(plan, change::check_responding_members(plan, *now));
+    } else if (now.error().kind != ErrorKind::not_found) {
+        change::add_findings(
+            plan, {make_warning(Finding::Kind::not_checked, "",
+                                "the containers were not checked: " + to_line(now.error()))});
     }
 }
 

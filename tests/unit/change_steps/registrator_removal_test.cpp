@@ -14,6 +14,8 @@ namespace {
 
 using ::testing::HasSubstr;
 
+const auto k_unchecked = HasSubstr("the containers were not checked");
+
 class RemovalWithRegistrator : public ::testing::Test {
 protected:
     /// The containers of "old" are gone, and those of "batman" are running.
@@ -46,6 +48,7 @@ TEST_F(RemovalWithRegistrator, DeletesTheKeysInEitherApi) {
         const ChangeReport report = remove("old");
         EXPECT_EQ(report.outcome.value().kind, OutcomeKind::done) << to_line(*report.outcome);
         EXPECT_TRUE(report.is_verified);
+        EXPECT_THAT(report.plan.warnings, ::testing::Not(::testing::Contains(k_unchecked)));
         EXPECT_FALSE(has_keys(api));
         EXPECT_THAT(remove("old").plan.refusal.value().message, HasSubstr("keys are elsewhere"));
     }
@@ -70,6 +73,12 @@ TEST_F(RemovalWithRegistrator, KeepsTheKeysOfARunningCluster) {
     sim_.put(SimulatedStore::etcd3, "/service/old/leader", "unlisted");
     EXPECT_THAT(remove("old").plan.refusal.value().message, HasSubstr("the cluster is running"));
     EXPECT_TRUE(has_keys(SimulatedStore::etcd3));
+}
+
+TEST_F(RemovalWithRegistrator, WarnsIfTheContainersAreUnknown) {
+    leave_keys(SimulatedStore::etcd3);
+    sim_.fault_etcd(Fault::reset_after_request().on("/v2/keys/pg"));
+    EXPECT_THAT(remove("old").plan.warnings, ::testing::Contains(k_unchecked));
 }
 
 TEST_F(RemovalWithRegistrator, KeepsTheKeysOfANamesake) {
