@@ -171,7 +171,7 @@ void Monitor::Impl::forget(std::string scope) {
 }
 
 void Monitor::Impl::log_notice(const HostPort& postgres, monitoring::Notice notice) const {
-    if (notice_log_->is_enabled(level_of(notice))) {
+    if (notice_log_->admit(notice)) {
         post([log = notice_log_, server = postgres.text(),
               notice = std::move(notice)](ClusterWatcher&) { log->write(server, notice); });
     }

@@ -10,6 +10,8 @@
 namespace patroni::monitoring {
 namespace {
 
+constexpr int k_max_pending_notices = 10'000;
+
 struct NoticeRoutes {
     std::mutex mutex;
     std::set<const void*> existing;
@@ -22,8 +24,6 @@ void with_notice_routes(const std::function<void(std::set<const void*>&)>& work)
     work(routes.value.existing);
 }
 
-}  // namespace
-
 /// libpq also passes an error as a notice if it arrives between two statements.
 LogLevel level_of(const Notice& notice) {
     const std::string& severity = notice.severity.raw();
@@ -34,7 +34,27 @@ LogLevel level_of(const Notice& notice) {
     return is_info ? LogLevel::info : LogLevel::warning;
 }
 
+}  // namespace
+
+bool NoticeLog::admit(const Notice& notice) {
+    if (!log_.is_enabled(level_of(notice))) {
+        return false;
+    }
+    if (pending_ >= k_max_pending_notices) {
+        ++dropped_;
+        return false;
+    }
+    ++pending_;
+    return true;
+}
+
 void NoticeLog::write(const std::string& server, const Notice& notice) {
+    if (--pending_ == 0 && dropped_ != 0) {
+        write_log(log_, LogLevel::warning,
+                  std::to_string(dropped_.exchange(0)) +
+                      " notices of PostgreSQL were dropped, because the log is too slow. Raise "
+                      "client_min_messages");
+    }
     // Each session gets the notice about a shutdown or crash. Any other belongs to one statement.
     const std::string& sqlstate = notice.sqlstate.raw();
     const bool is_repeated = sqlstate.starts_with("57P") && !causes_.begins(server, sqlstate);

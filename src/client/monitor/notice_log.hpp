@@ -5,6 +5,8 @@
 #include <patroni/log.hpp>
 #include <patroni/untrusted_text.hpp>
 
+#include <atomic>
+#include <cstddef>
 #include <functional>
 #include <string>
 #include <utility>
@@ -18,14 +20,14 @@ struct Notice {
     UntrustedText message;
 };
 
-LogLevel level_of(const Notice& notice);
-
-/// Logs the notices of all pools of a Monitor. Only `is_enabled` is thread-safe.
+/// Logs the notices of all pools of a Monitor. Only `admit` is thread-safe.
 class NoticeLog {
 public:
     explicit NoticeLog(Log log) : log_(std::move(log)) {}
 
-    bool is_enabled(LogLevel level) const noexcept { return log_.is_enabled(level); }
+    /// Returns true if the notice must be passed to `write`. A statement can raise notices faster
+    /// than the log takes them, so the number of those in between is limited.
+    bool admit(const Notice& notice);
     void write(const std::string& server, const Notice& notice);
     /// The server accepts sessions, so its next shutdown or crash is a new one.
     void on_session_opened(const std::string& server) { causes_.end(server); }
@@ -33,6 +35,8 @@ public:
 private:
     const Log log_;
     WarningCauses causes_;
+    std::atomic<int> pending_ = 0;  ///< They were admitted, but are not written yet.
+    std::atomic<std::size_t> dropped_ = 0;
 };
 
 /// Receives the notices of one connection while it exists. Its address is only a key, because each

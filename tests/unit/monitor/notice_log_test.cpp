@@ -10,6 +10,7 @@ namespace {
 class NoticeLogTest : public ::testing::Test {
 protected:
     LogLevel write(const char* server, const Notice& notice) {
+        EXPECT_TRUE(log_.admit(notice));
         log_.write(server, notice);
         return last_.level;
     }
