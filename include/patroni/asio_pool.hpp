@@ -55,14 +55,12 @@ struct AsioPoolCallOptions {
 ///
 /// ### Cancellation and timeouts
 /// The cancellation types `terminal` and `partial` end a call with Failure (cancelled), and its
-/// timeout ends it with Failure (timeout).
-///
-/// | state of the call | effect | delivery |
-/// |---|---|---|
-/// | queued, or waiting for a connection | it ends immediately, and its work does not run |
-/// `not_sent` | | running its work | its socket is shut down, and it ends when the work returns |
-/// `not_sent` | | committing | its socket is shut down | `may_have_been_sent` | | the commit is
-/// confirmed | it succeeds | |
+/// timeout ends it with Failure (timeout). The effect depends on the state of the call:
+/// - A call that is queued, or is waiting for a connection, ends immediately with the delivery
+///   `not_sent`. Its work does not run.
+/// - During the work, the socket is shut down. The call ends with `not_sent` when the work returns.
+/// - During the commit, the socket is shut down, and the delivery is `may_have_been_sent`.
+/// - A call whose commit is confirmed succeeds.
 ///
 /// Use `timeout` instead of a timer with the operator `||`, which discards the delivery.
 ///

@@ -69,6 +69,8 @@ public:
     /// The statistics count a call as waiting until `end_queued_wait` gets the returned time.
     Time begin_queued_wait() noexcept;
     void end_queued_wait(Time since) noexcept;
+    /// The error of a call whose time has ended in the queue.
+    Error queue_timeout() const;
 
 private:
     class Impl;

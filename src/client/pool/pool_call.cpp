@@ -88,18 +88,6 @@ Error pool_call_cancelled() {
     return {.kind = ErrorKind::cancelled, .message = "the call was cancelled"};
 }
 
-Error pool_exhausted(std::size_t max_connections) {
-    return {.kind = ErrorKind::timeout,
-            .message = "all " + std::to_string(max_connections) +
-                       " connections of the pool are in use or being opened. Release them sooner, "
-                       "or raise PoolOptions::max_connections"};
-}
-
-Error with_pool_statistics(Error timeout, const PoolStatistics& statistics) {
-    timeout.message += "\nPool: " + to_line(statistics);
-    return timeout;
-}
-
 Error pool_driver_error(ErrorKind kind, std::string message, const HostPort& endpoint,
                         const std::exception& cause) {
     return {.kind = kind,

@@ -2,10 +2,8 @@
 
 #include <patroni/error.hpp>
 #include <patroni/pool_options.hpp>
-#include <patroni/pool_statistics.hpp>
 
 #include <chrono>
-#include <cstddef>
 #include <exception>
 #include <optional>
 #include <stop_token>
@@ -74,9 +72,6 @@ private:
 
 Error pool_was_closed();
 Error pool_call_cancelled();
-/// The timeout of a call that never got its turn.
-Error pool_exhausted(std::size_t max_connections);
-Error with_pool_statistics(Error timeout, const PoolStatistics& statistics);
 
 /// An error with the text of the driver's exception.
 Error pool_driver_error(ErrorKind kind, std::string message, const HostPort& endpoint,

@@ -221,4 +221,8 @@ void PoolCore::end_queued_wait(Time since) noexcept {
     impl_->supply().end_wait(since);
 }
 
+Error PoolCore::queue_timeout() const {
+    return impl_->supply().with_statistics(impl_->supply().queue_timeout());
+}
+
 }  // namespace patroni

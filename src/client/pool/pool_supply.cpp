@@ -56,7 +56,29 @@ PoolQueue::Turn PoolSupply::wait_for_turn(PoolCall& call) {
     if (turn) {
         return turn;
     }
-    throw Failure(pool_exhausted(options_.max_connections));
+    throw Failure(queue_timeout());
+}
+
+/// During an outage, the calls that have their turn are waiting too. A larger pool would not help.
+Error PoolSupply::queue_timeout() const {
+    const Selector& selector = options_.selector;
+    const auto cluster = monitor_.topology(selector.scope, selector.group);
+    const PoolStatistics now = connections_.statistics();
+    Error error{.kind = ErrorKind::timeout};
+    if (!cluster || cluster->kind == Topology::Kind::unknown) {
+        error.message = "the cluster is not known yet. Check the source of the Monitor";
+    } else if (topology::matching_members(*cluster, selector).empty()) {
+        error.message = topology::no_match_reason(*cluster, selector);
+    } else if (now.in_use + now.idle == 0) {
+        error.message =
+            "the pool has no open connection, and earlier calls are still waiting for one. Check "
+            "the server, or raise the timeout";
+    } else {
+        error.message = "all " + std::to_string(options_.max_connections) +
+                        " connections of the pool are in use or being opened. Release them sooner, "
+                        "or raise PoolOptions::max_connections";
+    }
+    return error;
 }
 
 PoolEntry* PoolSupply::find(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector) {
@@ -106,7 +128,8 @@ PoolStatistics PoolSupply::statistics() const {
 }
 
 Error PoolSupply::with_statistics(Error timeout) const {
-    return with_pool_statistics(std::move(timeout), statistics());
+    timeout.message += "\nPool: " + to_line(statistics());
+    return timeout;
 }
 
 void PoolSupply::count_wait(std::chrono::steady_clock::time_point since) noexcept {

@@ -28,6 +28,8 @@ public:
 
     /// Throws Failure (timeout), also if the call was cancelled.
     PoolQueue::Turn wait_for_turn(PoolCall& call);
+    /// The error of a call that never got its turn.
+    Error queue_timeout() const;
     /// Returns an idle or a new connection, or nullptr if a later try may succeed. Throws like
     /// `Monitor::select` and `PoolOpener::open`.
     PoolEntry* find(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector);

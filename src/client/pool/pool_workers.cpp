@@ -176,7 +176,7 @@ private:
     void run(const Call& call) const {
         try {
             if (steady_now() >= call.wait_deadline) {
-                throw Failure(timeout_error());
+                throw Failure(core_.queue_timeout());
             }
             call.job->run(call.options, call.wait_deadline);
         } catch (...) {
@@ -195,15 +195,10 @@ private:
             }
             Call call = dequeue(ticket);
             lock.unlock();
-            fail(std::move(call.job), timeout_error());
+            fail(std::move(call.job), core_.queue_timeout());
             lock.lock();
         }
         return std::nullopt;
-    }
-
-    Error timeout_error() const {
-        return with_pool_statistics(pool_exhausted(core_.options().max_connections),
-                                    core_.statistics());
     }
 
     static void fail(std::unique_ptr<Job> job, Error error) {

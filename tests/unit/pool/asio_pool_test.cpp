@@ -263,6 +263,8 @@ TEST_F(AsioPoolTest, TheWaitOfThePoolLimitsTheQueue) {
     pool.async_transaction(never, queued.token());
     run_until_complete(queued);
     EXPECT_EQ(queued.failure(), "timeout not_sent");
+    EXPECT_THAT(error_of([&] { std::rethrow_exception(queued.exception); }).message,
+                ::testing::Not(HasSubstr("max_connections")));
     patient.cancel();
     run();
     EXPECT_EQ(patient.failure(), "cancelled not_sent");

@@ -1,5 +1,7 @@
 #include "unit/pool/pool_fixture.hpp"
 
+#include <latch>
+
 namespace patroni::testing::pool {
 namespace {
 
@@ -174,6 +176,65 @@ TEST_F(PoolTest, NamesItsLimitIfNoConnectionIsFree) {
     const auto lease = pool.acquire();
     EXPECT_THAT(error_of([&] { pool.acquire(); }).message, HasSubstr("max_connections"));
     EXPECT_EQ(error_of([&] { make_pool({.max_connections = 0}); }).kind, ErrorKind::config);
+}
+
+TEST_F(PoolTest, AQueuedCallNamesTheOutageInsteadOfTheLimit) {
+    monitor_->select();
+    auto pool = make_pool({.max_connections = 1, .timeout = std::chrono::hours(1)});
+    sim_.kill("pg1");
+    sim_.expire();
+    wait_until([&] { return !monitor_->topology()->writable; });
+    auto first = std::async(std::launch::async, [&] { error_of([&] { pool.acquire(); }); });
+    wait_until([&] { return pool.statistics().waiting == 1; });
+    const Error error = error_of([&] { pool.acquire({.timeout = std::chrono::milliseconds(10)}); });
+    EXPECT_EQ(error.kind, ErrorKind::timeout);
+    EXPECT_THAT(error.message, HasSubstr("no writable primary in batman"));
+    pool.close();
+    first.get();
+}
+
+TEST_F(PoolTest, AQueuedCallNamesAHungLoginInsteadOfTheLimit) {
+    std::latch is_connecting(1);
+    std::latch may_connect(1);
+    database_.on_connect = [&] {
+        is_connecting.count_down();
+        may_connect.wait();
+    };
+    auto pool = make_pool({.max_connections = 1, .timeout = std::chrono::hours(1)});
+    auto first = std::async(std::launch::async, [&] { pool.acquire(); });
+    is_connecting.wait();
+    const Error error = error_of([&] { pool.acquire({.timeout = std::chrono::milliseconds(10)}); });
+    EXPECT_THAT(error.message, HasSubstr("no open connection"));
+    may_connect.count_down();
+    first.get();
+}
+
+TEST_F(PoolTest, ASlowLogLosesNoticesInsteadOfFillingTheMemory) {
+    constexpr int k_sent = 30'000;
+    std::latch is_sent(1);
+    std::atomic<int> logged = 0;
+    std::atomic<int> lost = 0;
+    const auto write = [&](const LogEvent& event) {
+        if (event.message.ends_with("low stock")) {
+            is_sent.wait();
+            ++logged;
+        } else if (event.message.find("notices") != std::string::npos) {
+            lost += std::stoi(event.message);
+        }
+    };
+    Monitor monitor(Seeds::etcd3(sim_.etcd().text(), "batman").value(),
+                    {.log = {LogLevel::warning, write}});
+    const void* key = nullptr;
+    database_.on_connect = [&] { key = detail::notice_key_of_new_connection(); };
+    Pool pool(monitor, FakeDriver{&database_}, {.timeout = std::chrono::hours(1)});
+    const auto lease = pool.acquire();
+    for (int i = 0; i < k_sent; ++i) {
+        detail::log_notice(key, "WARNING", "01000", "low stock");
+    }
+    is_sent.count_down();
+    wait_until([&] { return logged + lost == k_sent; });
+    EXPECT_GT(logged, 0);
+    EXPECT_GT(lost, k_sent / 2);
 }
 
 TEST_F(PoolTest, CloseEndsEachKindOfWait) {
