@@ -67,7 +67,7 @@ unix_socket_dir =
 auth_type = any
 admin_users = pgbouncer
 pool_mode = transaction
-server_login_retry = 0
+server_login_retry = 0.2
 server_connect_timeout = 300
 query_wait_timeout = 300
 """
