@@ -108,10 +108,10 @@ func classify(err error, isLogin bool) errorClass {
 
 // classOfStatementError is for a session that continues. Class 08 then concerns a foreign server, or the parameters of the statement.
 func classOfStatementError(state string) errorClass {
-	switch state {
-	case "40003", "08007": // statement_completion_unknown, transaction_resolution_unknown
+	switch {
+	case transaction.IsUnresolved(state):
 		return mayBeCommitted
-	case "08001", "08004":
+	case state == "08001", state == "08004":
 		return otherError
 	}
 	return classOfState(state, otherError)

@@ -141,6 +141,8 @@ func (l Loop[Tx]) abandon(ctx context.Context, session Session[Tx], err error) *
 	switch {
 	case errors.Is(rollbackErr, ErrEnded):
 		return unknown(errors.Join(ErrEnded, err))
+	case IsUnresolved(stateOf(err)):
+		return unknown(err)
 	case ctx.Err() != nil:
 		return &Error{Outcome: Retryable, cause: err}
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded): // pgx closes the connection when a statement's context ends.
@@ -183,6 +185,9 @@ func rejected[Tx any](ctx context.Context, session Session[Tx], err error) *Erro
 	}
 	return failed(err)
 }
+
+// IsUnresolved is true if the server itself does not know the outcome: statement_completion_unknown or transaction_resolution_unknown.
+func IsUnresolved(state string) bool { return state == "40003" || state == "08007" }
 
 func isNoLogin(state string) bool { return state == "53300" || state == "57P03" }
 
