@@ -45,10 +45,13 @@ type Connector struct {
 
 // NewConnector returns a connector for sql.OpenDB. open is pq.NewConnector of lib/pq, new(stdlib.Driver).OpenConnector of pgx, or any function
 // that makes a connector of a driver from a data source name. Host and port in dsn are ignored; see BackendPort.
+//
+// With BackendPort and lib/pq, it returns ErrConfig unless dsn sets binary_parameters. Only a pooler in session mode is safe with "no".
 func NewConnector[C driver.Connector](
 	watcher *Watcher, open func(dsn string) (C, error), dsn string, target Target, options ...SelectOption,
 ) (*Connector, error) {
-	if err := requestWith("select", options).checkBackendPort(); err != nil {
+	r := requestWith("select", options)
+	if err := r.checkBackendPort(); err != nil {
 		return nil, err
 	}
 	c := &Connector{watcher: watcher, dsn: dsn, target: target, waiting: map[*context.CancelFunc]struct{}{}}
@@ -56,6 +59,11 @@ func NewConnector[C driver.Connector](
 	first, err := c.connectorFor("localhost", 5432)
 	if err != nil {
 		return nil, err
+	}
+	if r.backendPort != nil && mixesStatementsInPooler(first, dsn) {
+		message := "behind a pooler in transaction or statement mode, lib/pq can run your arguments with the statement of another client. " +
+			"Add binary_parameters=yes to the data source name, or binary_parameters=no if the pooler is in session mode"
+		return nil, &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
 	}
 	c.driver = first.Driver()
 	c.selector = watcher.NewPoolSelector(target, options...)
@@ -100,8 +108,12 @@ func (c *Connector) connect(ctx context.Context) (driver.Conn, error) {
 		ctx, cancel = context.WithTimeout(ctx, defaultWait)
 		defer cancel()
 	}
+	first, err := c.selector.Select(ctx)
+	if err != nil {
+		return nil, err
+	}
 	var connection *conn
-	err := c.selector.Connect(ctx, func(selection Selection) (err error) {
+	err = c.selector.Connect(ctx, first, func(selection Selection) (err error) {
 		connection, err = c.logIn(ctx, selection)
 		return err
 	})

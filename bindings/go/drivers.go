@@ -3,11 +3,13 @@ package patroni
 import (
 	"context"
 	"database/sql/driver"
+	"fmt"
 	"net"
 	"reflect"
 	"sync"
 	"time"
 
+	"libpatroni.internal/patroni/internal/dsn"
 	"libpatroni.internal/patroni/internal/socket"
 	"libpatroni.internal/patroni/internal/transaction"
 )
@@ -107,6 +109,14 @@ func (c *conn) parameter(name string) string {
 		return "on"
 	}
 	return "off"
+}
+
+// mixesStatementsInPooler is true for lib/pq, unless the program has chosen binary_parameters. By default, that driver prepares an unnamed statement
+// in one round trip, and runs it in the next. pgx names each statement by a hash of its text, so it can fail, but cannot run another one.
+func mixesStatementsInPooler(connector driver.Connector, name string) bool {
+	isPq := fmt.Sprintf("%T", connector.Driver()) == "*pq.Driver"
+	isBinary := field(connector, "cfg", "BinaryParameters") // Also from pq.NewConnectorConfig.
+	return isPq && !dsn.Has(name, "binary_parameters") && (isBinary.Kind() != reflect.Bool || !isBinary.Bool())
 }
 
 // isStatementError is true if the server has sent the error with the severity ERROR. The session then continues, whatever the SQLSTATE is.

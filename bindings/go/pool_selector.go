@@ -61,12 +61,13 @@ func (p *PoolSelector) Select(ctx context.Context) (Selection, error) {
 	return selection, err
 }
 
-// Connect selects a member and calls logIn, until that succeeds. It waits until the context's deadline, or 30 s without one, and then returns the
-// error of Select or of the last login. logIn should limit its own time, call CheckIdentity, and pass its errors to Watcher.ReportError.
+// Connect calls logIn with the result of Select, and then with new selections, until that succeeds. It waits until the context's deadline, or 30 s
+// without one, and then returns the error of Select or of the last login. logIn should limit its own time, call CheckIdentity, and pass its errors
+// to Watcher.ReportError.
 //
 // It tries again after a network error, ErrReset and ErrConflict, and if the server is starting or stopping. Reads also skip each full member once.
 // Any other error is returned immediately, such as a wrong password.
-func (p *PoolSelector) Connect(ctx context.Context, logIn func(Selection) error) error {
+func (p *PoolSelector) Connect(ctx context.Context, selection Selection, logIn func(Selection) error) error {
 	if _, hasEnd := ctx.Deadline(); !hasEnd {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, defaultWait)
@@ -75,24 +76,22 @@ func (p *PoolSelector) Connect(ctx context.Context, logIn func(Selection) error)
 	end, _ := ctx.Deadline()
 	full := map[Address]bool{} // patctl selects a full member again only if there is no other.
 	for {
-		selection, err := p.Select(ctx)
-		if err != nil {
+		err := logIn(selection)
+		switch {
+		case err == nil || ctx.Err() != nil:
 			return err
-		}
-		if err = logIn(selection); err == nil || ctx.Err() != nil {
-			return err
-		}
-		if p.target != Primary && isFull(err) && !full[selection.pool.postgres] {
+		case p.target != Primary && isFull(err) && !full[selection.pool.postgres]:
 			full[selection.pool.postgres] = true
-			continue
-		}
-		// At the deadline, a pool would replace the reason with the error of the context.
-		if !isTemporary(err) || time.Until(end) < retryDelay+answerTime {
+		case !isTemporary(err), time.Until(end) < retryDelay+answerTime: // At the deadline, a pool would return only the error of the context.
 			return err
+		default:
+			select {
+			case <-time.After(retryDelay):
+			case <-ctx.Done():
+				return err
+			}
 		}
-		select {
-		case <-time.After(retryDelay):
-		case <-ctx.Done():
+		if selection, err = p.Select(ctx); err != nil {
 			return err
 		}
 	}

@@ -9,6 +9,8 @@ import (
 	"net"
 	"strconv"
 	"time"
+
+	"libpatroni.internal/patroni/internal/login"
 )
 
 // Target is the role to connect to.
@@ -117,8 +119,8 @@ func (s Selection) dialAddress() string {
 }
 
 const (
-	defaultWait = 30 * time.Second // Without a deadline in the context.
-	maxWait     = 24 * time.Hour   // The limit of patctl.
+	defaultWait = login.DefaultWait // Without a deadline in the context.
+	maxWait     = 24 * time.Hour    // The limit of patctl.
 	// The error has the reason for each member, so it must arrive before the context ends.
 	answerTime    = 50 * time.Millisecond
 	maxAnswerTime = time.Second // A long wait can spare more.

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 	"github.com/jackc/pgx/v5/tracelog"
+	"github.com/lib/pq"
 
 	"libpatroni.internal/patroni"
 	"libpatroni.internal/patroni/patronitest"
@@ -88,5 +89,20 @@ func TestWrongBackendPort(t *testing.T) {
 	}
 	if _, err := patroni.NewConnector(watcher, openPgx, fakeDSN, patroni.Primary, patroni.BackendPort(0)); !errors.Is(err, patroni.ErrConfig) {
 		t.Error(err)
+	}
+}
+
+func TestPqBehindAPoolerNeedsBinaryParameters(t *testing.T) {
+	watcher, port := watch(t, serve(t)), patroni.BackendPort(6432)
+	for dsn, isRefused := range map[string]bool{
+		fakeDSN: true, "password='binary_parameters=yes'": true, fakeDSN + "&binary_parameters=yes": false, "user=app binary_parameters=no": false,
+	} {
+		_, err := patroni.NewConnector(watcher, pq.NewConnector, dsn, patroni.Primary, port)
+		if isRefused != (err != nil) || isRefused && (!errors.Is(err, patroni.ErrConfig) || !strings.Contains(err.Error(), "binary_parameters=yes")) {
+			t.Error(dsn, ": ", err)
+		}
+	}
+	if _, err := patroni.NewConnector(watcher, openPgx, fakeDSN, patroni.Primary, port); err != nil {
+		t.Error("pgx needs no setting: ", err)
 	}
 }

@@ -83,7 +83,7 @@ func TestSwitchoverBehindPgBouncer(t *testing.T) {
 		}
 	}
 	for _, member := range must(l.watcher.Status(t.Context())).Clusters[0].Members {
-		read := connect(t, l.watcher, pq.NewConnector, dsn, patroni.Any, patroni.Names(member.Name), port)
+		read := connect(t, l.watcher, pq.NewConnector, dsn+"&binary_parameters=yes", patroni.Any, patroni.Names(member.Name), port)
 		if err := read(within(t, time.Minute), "SELECT 1"); err != nil {
 			t.Error(member.Name, err)
 		}

@@ -64,6 +64,9 @@ var adapters = map[string]func(*testing.T, *patroni.Watcher, string, ...patroni.
 	},
 	"pq": func(t *testing.T, watcher *patroni.Watcher, dsn string, options ...patroni.SelectOption) adapter {
 		dsn, _, _ = strings.Cut(dsn, "&default_query_exec_mode")
+		if len(options) > 0 { // BackendPort.
+			dsn += "&binary_parameters=yes"
+		}
 		return sqlAdapter(t, must(patroni.NewConnector(watcher, pq.NewConnector, dsn, patroni.Primary, options...)))
 	},
 }
@@ -135,7 +138,7 @@ func TestTransactionWithEachSQLState(t *testing.T) {
 
 			beforeCommit := "committed after 2"
 			if severity == "ERROR" && (meaning == "failed" || meaning == "unknown") {
-				beforeCommit = "failed after 1"
+				beforeCommit = meaning + " after 1"
 			}
 			primary.fail("insert", 1, state, severity)
 			expect("INSERT: "+row, 0, beforeCommit)

@@ -2,44 +2,61 @@ package pgxhook
 
 import (
 	"context"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/multitracer"
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"libpatroni.internal/patroni/internal/login"
 )
 
+// backgroundRetries limits the repeated logins for MinConns. Pool.Close waits for them, and the pool's next health check tries again.
+const backgroundRetries = 5 * time.Second
+
 // callerTracer stores the context of Acquire as a value of itself. BeforeConnect gets the values of that context, but not its deadline.
-type callerTracer struct{}
+type callerTracer struct {
+	*multitracer.Tracer
+	own pgx.QueryTracer // The program's tracer, or nil.
+}
 
 type callerKey struct{}
 
-func (callerTracer) TraceAcquireStart(ctx context.Context, _ *pgxpool.Pool, _ pgxpool.TraceAcquireStartData) context.Context {
-	return context.WithValue(ctx, callerKey{}, ctx)
+func (t callerTracer) TraceAcquireStart(ctx context.Context, pool *pgxpool.Pool, data pgxpool.TraceAcquireStartData) context.Context {
+	return asCaller(t.Tracer.TraceAcquireStart(ctx, pool, data))
 }
 
-func (callerTracer) TraceAcquireEnd(context.Context, *pgxpool.Pool, pgxpool.TraceAcquireEndData) {}
+func asCaller(ctx context.Context) context.Context { return context.WithValue(ctx, callerKey{}, ctx) }
 
-// extensible returns a tracer that calls the program's own, which can be nil.
-func extensible(own pgx.QueryTracer) *multitracer.Tracer {
+// forwardTo returns a tracer with all methods. It calls those of the program's own, which can be nil.
+func forwardTo(own pgx.QueryTracer) *multitracer.Tracer {
 	if own == nil {
 		return multitracer.New()
 	}
 	return multitracer.New(own)
 }
 
-func withCallerTracer(own pgx.QueryTracer) pgx.QueryTracer {
-	all := extensible(own)
-	all.PoolAcquireTracers = append(all.PoolAcquireTracers, callerTracer{})
-	return all
+// callerOf returns the context of Acquire. If that is unknown, it returns ctx.
+func callerOf(ctx context.Context) (caller context.Context, isKnown bool) {
+	if caller, isKnown = ctx.Value(callerKey{}).(context.Context); isKnown {
+		return caller, true
+	}
+	return ctx, false
 }
 
-// withCaller returns a context that ends with that of BeforeConnect, and with that of Acquire. A connection for MinConns has no caller.
-func withCaller(ctx context.Context) (context.Context, context.CancelFunc) {
-	caller, hasCaller := ctx.Value(callerKey{}).(context.Context)
-	if !hasCaller {
-		return context.WithCancel(ctx)
+// endOfWait returns the time until which a new connection waits for a member.
+func endOfWait(ctx context.Context) time.Time {
+	caller, _ := callerOf(ctx)
+	if end, hasEnd := caller.Deadline(); hasEnd {
+		return end
 	}
-	both, cancel := context.WithCancel(caller)
+	return time.Now().Add(login.DefaultWait)
+}
+
+// withCaller returns a context that ends with that of the pool, with that of Acquire, and at this time.
+func withCaller(ctx context.Context, end time.Time) (context.Context, context.CancelFunc) {
+	caller, _ := callerOf(ctx)
+	both, cancel := context.WithDeadline(caller, end)
 	stop := context.AfterFunc(ctx, cancel)
 	return both, func() {
 		stop()

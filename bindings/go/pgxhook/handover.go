@@ -11,44 +11,71 @@ import (
 	"reflect"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/multitracer"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
 )
 
-// loginSettings are the fields of newer versions of pgx that must not be applied to a repeated greeting. The real login has applied them.
-var loginSettings = []string{"ChannelBinding", "RequireAuth", "SSLCertMode", "AfterNetConnect"}
-
-// handOver makes pgx.ConnectConfig return this open connection. pgx has no function that makes a pgx.Conn from a pgconn.PgConn.
-func handOver(opened *pgconn.HijackedConn, config *pgx.ConnConfig) {
-	all := extensible(config.Tracer)
-	all.ConnectTracers = append(all.ConnectTracers, handover{opened, config.Tracer})
-	config.Tracer = all
-}
-
-// handover is a tracer, because pgx copies the config, and passes its copy to no other hook.
+// handover makes pgx.ConnectConfig return a connection that is already open. pgx has no function that makes a pgx.Conn from a pgconn.PgConn.
+//
+// It is a tracer, because pgx copies the config after BeforeConnect, and passes its copy to no other hook.
 type handover struct {
-	opened *pgconn.HijackedConn
-	tracer pgx.QueryTracer // For the rest of the session.
+	*multitracer.Tracer
+	own     pgx.QueryTracer // The program's tracer, or nil.
+	connect connectFunc
+	failure error
 }
 
-func (h handover) TraceConnectStart(ctx context.Context, data pgx.TraceConnectStartData) context.Context {
-	data.ConnConfig.Tracer = h.tracer
-	skipLogin(h.opened, &data.ConnConfig.Config)
+type connectFunc func(context.Context, *pgx.ConnConfig) (*pgconn.HijackedConn, error)
+
+func newHandover(own pgx.QueryTracer, connect connectFunc) *handover {
+	return &handover{Tracer: forwardTo(own), own: own, connect: connect}
+}
+
+func (h *handover) TraceConnectStart(ctx context.Context, data pgx.TraceConnectStartData) context.Context {
+	config := data.ConnConfig
+	if config.Tracer == pgx.QueryTracer(h) { // A later hook can have wrapped it.
+		config.Tracer = h.own
+	}
+	ctx = h.Tracer.TraceConnectStart(ctx, data)
+	opened, err := h.connect(ctx, config)
+	if err != nil { // A tracer cannot return an error, so the next step of pgx does.
+		h.failure, config.Fallbacks = err, nil
+		config.LookupFunc = func(context.Context, string) ([]string, error) { return nil, err }
+		return ctx
+	}
+	skipLogin(opened, &config.Config)
 	return ctx
 }
 
-func (handover) TraceConnectEnd(context.Context, pgx.TraceConnectEndData) {}
+// TraceConnectEnd removes the second ConnectError that pgx has put around a failed login.
+func (h *handover) TraceConnectEnd(ctx context.Context, data pgx.TraceConnectEndData) {
+	var outer, inner *pgconn.ConnectError
+	if errors.As(data.Err, &outer) && errors.As(h.failure, &inner) {
+		*outer = *inner
+	}
+	h.Tracer.TraceConnectEnd(ctx, data)
+}
+
+// clearLoginSettings removes what the real login has applied, and a repeated greeting would fail. Each version of pgx adds such settings, for
+// example channel_binding and require_auth. They are texts, so all texts are cleared that do not identify the connection.
+func clearLoginSettings(config *pgconn.Config) {
+	config.TLSConfig, config.Fallbacks, config.ValidateConnect = nil, nil, nil
+	fields := reflect.ValueOf(config).Elem()
+	for i := range fields.NumField() {
+		name, field := fields.Type().Field(i).Name, fields.Field(i)
+		isSetting := field.Kind() == reflect.String && field.CanSet() && name != "Host" && name != "User" && name != "Database"
+		if isSetting || name == "AfterNetConnect" {
+			field.SetZero()
+		}
+	}
+}
 
 // skipLogin changes the config until the end of the login. pgx then dials the open connection, and reads a copy of the server's greeting.
 // Nothing is sent to the server.
 func skipLogin(opened *pgconn.HijackedConn, config *pgconn.Config) {
 	original := *config
-	config.TLSConfig, config.Fallbacks, config.ValidateConnect = nil, nil, nil
-	for _, name := range loginSettings {
-		if setting := reflect.ValueOf(config).Elem().FieldByName(name); setting.IsValid() {
-			setting.SetZero()
-		}
-	}
+	clearLoginSettings(config)
 	config.LookupFunc = func(_ context.Context, host string) ([]string, error) { return []string{host}, nil }
 	config.DialFunc = func(context.Context, string, string) (net.Conn, error) { return opened.Conn, nil }
 

@@ -32,22 +32,28 @@ const (
 // Acquire waits through a leader change as Connector does: until the context's deadline, or 30 s without one. A wrong password or database fails
 // immediately.
 //
-// Set your own hooks and your Tracer before you call Follow. The login happens at the end of BeforeConnect, so a ConnectTracer does not see its
-// duration or its errors. An AcquireTracer does.
+// Follow sees that context through a Tracer, which wraps yours. If you replace it afterwards, Acquire waits at most 30 s, except in RunTransaction.
+// A BeforeConnect that you chain afterwards sees the first member's address. If it changes the address or the Tracer, the login is not repeated.
 func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) {
 	if config.ConnConfig.ConnectTimeout <= 0 {
 		config.ConnConfig.ConnectTimeout = connectTime
 	}
-	config.ConnConfig.Tracer = withCallerTracer(config.ConnConfig.Tracer)
-	logins := &logins{watcher: watcher, target: target, selector: watcher.NewPoolSelector(target, options...)}
+	config.ConnConfig.Tracer = callerTracer{forwardTo(config.ConnConfig.Tracer), config.ConnConfig.Tracer}
+	selector := watcher.NewPoolSelector(target, options...)
 	beforeConnect := config.BeforeConnect
 	config.BeforeConnect = func(ctx context.Context, one *pgx.ConnConfig) error {
+		tracer, seesCallers := one.Tracer.(callerTracer)
+		if seesCallers {
+			one.Tracer = tracer.own
+		}
 		if beforeConnect != nil {
 			if err := beforeConnect(ctx, one); err != nil {
 				return err
 			}
 		}
-		return logins.connect(ctx, one)
+		_, hasCaller := callerOf(ctx)
+		o := &opening{watcher: watcher, target: target, selector: selector, end: endOfWait(ctx), isInBackground: seesCallers && !hasCaller}
+		return o.prepare(ctx, one)
 	}
 
 	shouldPing := config.ShouldPing

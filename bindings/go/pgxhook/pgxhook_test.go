@@ -81,7 +81,9 @@ func TestHandOver(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	handOver(&pgconn.HijackedConn{Conn: ours, TxStatus: 'I', ParameterStatuses: map[string]string{"TimeZone": "UTC"}}, config)
+	config.Tracer = newHandover(nil, func(context.Context, *pgx.ConnConfig) (*pgconn.HijackedConn, error) {
+		return &pgconn.HijackedConn{Conn: ours, TxStatus: 'I', ParameterStatuses: map[string]string{"TimeZone": "UTC"}}, nil
+	})
 	ctx := context.Background()
 	conn, err := pgx.ConnectConfig(ctx, config)
 	if err != nil {

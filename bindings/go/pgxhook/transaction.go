@@ -21,7 +21,7 @@ type TransactionOptions struct {
 // unknown. work must have no effect outside of the transaction, and must neither commit nor roll back. It can use tx.Begin for a savepoint.
 func RunTransaction(ctx context.Context, pool *pgxpool.Pool, options TransactionOptions, work func(pgx.Tx) error) error {
 	acquire := func(ctx context.Context) (transaction.Session[pgx.Tx], error) {
-		conn, err := pool.Acquire(ctx)
+		conn, err := pool.Acquire(asCaller(ctx))
 		return &poolSession{conn: conn, options: options.TxOptions}, err
 	}
 	loop := transaction.Loop[pgx.Tx]{

@@ -6,6 +6,9 @@ import (
 	"time"
 )
 
+// DefaultWait limits the wait for a member if the context has no deadline.
+const DefaultWait = 30 * time.Second
+
 const checkInterval = 100 * time.Millisecond
 
 // WhileCurrent runs the first query of a connection, and cancels it if the connection becomes stale. PgBouncer accepts a login while its
