@@ -1,6 +1,6 @@
 """Reads the system identifier of a server with each driver. An address is no identity: Docker can give it to another cluster.
 
-The result is "" if the server refuses the query. No function leaves a transaction or a prepared statement, which PgBouncer could not keep.
+The result is "" if the server refuses the query. No function uses a transaction or a prepared statement, which PgBouncer can refuse.
 """
 
 # The linters may run where the optional libraries are not installed.
@@ -18,11 +18,13 @@ QUERY = "SELECT system_identifier FROM pg_catalog.pg_control_system()"
 
 
 def read_identifier(connection: Any) -> str:
-    """For psycopg and psycopg2."""
-    identifier = ""
+    """For psycopg and psycopg2. After an error, the caller must close the connection."""
+    identifier, autocommit = "", connection.autocommit
+    connection.rollback()  # Sends nothing, unless a connection class of the program has begun a transaction.
+    connection.autocommit = True
     with _allowing_refusal():
         identifier = _query_psycopg(connection) if hasattr(connection, "pgconn") else _query_psycopg2(connection)
-    connection.rollback()
+    connection.autocommit = autocommit
     return identifier
 
 
@@ -32,11 +34,13 @@ async def read_async_identifier(connection: Any) -> str:
         return await _read_with_asyncpg(connection)
     import psycopg
 
-    identifier = ""
+    identifier, autocommit = "", connection.autocommit
+    await connection.rollback()
+    await connection.set_autocommit(True)
     with _allowing_refusal():
         async with psycopg.AsyncCursor(connection, row_factory=psycopg.rows.tuple_row) as cursor:
             identifier = _first_value(await cursor.execute(QUERY, prepare=False))
-    await connection.rollback()
+    await connection.set_autocommit(autocommit)
     return identifier
 
 
