@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+import re
 
 from .errors import PatroniError, severity_of, sqlstate_of
 
@@ -14,6 +15,11 @@ REJECTED = frozenset({"40001", "40P01", "25006", "53300", "57P03"})
 INTERRUPTED = ("08", "57P", "25P03", "25P04", "53", "58", "XX")
 #: The outcome is unknown even if the connection is open: transaction_resolution_unknown, statement_completion_unknown.
 IN_DOUBT = frozenset({"08007", "40003"})
+#: The end of a transaction block raises one of these after the original error. Any misuse of psycopg2 or asyncpg has the same class, and can
+#: quote an argument, so only the whole message counts.
+CLOSED = re.compile(r"connection already closed|(cannot call \w+\.\w+\(\): )?(the underlying )?connection (is closed|has been released back to the pool)")
+#: asyncpg is in this state if the server has sent a FATAL error to an idle connection, and has not closed it yet.
+ENDING = re.compile(r"cannot switch to state \d+; another operation \(2\) is in progress")
 #: The attribute of an error that `mark` sets.
 MARK = "_libpatroni_is_retryable"
 
@@ -85,10 +91,8 @@ def _failure_of(error: BaseException) -> Failure:
 def _is_lost_connection(error: BaseException, classes: set[str]) -> bool:
     """For errors without a SQLSTATE."""
     if classes & {"psycopg2.InterfaceError", "asyncpg.InterfaceError"}:
-        # The end of a transaction block raises this error after the original one. Any misuse of the driver has the same class.
-        return any(text in str(error) for text in ("connection already closed", "connection is closed", "released back to the pool"))
+        return CLOSED.fullmatch(str(error)) is not None
     if "asyncpg.InternalClientError" in classes:
-        # asyncpg is in this state if the server has sent a FATAL error to an idle connection, and has not closed it yet.
-        return "another operation (2) is in progress" in str(error)
+        return ENDING.fullmatch(str(error)) is not None
     is_plain = type(error).__name__ == "DatabaseError" and "psycopg2.DatabaseError" in classes
     return is_plain or bool(classes & {"psycopg.OperationalError", "psycopg2.OperationalError"})
