@@ -148,13 +148,14 @@ class BaseMonitor:
         self._follower.report(selection, sqlstate, selection.generation if is_connected else 0)
 
     def _select(self, target: str, max_lag_bytes: int | None, tags: Mapping[str, str] | None, names: Sequence[str] | None,
-                or_primary: bool, wait: float, scope: str | None, group: int | None) -> Request[Selection]:
+                or_primary: bool, wait: float, scope: str | None, group: int | None, backend_port: int | None) -> Request[Selection]:
+        check_backend_port(backend_port)
         own = self._follower.scope
         if own and scope and scope != own:  # Its connections would never become stale.
             raise ConfigurationError(f"this Monitor follows only {own}. Create a Monitor without a scope to select from {scope}", "config")
-        return Request(
-            "select", partial(self._follower.selection, is_for_writes=target == "primary"), wait=wait, target=target, max_lag_bytes=max_lag_bytes,
-            tags=tags, names=names, or_primary=or_primary, scope=scope or own, group=group)
+        read = partial(self._follower.selection, is_for_writes=target == "primary", backend_port=backend_port)
+        return Request("select", read, wait=wait, target=target, max_lag_bytes=max_lag_bytes, tags=tags, names=names, or_primary=or_primary,
+                       scope=scope or own, group=group)
 
     def _status(self, convert: Callable[[Mapping[str, Any]], T]) -> Request[T]:
         own = self._follower.scope
@@ -186,6 +187,12 @@ class BaseMonitor:
     def _overdue(self, wait: float) -> PatroniTimeout:
         reason = self._follower.last_error
         return PatroniTimeout(f"patctl did not respond within {wait:g} s{': ' if reason else ''}{reason}", "timeout")
+
+
+def check_backend_port(port: object) -> None:
+    """Raises ConfigurationError unless it is a port or None."""
+    if port is not None and (isinstance(port, bool) or not isinstance(port, int) or not 0 < port < 65536):
+        raise ConfigurationError(f"backend_port is {port!r}. Use an integer from 1 to 65535, or None for the port of PostgreSQL", "config")
 
 
 def _arguments(source: str | None, scope: str | None, options: Iterable[str]) -> tuple[list[str], dict[str, str]]:

@@ -203,14 +203,15 @@ class Follower:
 
     # ---- connections
 
-    def selection(self, response: Mapping[str, Any], is_for_writes: bool) -> Selection:
+    def selection(self, response: Mapping[str, Any], is_for_writes: bool, backend_port: int | None = None) -> Selection:
         """Reads a response to `select`."""
         self._begin_run()
         if is_for_writes:
             self._permission.on_selected((response["scope"], response["group"]))
-        return Selection(response["postgres"]["host"], response["postgres"]["port"], response["generation"], Member.from_fields(response["member"]),
+        postgres = response["postgres"]
+        return Selection(postgres["host"], backend_port or postgres["port"], response["generation"], Member.from_fields(response["member"]),
                          response["scope"], response["group"], is_for_writes, self.run, self.lifetimes.of(response["scope"]),
-                         response.get("checks_identity", False), response["postgres"].get("ip"))
+                         response.get("checks_identity", False), postgres.get("ip"), postgres["port"] if backend_port else None)
 
     def identity_check(self, selection: Selection, identifier: str) -> Request[None]:
         """Returns a request that fails unless a new connection may be used."""
@@ -228,7 +229,7 @@ class Follower:
         notice_fork()
         if self._permission.has_ended(selection) or _is_forgotten(selection):
             return False
-        cleared = self._cleared.get((*selection.pool, selection.host, selection.port), 0)
+        cleared = self._cleared.get((*selection.pool, *selection._postgres), 0)
         return selection.run == self.run and selection.generation > cleared and not self._has_other_primary(selection)
 
     def watch(self, watched: Watched) -> None:
@@ -290,7 +291,7 @@ class Follower:
         if selection.member.alias:  # Each patctl process can give a container another name.
             primary = cluster.find(cluster.writable)
             if primary and primary.postgres:
-                return (primary.postgres.host, primary.postgres.port) != (selection.host, selection.port)
+                return (primary.postgres.host, primary.postgres.port) != selection._postgres
         return cluster.writable != selection.member.name
 
     def _close_connections(self, is_stale: Callable[[Selection], bool]) -> None:
@@ -421,7 +422,7 @@ class Follower:
         generation = clear["generation"]
         self._cleared[key] = max(generation, self._cleared.get(key, 0))
         if clear["cut_in_use"]:
-            self._close_connections(lambda one: (*one.pool, one.host, one.port) == key and one.run == self.run and one.generation <= generation)
+            self._close_connections(lambda one: (*one.pool, *one._postgres) == key and one.run == self.run and one.generation <= generation)
 
     def _publish(self, kind: EventKind, line: Mapping[str, Any]) -> None:
         key = (line["scope"], line["group"])
@@ -457,7 +458,8 @@ class Follower:
 
 def _address_of(selection: Selection) -> dict[str, Any]:
     """`postgres` as in the response to `select`."""
-    address = {"host": selection.host, "port": selection.port}
+    host, port = selection._postgres
+    address = {"host": host, "port": port}
     return {**address, "ip": selection.ip} if selection.ip else address
 
 

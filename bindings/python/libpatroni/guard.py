@@ -10,7 +10,7 @@ import time
 from collections.abc import Iterator, Mapping
 from typing import Any, Callable, TypeVar
 
-from .base import BaseMonitor
+from .base import BaseMonitor, check_backend_port
 from .errors import PatroniError
 from .login import is_parameter_error, may_be_full, sqlstate_of_login
 from .model import Selection
@@ -26,6 +26,8 @@ WAIT = 30.0
 SELECT_WAIT = 1.0
 #: How often a framework tries a new connection. A server that shuts down refuses connections before the leader lock changes.
 ATTEMPTS = 3
+#: Seconds between the attempts to connect to a pooler.
+POOLER_DELAY = 0.5
 
 T = TypeVar("T")
 
@@ -68,7 +70,7 @@ class Guard:
             mark(error, is_temporary=is_temporary)
             if self._should_skip(error):
                 self._monitor.report_error(self.selection, "53300", is_connected=False)
-            elif is_temporary and not sqlstate.startswith("53"):  # A full server is still the primary.
+            if is_temporary and not sqlstate.startswith("53"):  # A full server is still the primary.
                 self._monitor.report_error(self.selection, sqlstate, is_connected=False)
             raise
 
@@ -84,7 +86,11 @@ class Guard:
 
         After `watch`, it is also false if the server has closed the connection. PostgreSQL does so seconds before the leader lock changes.
         """
-        return not self._is_retired and self._monitor.is_current(self.selection) and not (self._watched and self._watched.has_ended)
+        return not self._is_retired and self._monitor.is_current(self.selection) and not self._has_ended
+
+    @property
+    def _has_ended(self) -> bool:
+        return self._watched is not None and self._watched.has_ended
 
     @property
     def is_inherited(self) -> bool:
@@ -106,8 +112,11 @@ class Guard:
         self._monitor.report_error(self.selection, sqlstate)
 
     def _should_skip(self, error: Exception) -> bool:
-        """Whether a read should try another member after this failed login."""
-        return not self.selection.is_for_writes and may_be_full(error)
+        """Whether a read should try another member after this failed login. patctl probes only PostgreSQL, so it misses a pooler that is down."""
+        return not self.selection.is_for_writes and (may_be_full(error) or self._has_pooler_failed(error))
+
+    def _has_pooler_failed(self, error: Exception) -> bool:
+        return self.selection._is_behind_pooler and is_retryable(error)
 
     def _retire(self, sqlstate: str) -> None:
         """Makes only this connection stale. With the generation 0, the Monitor queries the member and clears nothing."""
@@ -116,10 +125,11 @@ class Guard:
 
 
 def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async: bool) -> None:
-    """Raises TypeError if the arguments are wrong. Otherwise, each connection would fail later."""
+    """Raises TypeError or ConfigurationError if the arguments are wrong. Otherwise, each connection would fail later."""
     if monitor._is_async != is_async:
         raise TypeError("asyncio needs an AsyncMonitor" if is_async else "an AsyncMonitor needs asyncio: use a Monitor")
     inspect.signature(type(monitor).__dict__["select"]).bind(monitor, **select)
+    check_backend_port(select.get("backend_port"))
 
 
 def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection], wait: float, connect: Callable[[Selection], T],
@@ -146,6 +156,11 @@ def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection]
         except Exception as error:
             if guard._should_skip(error) and guard.selection.member.name not in full:
                 full.add(guard.selection.member.name)
+                continue
+            if guard._has_pooler_failed(error):  # The Monitor does not wait for a pooler.
+                if time.monotonic() >= deadline:
+                    raise
+                sleep(POOLER_DELAY)
                 continue
             attempts_left -= 1
             # `connecting` has reported the error, so the Monitor waits for the next primary.

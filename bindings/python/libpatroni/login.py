@@ -8,10 +8,12 @@ from .errors import PatroniError, sqlstate_of
 
 #: libpq puts two spaces after the severity of a server's message, in any language.
 FROM_SERVER = re.compile(r"(?:^|: )[^\W\d]+:  \S")
-#: The name of a host, a user, a database or a file.
-QUOTED_NAME = re.compile(r'"[^"]*"')
+#: The name of a host, a user, a database or a file, in the quotation marks of PostgreSQL, its translations, and Python.
+QUOTED_NAME = re.compile(r""""[^"]*"|»[^«]*«|«[^»]*»|(?<!\w)'[^']*'""")
 #: Messages of PostgreSQL and PgBouncer, by the SQLSTATE that they stand for.
 MESSAGES = {
+    # PgBouncer cannot reach PostgreSQL. These are first, because they can quote an earlier error.
+    "08006": ("server login has been failing", "client_login_timeout"),
     "28000": ("authentication failed", "no password supplied", "pg_hba.conf", "not permitted to log in", "permission denied for database",
               "does not exist", "not currently accepting connections", "no such database", "no such user"),
     "53300": ("too many clients", "too many connections for", "connection slots are reserved", "no more connections allowed"),
@@ -67,7 +69,7 @@ def is_parameter_error(error: BaseException) -> bool:
 
 def is_wrong_password(error: BaseException) -> bool:
     """Whether the server has rejected the password or the user name. A translated message is not recognized."""
-    return "authentication failed" in _own_text(error)
+    return _known_sqlstate(error) != "08006" and "authentication failed" in _own_text(error)
 
 
 def _own_text(error: BaseException) -> str:

@@ -23,6 +23,8 @@ class SelectOptions(TypedDict, total=False):
     or_primary: bool
     scope: str | None
     group: int | None
+    #: The port of a pooler such as PgBouncer on each member.
+    backend_port: int | None
 
 
 class WaitingSelectOptions(SelectOptions, total=False):

@@ -23,6 +23,9 @@ BEGIN = 'connection to server at "10.0.0.1", port 5432 failed: '
     ("FATAL:  connection requires a valid client certificate", "28000"),
     ('connection to server at "certificates-db1", port 5432 failed: Connection refused', ""),
     ('FATAL:  too many connections for role "does not exist"', "53300"),
+    ("FATAL:  zu viele Verbindungen von Rolle »does not exist«", "53000"),
+    ("FATAL:  server login has been failing, try again later (server_login_retry)", "08006"),
+    ("failed to resolve host 'does not exist'", ""),
     ("timeout expired", "08001"),
     ("Connection refused\n\tIs the server running on that host and accepting TCP/IP connections?", ""),
     ("server closed the connection unexpectedly", "")])
