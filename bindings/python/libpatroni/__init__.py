@@ -6,7 +6,14 @@ connection pools that use them, and `libpatroni.sqlalchemy` and `libpatroni.djan
 
 from .async_monitor import AsyncMonitor, AsyncPlan
 from .discovery import DiscoveredMember, Discovery, Response
-from .errors import ChangeError, ConfigurationError, PatroniError, PatroniTimeout
+from .errors import (
+    ChangeError,
+    ConfigurationError,
+    PatroniError,
+    PatroniTimeout,
+    RollbackError,
+    UnknownCommitError,
+)
 from .guard import Guard
 from .kinds import (
     ChangeErrorKind,
@@ -53,6 +60,7 @@ from .status import (
     StatusReport,
     Synchronous,
 )
+from .transaction import run_async_transaction, run_transaction
 
 __all__ = [
     "AsyncMonitor", "AsyncPlan", "CallOptions", "ChangeError", "ChangeErrorKind", "ChangeOptions", "Cluster",
@@ -60,7 +68,8 @@ __all__ = [
     "DiscoveredMember", "Discovery", "ErrorKind",
     "Event", "EventKind", "FactSource", "Guard", "History", "HistoryEntry", "HostPort", "Member", "MemberError",
     "MemberRole", "MemberState", "MemberStatus", "Monitor", "Outcome", "OutcomeKind", "OutcomeReason", "Partner",
-    "PatroniError", "PatroniTimeout", "Plan", "Problem", "ProblemKind", "ReplicationState", "Response", "ScheduledSwitchover",
-    "SelectOptions", "Selection", "Severity", "SourceKind", "SourceProblem", "SourceProblemKind", "StatusReport",
-    "SyncMode", "Synchronous", "SynchronousModeSetting", "Target", "Verdict", "WriteEvidence", "is_retryable",
+    "PatroniError", "PatroniTimeout", "Plan", "Problem", "ProblemKind", "ReplicationState", "Response", "RollbackError",
+    "ScheduledSwitchover", "SelectOptions", "Selection", "Severity", "SourceKind", "SourceProblem", "SourceProblemKind", "StatusReport",
+    "SyncMode", "Synchronous", "SynchronousModeSetting", "Target", "UnknownCommitError", "Verdict", "WriteEvidence", "is_retryable",
+    "run_async_transaction", "run_transaction",
 ]

@@ -12,19 +12,21 @@ A failover interrupts a transaction with an error, as without a Monitor. The nex
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import functools
 import time
-from collections.abc import Awaitable
+from collections.abc import AsyncIterator, Awaitable
 from typing import TYPE_CHECKING, Any, Callable
 
 import asyncpg
 
 from .asyncpg_address import asyncpg_address
+from .attempt import Attempt
 from .errors import PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, SELECT_WAIT, WAIT, Guard, check_arguments
 from .pool_selector import PoolSelector
 from .retry import is_retryable, mark
-from .statement_errors import handle_error
+from .statement_errors import cut_error, handle_error
 
 if TYPE_CHECKING:
     from .async_monitor import AsyncMonitor
@@ -43,7 +45,7 @@ def _reporting(method: Callable[..., Awaitable[Any]]) -> Callable[..., Awaitable
             return await method(self, *args, **kwargs)
         except (asyncpg.PostgresError, asyncpg.InterfaceError) as error:
             if self.guard and self.guard.is_cut:
-                raise asyncpg.ConnectionDoesNotExistError(self.guard.why_cut) from error
+                raise cut_error(self.guard, asyncpg.ConnectionDoesNotExistError) from error
             if self.guard and isinstance(error, asyncpg.PostgresError):
                 handle_error(self.guard, error, self)
             raise
@@ -132,6 +134,20 @@ class Pool(asyncpg.Pool):
                     connection.terminate()
                 raise
         return connection
+
+    @contextlib.asynccontextmanager
+    async def _async_transaction_block(self, attempt: Attempt) -> AsyncIterator[Any]:
+        connection = await self.acquire()
+        try:
+            transaction = connection.transaction()
+            attempt.on_connected(connection.guard, connection._con)  # The proxy loses its connection when that ends.
+            async with transaction:
+                yield connection
+                attempt.before_commit()
+            attempt.after_commit()
+        finally:
+            with contextlib.suppress(Exception):  # asyncpg closes a connection whose reset fails. That does not change the outcome.
+                await self.release(connection)
 
 
 def create_pool(monitor: AsyncMonitor, dsn: str | None = None, *, select: WaitingSelectOptions | None = None, **options: Any) -> Pool:

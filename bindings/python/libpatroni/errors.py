@@ -58,6 +58,22 @@ class ChangeError(PatroniError):
     reason: OutcomeReason | None = None
 
 
+class UnknownCommitError(PatroniError):
+    """The transaction of `run_transaction` may be committed. Look for its changes on the primary before you repeat it.
+
+    Its `delivery` is `may_have_been_sent`, and its `__cause__` is the error of the driver.
+    """
+
+
+class RollbackError(PatroniError):
+    """The function of `run_transaction` has returned, but its transaction had failed or was rolled back. Nothing was committed."""
+
+    @classmethod
+    def _after_caught_error(cls) -> RollbackError:
+        return cls("the transaction was rolled back, because its function has caught an SQL error or requested a rollback. "
+                   "Let the error pass, or catch it outside of a savepoint", "rejected", "answered")
+
+
 def error_from(fields: Mapping[str, Any], *, is_lasting: bool = False) -> PatroniError:
     """Returns the exception for an `error` of patctl."""
     kind = str(fields.get("kind"))

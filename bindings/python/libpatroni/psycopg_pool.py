@@ -18,7 +18,7 @@ import inspect
 import os
 import time
 import weakref
-from collections.abc import Awaitable, Iterator, Mapping
+from collections.abc import AsyncIterator, Awaitable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Callable, Union
 
@@ -26,6 +26,7 @@ import psycopg
 import psycopg_pool
 
 from .async_monitor import AsyncMonitor
+from .attempt import Attempt
 from .errors import ConfigurationError, PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, SELECT_WAIT, Guard, check_arguments
 from .login import is_parameter_error, is_wrong_password
@@ -33,7 +34,7 @@ from .monitor import Monitor
 from .options import SelectOptions
 from .pool_selector import RETRY_DELAY, PoolSelector, UnconfirmedServer
 from .retry import is_retryable, mark
-from .statement_errors import handle_error
+from .statement_errors import cut_error, handle_error
 
 if TYPE_CHECKING:
     from typing_extensions import Self
@@ -223,6 +224,9 @@ class ConnectionPool(psycopg_pool.ConnectionPool[Connection]):
     def __init__(self, monitor: Monitor, conninfo: str = "", *, select: SelectOptions | None = None,
                  connection_class: type[Connection] = Connection, kwargs: GivenParameters = None, **options: Any) -> None:
         self.route = _route(monitor, select, self, is_async=False)
+        if check := options.get("check"):
+            # The pool waits longer after each failed check, and a failover breaks all connections. `getconn` drops stale ones at once.
+            options["check"] = lambda connection: check(connection) if _is_current(connection) else None
         super().__init__(conninfo, connection_class=connection_class, kwargs=_with_route(kwargs, self.route), **options)
         if not self.closed:
             self.route.claim()
@@ -266,6 +270,16 @@ class ConnectionPool(psycopg_pool.ConnectionPool[Connection]):
         self.route.waiting_since = None
         super().reconnect_failed()
 
+    @contextlib.contextmanager
+    def _transaction_block(self, attempt: Attempt) -> Iterator[Connection]:
+        with self.connection() as connection:
+            assert connection.guard
+            attempt.on_connected(connection.guard, connection)
+            with connection.transaction():
+                yield connection
+                attempt.before_commit()
+            attempt.after_commit()
+
 
 class AsyncConnectionPool(psycopg_pool.AsyncConnectionPool[AsyncConnection]):
     """Like `ConnectionPool`, with an AsyncMonitor."""
@@ -273,6 +287,8 @@ class AsyncConnectionPool(psycopg_pool.AsyncConnectionPool[AsyncConnection]):
     def __init__(self, monitor: AsyncMonitor, conninfo: str = "", *, select: SelectOptions | None = None,
                  connection_class: type[AsyncConnection] = AsyncConnection, kwargs: GivenParameters = None, **options: Any) -> None:
         self.route = _route(monitor, select, self, is_async=True)
+        if check := options.get("check"):
+            options["check"] = lambda connection: check(connection) if _is_current(connection) else asyncio.sleep(0)
         super().__init__(conninfo, connection_class=connection_class, kwargs=_with_route(kwargs, self.route), **options)
         if not self.closed:
             self.route.claim()
@@ -312,6 +328,16 @@ class AsyncConnectionPool(psycopg_pool.AsyncConnectionPool[AsyncConnection]):
         """Like in psycopg_pool."""
         self.route.waiting_since = None
         await super().reconnect_failed()
+
+    @contextlib.asynccontextmanager
+    async def _async_transaction_block(self, attempt: Attempt) -> AsyncIterator[AsyncConnection]:
+        async with self.connection() as connection:
+            assert connection.guard
+            attempt.on_connected(connection.guard, connection)
+            async with connection.transaction():
+                yield connection
+                attempt.before_commit()
+            attempt.after_commit()
 
 
 def _route(monitor: Any, select: Mapping[str, Any] | None, pool: object, *, is_async: bool) -> Route:
@@ -384,6 +410,6 @@ def _is_current(connection: Connection | AsyncConnection) -> bool:
 def _explain(connection: Connection | AsyncConnection, error: psycopg.Error) -> None:
     guard = connection.guard
     if guard and guard.is_cut:
-        raise psycopg.OperationalError(guard.why_cut) from error
+        raise cut_error(guard, psycopg.OperationalError) from error
     if guard:
         handle_error(guard, error, connection)

@@ -5,11 +5,12 @@ from __future__ import annotations
 import enum
 import re
 
-from .errors import PatroniError, severity_of, sqlstate_of
+from .errors import PatroniError, UnknownCommitError, severity_of, sqlstate_of
 
-#: The server has rejected the statement or rolled the transaction back: serialization_failure, deadlock_detected, read_only_sql_transaction,
-#: too_many_connections, cannot_connect_now.
-REJECTED = frozenset({"40001", "40P01", "25006", "53300", "57P03"})
+#: The server has rejected the statement or rolled the transaction back: serialization_failure, deadlock_detected, read_only_sql_transaction.
+REJECTED = frozenset({"40001", "40P01", "25006"})
+#: The server has refused a login: too_many_connections, cannot_connect_now.
+NO_LOGIN = frozenset({"53300", "57P03"})
 #: If they end the session, these SQLSTATEs and classes can follow a successful commit: a lost connection, a shutdown, a timeout of the
 #: transaction, a full disk, an I/O error, an internal error. After a PANIC, recovery may still replay the commit record.
 INTERRUPTED = ("08", "57P", "25P03", "25P04", "53", "58", "XX")
@@ -20,8 +21,12 @@ IN_DOUBT = frozenset({"08007", "40003"})
 CLOSED = re.compile(r"connection already closed|(cannot call \w+\.\w+\(\): )?(the underlying )?connection (is closed|has been released back to the pool)")
 #: asyncpg is in this state if the server has sent a FATAL error to an idle connection, and has not closed it yet.
 ENDING = re.compile(r"cannot switch to state \d+; another operation \(2\) is in progress")
-#: The attribute of an error that `mark` sets.
-MARK = "_libpatroni_is_retryable"
+#: The attribute of an error that has its Failure, if the error alone does not show that.
+MARK = "_libpatroni_failure"
+#: The attribute of an error that `mark_connection` sets.
+CONNECTION = "_libpatroni_connection"
+#: Their errors wrap that of a driver. The last one wraps an error of asyncpg.
+WRAPPERS = frozenset({"sqlalchemy.DBAPIError", "django.Error", "sqlalchemy.Error"})
 
 
 class Failure(enum.Enum):
@@ -47,13 +52,42 @@ def is_retryable(error: BaseException, *, before_commit: bool = False, idempoten
 
     The result concerns one transaction. Earlier commits remain, including those within a procedure or a string of several statements.
     """
+    if isinstance(error, UnknownCommitError):
+        return idempotent
     failure = _failure_of(error)
     return failure is Failure.NOT_COMMITTED or (failure is Failure.CONNECTION_LOST and (before_commit or idempotent))
 
 
+def has_rejected_commit(error: BaseException) -> bool:
+    """Whether this error of a COMMIT proves that the transaction was not committed."""
+    reported = reported_error(error)
+    return sqlstate_of(reported) not in ("", *NO_LOGIN) and _failure_of(reported) is not Failure.CONNECTION_LOST
+
+
+def is_in_doubt(error: BaseException) -> bool:
+    """Whether the server itself has reported an unknown outcome."""
+    return sqlstate_of(reported_error(error)) in IN_DOUBT
+
+
+def reported_error(error: BaseException) -> BaseException:
+    """Returns the error that the server has sent, or else that of the driver. After a FATAL error, asyncpg raises its own with 08003."""
+    error = _unwrapped(error)[-1]
+    return error.__cause__ if error.__cause__ and sqlstate_of(error.__cause__) else error
+
+
+def mark_connection(error: BaseException, guard: object) -> None:
+    """Records which connection has raised the error. It stores only a number, because programs pickle errors."""
+    setattr(error, CONNECTION, id(guard))
+
+
+def connection_of(error: BaseException) -> int | None:
+    """Returns the `id` of the guard from `mark_connection`, or None."""
+    return next((getattr(one, CONNECTION) for one in _unwrapped(error) if hasattr(one, CONNECTION)), None)
+
+
 def mark(error: BaseException, *, is_temporary: bool) -> None:
     """Records that the error occurred before anything could be changed. Most drivers use the same class for a lost connection."""
-    setattr(error, MARK, is_temporary)
+    setattr(error, MARK, Failure.NOT_COMMITTED if is_temporary else Failure.OTHER)
 
 
 def mark_connection_open(error: BaseException) -> None:
@@ -62,22 +96,38 @@ def mark_connection_open(error: BaseException) -> None:
         mark(error, is_temporary=False)
 
 
-def _failure_of(error: BaseException) -> Failure:
-    if hasattr(error, MARK):
-        return Failure.NOT_COMMITTED if getattr(error, MARK) else Failure.OTHER
+def mark_connection_lost(error: BaseException) -> None:
+    """Records that the connection has ended. psycopg raises an InternalError if that happens right after the result of BEGIN or COMMIT."""
+    if not sqlstate_of(error):
+        setattr(error, MARK, Failure.CONNECTION_LOST)
+
+
+def _classes_of(error: BaseException) -> set[str]:
+    return {f"{one.__module__.partition('.')[0]}.{one.__name__}" for one in type(error).__mro__}
+
+
+def _unwrapped(error: BaseException) -> list[BaseException]:
+    """Returns the error and those that it wraps. The last one is that of the driver."""
+    original = (getattr(error, "orig", None) or error.__cause__) if _classes_of(error) & WRAPPERS else None
+    return [error, *_unwrapped(original)] if original else [error]
+
+
+def _failure_of(outermost: BaseException) -> Failure:
+    for error in _unwrapped(outermost):
+        if hasattr(error, MARK):
+            return Failure(getattr(error, MARK))
     if isinstance(error, PatroniError):
         is_temporary = error.delivery == "not_sent" and not error.is_lasting and error.kind != "internal"
         return Failure.NOT_COMMITTED if is_temporary else Failure.OTHER
-    classes = {f"{one.__module__.partition('.')[0]}.{one.__name__}" for one in type(error).__mro__}
-    if classes & {"sqlalchemy.DBAPIError", "django.Error", "sqlalchemy.Error"}:  # The last one wraps an error of asyncpg.
-        original = getattr(error, "orig", None) or error.__cause__
-        return _failure_of(original) if original else Failure.OTHER
+    classes = _classes_of(error)
+    if classes & WRAPPERS:
+        return Failure.OTHER
     if classes & {"sqlalchemy.TimeoutError", "psycopg.ConnectionTimeout", "psycopg_pool.PoolTimeout", "psycopg_pool.TooManyRequests"}:
         return Failure.NOT_COMMITTED
     if "psycopg_pool.PoolClosed" in classes:
         return Failure.OTHER
     sqlstate = sqlstate_of(error)
-    if sqlstate in REJECTED:
+    if sqlstate in REJECTED or sqlstate in NO_LOGIN:
         return Failure.NOT_COMMITTED
     if sqlstate in IN_DOUBT:
         return Failure.CONNECTION_LOST

@@ -26,6 +26,7 @@ from .asyncpg_address import asyncpg_address
 from .errors import sqlstate_of
 from .guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
 from .pool_selector import PoolSelector
+from .retry import mark_connection, mark_connection_lost
 from .statement_errors import handle_error, is_in_transaction
 
 if TYPE_CHECKING:
@@ -110,6 +111,8 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         guard, error = context.connection.info.get(KEY), context.original_exception
         if guard and guard.is_cut and context.sqlalchemy_exception:
             context.sqlalchemy_exception.add_detail(guard.why_cut)
+            mark_connection(error, guard)
+            mark_connection_lost(error)
         elif guard and isinstance(error, context.dialect.loaded_dbapi.Error):  # A cancellation shows nothing about the server.
             if is_asyncpg and error.__cause__:
                 error = error.__cause__

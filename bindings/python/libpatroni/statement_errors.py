@@ -6,35 +6,49 @@ from typing import Any
 
 from .errors import severity_of, sqlstate_of
 from .guard import Guard
-from .retry import mark, mark_connection_open
+from .retry import (
+    mark,
+    mark_connection,
+    mark_connection_lost,
+    mark_connection_open,
+    reported_error,
+)
 
 READ_ONLY = "25006"
 
 
 def handle_error(guard: Guard, error: BaseException, connection: Any) -> bool:
     """Reports the error if it concerns the server, and returns whether the connection has ended. Both are those of psycopg, psycopg2 or asyncpg."""
-    # After a FATAL error asyncpg raises 08003, which would make the other connections stale.
-    origin = error.__cause__ if error.__cause__ and sqlstate_of(error.__cause__) else error
-    if _is_closed(connection) or severity_of(origin) in ("FATAL", "PANIC"):
+    mark_connection(error, guard)
+    origin = reported_error(error)  # asyncpg's own 08003 would make the other connections stale.
+    if is_closed(connection) or severity_of(origin) in ("FATAL", "PANIC"):
+        mark_connection_lost(error)
         guard.report_error(sqlstate_of(origin))
         return True
     if sqlstate_of(error) == READ_ONLY:
         _handle_read_only(guard, error, connection)
-    elif not _is_asyncpg(connection):  # asyncpg can fail before it has noticed the end of its connection.
+    elif not is_asyncpg(connection):  # asyncpg can fail before it has noticed the end of its connection.
         mark_connection_open(error)
     return False
 
 
+def cut_error(guard: Guard, error_type: type[Exception]) -> Exception:
+    """Returns the replacement for the driver's error if this package has closed the connection."""
+    error = error_type(guard.why_cut)
+    mark_connection(error, guard)
+    return error
+
+
 def is_in_transaction(connection: Any) -> bool:
     """Whether the server has reported an open or failed transaction, even one that the driver did not begin."""
-    if _is_closed(connection):
+    if is_closed(connection):
         return False
-    return bool(connection.is_in_transaction() if _is_asyncpg(connection) else connection.info.transaction_status)
+    return bool(connection.is_in_transaction() if is_asyncpg(connection) else connection.info.transaction_status)
 
 
 def _handle_read_only(guard: Guard, error: BaseException, connection: Any) -> None:
-    """PostgreSQL reports both parameters since version 14."""
-    is_standby = _parameter(connection, "in_hot_standby")
+    """PostgreSQL reports both parameters since version 14. PgBouncer repeats those of its first login, even after a promotion or demotion."""
+    is_standby = None if guard.selection._is_behind_pooler else _parameter(connection, "in_hot_standby")
     if is_standby == "on":
         guard.report_error(READ_ONLY)
     elif is_standby == "off" and _parameter(connection, "default_transaction_read_only") == "off":
@@ -43,14 +57,16 @@ def _handle_read_only(guard: Guard, error: BaseException, connection: Any) -> No
         guard._retire(READ_ONLY)
 
 
-def _is_asyncpg(connection: Any) -> bool:
+def is_asyncpg(connection: Any) -> bool:
+    """Whether it is a connection of asyncpg, instead of psycopg or psycopg2."""
     return hasattr(connection, "is_closed")
 
 
-def _is_closed(connection: Any) -> bool:
-    return bool(connection.is_closed() if _is_asyncpg(connection) else connection.closed)
+def is_closed(connection: Any) -> bool:
+    """Whether the driver has closed the connection."""
+    return bool(connection.is_closed() if is_asyncpg(connection) else connection.closed)
 
 
 def _parameter(connection: Any, name: str) -> object:
     """Returns None if the server has not reported it."""
-    return getattr(connection.get_settings(), name, None) if _is_asyncpg(connection) else connection.info.parameter_status(name)
+    return getattr(connection.get_settings(), name, None) if is_asyncpg(connection) else connection.info.parameter_status(name)

@@ -49,6 +49,16 @@ def test_lends_no_connection_that_the_server_has_closed(fake, server):
             pool.putconn(connection)
 
 
+def test_a_stale_connection_is_not_checked(fake, server) -> None:
+    """The pool would wait longer after each failed check."""
+    checked = []
+    with ConnectionPool(fake("works"), LOGIN, min_size=1, check=checked.append, open=True) as pool:
+        pool.wait(30)
+        server.terminate(server.sessions[0])
+        with pool.connection(30) as connection:
+            assert checked == [connection]
+
+
 @pytest.mark.parametrize("source", ["conninfo", "kwargs", "PGHOSTADDR", "PGSERVICE", "service"])
 def test_the_address_is_always_that_of_the_member(fake, server, elsewhere, monkeypatch, tmp_path, source):
     (tmp_path / "services").write_text(f"[old]\nhost=127.0.0.9\nhostaddr=127.0.0.9\nport={server.port}\n")

@@ -59,6 +59,14 @@ def test_asyncpg_after_a_fatal_error_on_an_idle_connection():
     assert not is_retryable(asyncpg.InternalClientError("a defect"), idempotent=True)
 
 
+@pytest.mark.parametrize("text", ["connection is closed", "connection already closed", "connection has been released back to the pool"])
+def test_a_quoted_argument_is_no_lost_connection(text: str) -> None:
+    asyncpg = pytest.importorskip("asyncpg")
+    assert is_retryable(asyncpg.InterfaceError(text), idempotent=True)
+    assert not is_retryable(asyncpg.exceptions._base.DataError(f"invalid input for query argument $1: {text!r}"), idempotent=True)
+    assert not is_retryable(asyncpg.InternalClientError("no decoder for 'another operation (2) is in progress'"), idempotent=True)
+
+
 def test_errors_of_the_monitor(fake):
     assert not is_retryable(error_of(fake("crashes")._wait, Change(("switchover",)).execute(), 10), before_commit=True)
     monitor = fake("finds_nothing")
