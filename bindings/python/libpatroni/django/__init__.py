@@ -4,4 +4,7 @@
 
 `PATRONI` has the arguments of `Monitor`, including its credentials, and `select` for those of `Monitor.select`, such as `{"target": "replica"}`.
 Databases with the same arguments share one Monitor, which starts at the first connection. `HOST` and `PORT` are ignored.
+
+With Django 5.1 or newer and psycopg 3, `"OPTIONS": {"pool": True}` uses a `libpatroni.psycopg_pool.ConnectionPool` in each process. A dictionary
+instead of `True` has its options. The default of its `timeout` is the `wait` of `select`.
 """

@@ -5,23 +5,31 @@
 
 from __future__ import annotations
 
+import contextlib
 import inspect
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from types import TracebackType
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.core.exceptions import ImproperlyConfigured
-from django.db.backends.postgresql import base, client
+from django.db import transaction
+from django.db.backends.base.base import NO_DB_ALIAS
+from django.db.backends.postgresql import base, client, creation
 from django.db.utils import DatabaseErrorWrapper
 from django.utils.functional import cached_property
 from django.views.decorators.debug import sensitive_variables
 
-from ..errors import ConfigurationError
+from ..attempt import Attempt
+from ..errors import ConfigurationError, RollbackError
 from ..guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
 from ..model import Selection
 from ..monitor import Monitor
 from ..pool_selector import PoolSelector
-from ..statement_errors import handle_error, is_in_transaction
+from ..statement_errors import cut_error, handle_error, is_in_transaction
+from .pools import close_pools, shared_pool
+
+if TYPE_CHECKING:
+    from ..psycopg_pool import ConnectionPool
 
 #: By their arguments. Django has one DatabaseWrapper for each thread and database.
 _monitors: dict[str, Monitor] = {}
@@ -43,9 +51,10 @@ class ReportingErrorWrapper(DatabaseErrorWrapper):
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
         guard, connection = self.wrapper.guard, self.wrapper.connection
-        if guard and connection is not None and error is not None and isinstance(error, self.wrapper.Database.Error):
+        is_reported = hasattr(connection, "guard")  # A connection of the pool does that itself.
+        if guard and connection is not None and not is_reported and error is not None and isinstance(error, self.wrapper.Database.Error):
             if guard.is_cut:
-                explained = self.wrapper.Database.OperationalError(guard.why_cut)
+                explained = cut_error(guard, self.wrapper.Database.OperationalError)
                 explained.__cause__ = error
                 kind, error = type(explained), explained
             else:
@@ -67,10 +76,19 @@ class DatabaseClient(client.DatabaseClient):
         super().runshell(parameters)
 
 
+class DatabaseCreation(creation.DatabaseCreation):
+    """The database of the test runner."""
+
+    def _destroy_test_db(self, test_database_name: str, verbosity: int) -> None:
+        close_pools(lambda key: key.database == test_database_name)  # Django does not close the pool of a mirror.
+        super()._destroy_test_db(test_database_name, verbosity)
+
+
 class DatabaseWrapper(base.DatabaseWrapper):
     """Connects to the selected member, and replaces a stale connection between requests."""
 
     client_class = DatabaseClient
+    creation_class = DatabaseCreation
     guard: Guard | None = None
 
     # Django's error reports show local variables. Those of functools.cached_property would include all settings.
@@ -81,8 +99,6 @@ class DatabaseWrapper(base.DatabaseWrapper):
         arguments = dict(self.settings_dict.get("PATRONI") or {})
         select = arguments.pop("select", {})
         where = f'DATABASES["{self.alias}"]'
-        if self.settings_dict["OPTIONS"].get("pool"):
-            raise ImproperlyConfigured(f"{where}: the option pool would bypass the Monitor. Use CONN_MAX_AGE instead")
         try:
             inspect.signature(Monitor).bind(**arguments)
             monitor = _shared_monitor(arguments)
@@ -90,6 +106,16 @@ class DatabaseWrapper(base.DatabaseWrapper):
         except (TypeError, ConfigurationError) as error:
             raise ImproperlyConfigured(f'{where}["PATRONI"]: {error}') from error
         return monitor
+
+    @property
+    def pool(self) -> ConnectionPool | None:
+        """Like in Django, but the pool follows the cluster."""
+        if self.alias == NO_DB_ALIAS or not self.settings_dict["OPTIONS"].get("pool"):
+            return None
+        return shared_pool(self.alias, self.settings_dict["NAME"], self._create_pool)
+
+    def close_pool(self) -> None:
+        close_pools(lambda key: key.alias == self.alias)
 
     @cached_property
     def wrap_database_errors(self) -> ReportingErrorWrapper:
@@ -103,12 +129,24 @@ class DatabaseWrapper(base.DatabaseWrapper):
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
         connect = super().get_new_connection
         self.guard = None
+        if self.pool:
+            connection = connect(conn_params)
+            self.guard = connection.guard
+            return connection
         guard, connection = connect_to_member(
             self.monitor, self.select_member, self._selector.get("wait", WAIT),
             lambda selection: connect({"connect_timeout": CONNECT_TIMEOUT, **conn_params, **selection.parameters}),
             self._pool_selector.admit, self.Database.OperationalError)
         self.guard = guard
         return connection
+
+    def set_autocommit(self, autocommit: bool, *args: Any, **kwargs: Any) -> None:
+        """`atomic` calls this after it has closed a lost connection. Django would connect again, and an error of that attempt would hide
+        that the outcome of a commit is unknown."""
+        if self.connection is None and autocommit and self.settings_dict["AUTOCOMMIT"] and not self.in_atomic_block:
+            self.autocommit = True
+        else:
+            super().set_autocommit(autocommit, *args, **kwargs)
 
     def is_usable(self) -> bool:
         return not self._is_stale() and bool(super().is_usable())
@@ -119,6 +157,49 @@ class DatabaseWrapper(base.DatabaseWrapper):
             self.close()
         else:
             super().close_if_unusable_or_obsolete()
+
+    @sensitive_variables()
+    def _create_pool(self) -> ConnectionPool:
+        where = f'DATABASES["{self.alias}"]'
+        if not hasattr(base.DatabaseWrapper, "pool"):
+            raise ImproperlyConfigured(f"{where}: the option pool needs Django 5.1 or newer. Use CONN_MAX_AGE instead")
+        if self.settings_dict["CONN_MAX_AGE"] != 0:
+            raise ImproperlyConfigured(f"{where}: the option pool does not support persistent connections. Remove CONN_MAX_AGE")
+        parameters = {**self.get_connection_params(), "autocommit": True}
+        try:
+            from ..psycopg_pool import ConnectionPool
+        except ImportError as error:
+            raise ImproperlyConfigured(f"{where}: the option pool needs psycopg-pool. Install libpatroni[psycopg]") from error
+        given = self.settings_dict["OPTIONS"]["pool"]
+        options = {"timeout": self._selector.get("wait", WAIT),
+                   "check": ConnectionPool.check_connection if self.settings_dict["CONN_HEALTH_CHECKS"] else None,
+                   **({} if given is True else given)}
+        pool = ConnectionPool(self.monitor, kwargs=parameters, open=False, configure=self._configure_pooled, **options)
+        pool.route.selector = self._pool_selector  # It outlives `close_pool`.
+        return pool
+
+    def _configure_pooled(self, connection: Any) -> None:
+        """Runs in a thread of the pool. For `assume_role`, Django takes a cursor from the wrapper, which would wait for this same pool."""
+        wrapper = type(self)(self.settings_dict, self.alias)
+        wrapper.connection = connection
+        wrapper._configure_connection(connection)
+
+    @contextlib.contextmanager
+    def _transaction_block(self, attempt: Attempt) -> Iterator[DatabaseWrapper]:
+        self.validate_thread_sharing()  # `atomic` would use the connection of this thread.
+        is_nested = self.in_atomic_block or not (self.settings_dict["AUTOCOMMIT"] if self.connection is None else self.autocommit)
+        if not is_nested and self._is_stale():
+            self.close()
+        with transaction.atomic(using=self.alias):
+            assert self.guard
+            attempt.on_connected(self.guard, self.connection, is_nested=is_nested)
+            if not is_nested:
+                self.on_commit(attempt.after_commit)  # It precedes the callbacks of the program, which can fail.
+            yield self
+            if self.needs_rollback:
+                raise RollbackError._after_caught_error()
+            attempt.before_commit()
+        attempt.after_commit()
 
     @cached_property
     def _pool_selector(self) -> PoolSelector:
