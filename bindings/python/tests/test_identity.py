@@ -11,6 +11,7 @@ from postgres import Postgres
 from test_statement_errors import LOGIN, Client, error_of, psycopg
 
 from libpatroni import Monitor, PatroniError, is_retryable
+from libpatroni.identity import read_identifier
 from libpatroni.psycopg_pool import AsyncConnectionPool, ConnectionPool
 
 NAME = "SELECT current_setting('cluster_name')"
@@ -28,6 +29,7 @@ class AsyncPsycopg:
     def lend(self):
         connection = self.run(self.pool.getconn(30))
         assert connection.info.transaction_status == psycopg.pq.TransactionStatus.IDLE
+        assert connection.autocommit == self.pool.kwargs.get("autocommit", False)
         try:
             yield lambda statement: self.run(self.run(connection.execute(statement)).fetchone())[0]
         finally:
@@ -109,6 +111,17 @@ def test_the_factories_of_the_program_do_not_matter(primary, patctl):
         with ConnectionPool(monitor, kwargs=login, select={"target": "replica"}, min_size=1, open=True) as pool, pool.connection() as connection:
             assert connection.info.transaction_status == psycopg.pq.TransactionStatus.IDLE
     assert identifiers == {primary.status()["database_system_identifier"]}
+
+
+@pytest.mark.parametrize("driver", ["psycopg", "psycopg2"])
+@pytest.mark.parametrize("autocommit", [False, True])
+@pytest.mark.parametrize("user", ["postgres", "refused"])
+def test_the_query_keeps_the_autocommit_setting(primary, driver: str, autocommit: bool, user: str) -> None:
+    login = {**LOGIN, "user": user, "host": "127.0.0.1", "port": primary.postgres_port}
+    with contextlib.closing(pytest.importorskip(driver).connect(**login)) as connection:
+        connection.autocommit = autocommit
+        assert bool(read_identifier(connection)) == (user == "postgres")
+        assert (connection.autocommit, connection.info.transaction_status) == (autocommit, 0)
 
 
 def test_only_new_pools_continue_after_forget_cluster(client):

@@ -366,6 +366,8 @@ def test_django(cluster, fake_cluster, monkeypatch):
 
     names = {}
     exec(example("DATABASES").replace("etcd3://10.0.0.1", fake_cluster.source), names)  # noqa: S102
+    for database in names["DATABASES"].values():  # test_django_pool.py has the pool.
+        database.update(OPTIONS={}, CONN_MAX_AGE=600)
     monkeypatch.setattr(settings, "_wrapped", django.utils.functional.empty)  # Other tests configure Django too.
     settings.configure(DATABASES={**names["DATABASES"], "wrong": {"ENGINE": "libpatroni.django", "NAME": "app", "PATRONI": {"url": "x"}}})
     django.setup()
@@ -431,9 +433,9 @@ def test_the_example_repeats_an_interrupted_transaction(fake_cluster):
     with libpatroni.Monitor(fake_cluster.source) as monitor, \
             ConnectionPool(monitor, "dbname=shop user=app", connection_class=Interrupted, min_size=1, open=True) as pool:
         names = {"pool": pool}
-        exec(example("is_retryable"), names)  # noqa: S102
+        exec(example("run_transaction(pool"), names)  # noqa: S102
         with pool.connection() as connection:
-            assert (names["attempts_left"], connection.execute("SELECT count(*) FROM visits").fetchone()) == (1, (1,))
+            assert (fake_cluster.primary, connection.execute("SELECT id FROM visits").fetchall()) == ("pg2", [(names["visit"],)])
 
 
 class Writers:
