@@ -33,6 +33,7 @@ class PoolSelector:
     def __init__(self, monitor: Any, arguments: Mapping[str, Any]) -> None:
         self.monitor = monitor
         self._arguments = dict(arguments)
+        self.has_pooler = arguments.get("backend_port") is not None
         self._lifetime = monitor._follower.lifetimes.of(arguments.get("scope"))
         #: Why the last connection was not confirmed, or "".
         self._rejection = ""

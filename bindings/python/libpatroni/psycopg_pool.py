@@ -28,7 +28,7 @@ import psycopg_pool
 from .async_monitor import AsyncMonitor
 from .attempt import Attempt
 from .errors import ConfigurationError, PatroniError, PatroniTimeout
-from .guard import CONNECT_TIMEOUT, SELECT_WAIT, Guard, check_arguments
+from .guard import CONNECT_TIMEOUT, POOLER_DELAY, SELECT_WAIT, Guard, check_arguments
 from .login import is_parameter_error, is_wrong_password
 from .monitor import Monitor
 from .options import SelectOptions
@@ -111,6 +111,11 @@ class Route:
         self.waiting_since = self.waiting_since or now
         return now >= self.waiting_since + pool.reconnect_timeout
 
+    def should_wait_after(self, error: Exception) -> bool:
+        """Whether the attempt continues. It also waits for a pooler, which the Monitor does not do."""
+        has_pooler_failed = self.selector.has_pooler and is_retryable(error)
+        return (isinstance(error, PatroniError) or has_pooler_failed) and not self.is_over()
+
     def fail(self, error: Exception) -> None:
         """Stores the error of a connection attempt."""
         self.last_error, self.is_temporary = str(error), is_retryable(error)
@@ -162,7 +167,7 @@ class Connection(psycopg.Connection[Any]):
             except Exception as error:
                 route.fail(error)
                 _fail_clients(route)
-                if not isinstance(error, PatroniError) or route.is_over():
+                if not route.should_wait_after(error):
                     raise
                 time.sleep(_delay_after(error))
         made.guard = guard
@@ -196,7 +201,7 @@ class AsyncConnection(psycopg.AsyncConnection[Any]):
             except Exception as error:
                 route.fail(error)
                 await _fail_async_clients(route)
-                if not isinstance(error, PatroniError) or route.is_over():
+                if not route.should_wait_after(error):
                     raise
                 await asyncio.sleep(_delay_after(error))
         made.guard = guard
@@ -362,7 +367,9 @@ def _with_route(given: Any, route: Route) -> Any:
     return parameters
 
 
-def _delay_after(error: PatroniError) -> float:
+def _delay_after(error: Exception) -> float:
+    if not isinstance(error, PatroniError):
+        return POOLER_DELAY
     if isinstance(error, PatroniTimeout):
         return 0.0
     return RETRY_DELAY if isinstance(error, UnconfirmedServer) else SELECT_WAIT

@@ -1,12 +1,14 @@
 """The pools of psycopg with a simulated server: new, reused and replaced connections, and timeouts."""
 
 import asyncio
+import contextlib
 import os
 import socket
 import threading
 import time
 
 import pytest
+from conftest import wait_for
 from postgres import Postgres
 
 psycopg = pytest.importorskip("psycopg")
@@ -47,6 +49,17 @@ def test_lends_no_connection_that_the_server_has_closed(fake, server):
         assert {socket.socket(fileno=os.dup(connection.fileno())).getsockname() for connection in lent} == addresses
         for connection in lent:
             pool.putconn(connection)
+
+
+def test_one_attempt_waits_for_a_pooler(fake) -> None:
+    """The pool would double its delay after each failed attempt."""
+    server = Postgres()
+    server.close()
+    with ConnectionPool(fake("works"), LOGIN, select={"backend_port": server.port}, min_size=1, open=True) as pool:
+        wait_for(lambda: pool.route.last_error, 30)
+        with contextlib.closing(Postgres(port=server.port)):
+            pool.wait(30)
+        assert pool.get_stats()["connections_num"] == 1
 
 
 def test_a_stale_connection_is_not_checked(fake, server) -> None:
