@@ -143,7 +143,7 @@ class Attempt:
         if not is_own or not is_retryable(error, before_commit=True):
             return False
         mark(error, is_temporary=True)
-        return self._may_repeat
+        return self._may_repeat and not _has_replaced_interruption(error)
 
     def _is_own(self, error: BaseException) -> bool:
         """Whether it is an error of this connection. A statement on another one may have been committed."""
@@ -169,3 +169,9 @@ class Attempt:
             except Exception as error:  # noqa: BLE001  The caller judges it.
                 return error
         return None
+
+
+def _has_replaced_interruption(error: BaseException) -> bool:
+    """psycopg waits for the end of a cancelled statement. If the connection fails in that time, it can raise that error instead."""
+    earlier = error.__context__
+    return earlier is not None and (not isinstance(earlier, Exception) or _has_replaced_interruption(earlier))

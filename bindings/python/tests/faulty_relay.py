@@ -61,7 +61,7 @@ class FaultyRelay:
                     self.ends_after = None
                     client.sendall(result + error_message("57P01", "FATAL"))
                     return
-                if source is client and b"COMMIT" in data and (self.commit_error or self.on_commit):
+                if source is client and b"COMMIT" in data.replace(b"COMMITTED", b"") and (self.commit_error or self.on_commit):
                     if not self._commit(client, server, data):
                         return
                 else:

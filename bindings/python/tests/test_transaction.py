@@ -7,6 +7,7 @@ import contextlib
 import pickle
 import threading
 from collections.abc import Iterator
+from importlib.metadata import version
 from typing import Any
 
 import pytest
@@ -91,7 +92,8 @@ def outcome(adapter: Adapter, work: Any = insert) -> str:
 def test_every_error_of_a_commit(stage: Stage, adapter: Adapter) -> None:
     outcomes = {"failed": "failed after 1", "conflict": "committed after 2", "rolled_back": "committed after 2", "unknown": "unknown after 1",
                 "no_login": "unknown after 1", "read_only": "failed after 1"}  # The server is still the primary.
-    if adapter.variant == "psycopg2":  # It reports only the end of the connection, without the SQLSTATE of a FATAL error.
+    # These drivers report only the end of the connection, without the SQLSTATE of a FATAL error.
+    if adapter.variant == "psycopg2" or ("asyncpg" in (adapter.family, adapter.variant) and version("asyncpg").startswith("0.30.")):
         outcomes["rolled_back"] = outcomes["unknown"]
     found, expected = {}, {}
     for sqlstate, severity, meaning in ROWS:
@@ -243,6 +245,23 @@ def test_a_cancelled_call_is_not_repeated(stage: Stage, adapter: Adapter, moment
     stage.relay.on_commit = None
     assert (isinstance(cause, UnknownCommitError), stage.take_rows()) == ((True, 1) if moment == "commit" else (False, 0))
     assert outcome(adapter) == "committed after 1"
+
+
+@only("async_psycopg", "asyncpg")
+def test_an_error_that_replaces_a_cancellation_is_not_repeated(adapter: Adapter) -> None:
+    calls = []
+
+    async def work(connection: Any) -> None:
+        calls.append(1)
+        try:
+            asyncio.current_task().cancel()
+            await asyncio.sleep(60)
+        finally:
+            await connection.execute(TERMINATE)
+
+    with pytest.raises(Exception) as caught:
+        adapter.loop.run_until_complete(run_async_transaction(adapter.database, work))
+    assert (calls, is_retryable(caught.value)) == ([1], True)
 
 
 @only("asyncpg")
