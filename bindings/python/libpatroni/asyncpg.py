@@ -142,7 +142,12 @@ class Pool(asyncpg.Pool):
             transaction = connection.transaction()
             attempt.on_connected(connection.guard, connection._con)  # The proxy loses its connection when that ends.
             async with transaction:
-                yield connection
+                try:
+                    yield connection
+                except Exception:
+                    attempt.require_transaction()
+                    raise
+                attempt.require_transaction()
                 attempt.before_commit()
             attempt.after_commit()
         finally:

@@ -64,6 +64,17 @@ class Attempt:
         self._guard, self._connection, self._is_nested = guard, connection, is_nested
         self.stage = Stage.WORKING
 
+    def forbid_repetition(self) -> None:
+        """Another call of the function would not have the same effect."""
+        self._may_repeat = False
+
+    def require_transaction(self) -> None:
+        """Raises an exception if the function has ended the transaction. For a driver that has sent BEGIN, and never sends it by itself."""
+        if not is_closed(self._connection) and not is_in_transaction(self._connection):
+            self._error = UnknownCommitError("the function has sent COMMIT or ROLLBACK, so its changes may be committed. Remove that statement",
+                                             "rejected", "may_have_been_sent")
+            raise self._error
+
     @contextlib.contextmanager
     def working(self) -> Iterator[None]:
         """The context of the function."""
@@ -104,7 +115,7 @@ class Attempt:
             raise RollbackError._after_caught_error()
         if not self._is_nested and self._guard.selection.is_for_writes:
             for outer in _enclosing.get():  # Another call of its function would commit this transaction twice.
-                outer._may_repeat = False
+                outer.forbid_repetition()
         self.stage = Stage.COMMITTING
 
     def after_commit(self) -> None:

@@ -61,7 +61,7 @@ class ChangeError(PatroniError):
 class UnknownCommitError(PatroniError):
     """The transaction of `run_transaction` may be committed. Look for its changes on the primary before you repeat it.
 
-    Its `delivery` is `may_have_been_sent`, and its `__cause__` is the error of the driver.
+    Its `delivery` is `may_have_been_sent`, and its `__cause__` is the error of the driver, if there is one.
     """
 
 

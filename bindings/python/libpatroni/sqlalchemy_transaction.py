@@ -64,7 +64,9 @@ def _transaction(handle: Connection | Session, attempt: Attempt) -> Iterator[Non
         _check(connection)
         attempt.on_connected(connection.info[KEY], connection.connection.driver_connection, is_nested=is_nested)
         if isinstance(handle, Session):
+            handle.expire_on_commit = False  # The session is closed afterwards, so a returned object could never be loaded again.
             event.listen(handle, "after_begin", partial(_refuse_other_connection, connection))
+            event.listen(handle, "detached_to_persistent", partial(_notice_earlier_changes, attempt))
         with _observing_commit(connection, attempt):
             yield
             if not transaction.is_active:
@@ -92,6 +94,12 @@ def _check(connection: Connection) -> None:
 def _refuse_other_connection(own: Connection, _session: Session, _transaction: object, connection: Connection) -> None:
     if connection is not own:
         raise TypeError("run_transaction cannot commit on two engines at once. Use a sessionmaker with one engine")
+
+
+def _notice_earlier_changes(attempt: Attempt, session: Session, added: object) -> None:
+    """A rollback discards the changes that an object had before `add`. A repetition would report success without them."""
+    if session.is_modified(added):
+        attempt.forbid_repetition()
 
 
 @contextlib.contextmanager

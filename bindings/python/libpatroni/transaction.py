@@ -28,7 +28,7 @@ def run_transaction(database: Any, work: Callable[[Any], T], *, max_attempts: in
     |---|---|
     | a `ConnectionPool` | a connection |
     | an `Engine` after `follow`, not in `AUTOCOMMIT` mode | a `Connection` |
-    | a `sessionmaker` that is bound to one such engine | a `Session`, which is closed afterwards |
+    | a `sessionmaker` that is bound to one such engine | a `Session`, which is closed afterwards. Its objects keep their loaded attributes |
     | `django.db.connection`, or one of `connections` | that connection, within `atomic` |
 
     If the transaction has certainly failed and may succeed next time, `work` is called again, up to `max_attempts` calls in all. That is
@@ -39,8 +39,14 @@ def run_transaction(database: Any, work: Callable[[Any], T], *, max_attempts: in
     the transaction had failed. Any other exception is that of `work`, the driver or the pool, and nothing was committed. Only a hook that
     runs after the commit, such as Django's `on_commit`, can raise an exception for a committed transaction.
 
-    Within Django's `atomic`, or with a session that joins an outer transaction, `work` is called once, and the outer transaction commits.
-    `work` is also not repeated after an error of another connection, or after it has committed another `run_transaction` on a primary.
+    The transaction has begun when `work` is called. Set its isolation level on the pool or engine, or with `SET TRANSACTION`.
+
+    `work` is not repeated in these cases:
+
+    - It runs within Django's `atomic`, or its session joins an outer transaction. The outer transaction commits.
+    - The error is that of another connection.
+    - It has committed another `run_transaction` on a primary.
+    - It has added a detached object with changes to its session. A rollback discards those changes, so use `merge` instead of `add`.
     """
     transaction = _transaction_of(database, is_async=False)
     for pause, attempt in _attempts(max_attempts):

@@ -34,13 +34,19 @@ TERMINATE = "SELECT pg_terminate_backend(pg_backend_pid())"
 DJANGO = [kind for kind in KINDS if kind.startswith("django")]
 
 
+class Written(sqlalchemy.orm.declarative_base()):
+    __tablename__ = "written"
+    n = sqlalchemy.Column(sqlalchemy.Integer, primary_key=True)
+    note = sqlalchemy.Column(sqlalchemy.Text)
+
+
 class Stage:
     """A cluster whose members are all the same server, behind a FaultyRelay."""
 
     def __init__(self, port: int, stack: contextlib.ExitStack) -> None:
         self._stack = stack
         self.direct = stack.enter_context(psycopg.connect(f"postgresql://postgres:super-pass@127.0.0.1:{port}/postgres", autocommit=True))
-        self.direct.execute("CREATE TABLE IF NOT EXISTS written (n int); DELETE FROM written")
+        self.direct.execute("CREATE TABLE IF NOT EXISTS written (n int, note text); DELETE FROM written")
         self.relay = stack.enter_context(contextlib.closing(FaultyRelay(port)))
         self.cluster = stack.enter_context(FakeCluster(address=("127.0.0.1", self.relay.port)))
 
@@ -297,6 +303,15 @@ def test_the_function_cannot_commit(stage: Stage, adapter: Adapter) -> None:
     assert (outcome(adapter), stage.take_rows()) == ("committed after 1", 1)
 
 
+@only("asyncpg")
+@pytest.mark.parametrize(("statements", "rows"), [(["ROLLBACK"], 0), (["COMMIT"], 1), (["COMMIT", CONFLICT], 1)])
+def test_a_statement_has_ended_the_transaction(stage: Stage, adapter: Adapter, statements: list[str], rows: int) -> None:
+    """asyncpg has no `commit` method that could refuse."""
+    with pytest.raises(UnknownCommitError, match="COMMIT or ROLLBACK"):
+        adapter.run(lambda execute: [execute(one) for one in (INSERT, *statements)])
+    assert (adapter.calls, stage.take_rows(), outcome(adapter)) == (1, rows, "committed after 1")
+
+
 @only("engine+psycopg", "engine+psycopg2", "async_engine+psycopg", "async_engine+asyncpg")
 def test_an_engine_in_autocommit_mode_is_refused(stage: Stage, adapter: Adapter) -> None:
     adapter.database = adapter.engine.execution_options(isolation_level="AUTOCOMMIT")
@@ -327,10 +342,6 @@ def test_a_failed_hook_is_not_repeated(stage: Stage, adapter: Adapter) -> None:
 
 @only("session+psycopg")
 def test_the_last_flush_is_before_the_commit(stage: Stage, adapter: Adapter) -> None:
-    class Written(sqlalchemy.orm.declarative_base()):
-        __tablename__ = "written"
-        n = sqlalchemy.Column(sqlalchemy.Integer, primary_key=True)
-
     def work(_: Any) -> int:
         adapter.handle.add(Written(n=7))
         if adapter.calls == 1:
@@ -338,6 +349,36 @@ def test_the_last_flush_is_before_the_commit(stage: Stage, adapter: Adapter) -> 
         return 7
 
     assert (outcome(adapter, work), stage.take_rows()) == ("committed after 2", 1)
+
+
+@only("session+psycopg", "async_session+asyncpg")
+def test_a_returned_object_can_be_read(adapter: Adapter) -> None:
+    written = adapter.run(lambda _: adapter.awaited(adapter.handle.merge(Written(n=7, note="new"))))
+    assert (written.n, written.note) == (7, "new")
+
+
+@only("session+psycopg", "async_session+asyncpg")
+@pytest.mark.parametrize(("way", "expected"), [
+    ("add", ("failed after 1", "old")), ("merge", ("committed after 2", "new")), ("add, then change", ("committed after 2", "new"))])
+def test_the_change_of_a_detached_object_is_not_lost(stage: Stage, adapter: Adapter, way: str, expected: tuple[str, str]) -> None:
+    """A rollback discards the changes of the objects in its session. A repetition would then commit nothing."""
+    stage.direct.execute("INSERT INTO written VALUES (7, 'old')")
+    written = Written(n=7, note="old")
+    sqlalchemy.orm.make_transient_to_detached(written)
+    if way != "add, then change":
+        written.note = "new"
+
+    def work(execute: Any) -> Any:
+        if way == "merge":
+            adapter.awaited(adapter.handle.merge(written))
+        else:
+            adapter.handle.add(written)
+        if way == "add, then change":
+            written.note = "new"
+        adapter.awaited(adapter.handle.flush())
+        return execute(CONFLICT if adapter.calls == 1 else "SELECT 7")
+
+    assert (outcome(adapter, work), *stage.direct.execute("SELECT note FROM written").fetchone()) == expected
 
 
 @only("session+psycopg")
