@@ -216,6 +216,8 @@ def test_disconnected_replica(lab, dba):
     with cut(lab, leader, f"ip saddr {ADDRESS[replica]} tcp dport 5432 reject with tcp reset"):
         lab.sql(leader, f"select pg_terminate_backend(pid) from pg_stat_replication where application_name = '{replica}'")
         wait_for_problem(dba, "not_streaming")
+        # PostgreSQL waits up to 5 s before it connects again, and logs the cause only then.
+        wait_until("the cause is known", lambda: any(one["kind"] == "replication_network" for one in dba.doctor("--sudo")["findings"]), 30)
         finding = dba.finding(replica, "replication_network")
         assert re.search(r"\d:\d\d[.\d]* [A-Z]{3}: FATAL", finding["evidence"]), finding
         dba.record()
