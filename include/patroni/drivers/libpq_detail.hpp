@@ -170,6 +170,29 @@ inline std::string last_sqlstate(std::string_view message) {
     return found;
 }
 
+/// PgBouncer has one SQLSTATE for nearly all errors, and only English texts. For a rejected login,
+/// this returns the SQLSTATE that PostgreSQL would send.
+inline std::string last_login_sqlstate(std::string_view verbose_message) {
+    std::string sqlstate = last_sqlstate(verbose_message);
+    if (sqlstate != "08P01") {
+        return sqlstate;
+    }
+    constexpr std::string_view before_text = ":  08P01: ";
+    const std::string_view text =
+        verbose_message.substr(verbose_message.find(before_text) + before_text.size());
+    if (text.starts_with("no such database: ")) {
+        return "3D000";
+    }
+    for (const char* rejection : {"password authentication failed", "SASL authentication failed",
+                                  "PAM authentication failed", "certificate authentication failed",
+                                  "\"trust\" authentication failed", "no such user"}) {
+        if (text.starts_with(rejection)) {
+            return "28000";
+        }
+    }
+    return sqlstate;
+}
+
 /// Returns the SQLSTATE of a failed attempt to connect, or "". libpq shows it only in a verbose
 /// message, which cannot be requested for the first attempt. So this makes a second one, if the
 /// server has sent an error.
@@ -187,8 +210,9 @@ inline std::string login_sqlstate(const std::string& text, std::string_view mess
     if (PQstatus(again.get()) == CONNECTION_OK) {
         return "";
     }
-    return PQconnectionNeedsPassword(again.get()) != 0 ? invalid_password
-                                                       : last_sqlstate(PQerrorMessage(again.get()));
+    return PQconnectionNeedsPassword(again.get()) != 0
+               ? invalid_password
+               : last_login_sqlstate(PQerrorMessage(again.get()));
 }
 
 inline std::string server_of(const PGconn* connection) {

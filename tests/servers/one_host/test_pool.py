@@ -242,6 +242,11 @@ class PgbouncerOnEachMember(PoolTestCase):
             config = cls.workspace.write(f"pgbouncer{number}.ini", POOLER.format(host=host, port=member.postgres_port, listen=cls.pooler, users=users))
             cls.addClassCleanup(processes.kill, processes.start([program, config], cls.workspace.path / f"pgbouncer{number}.log"))
 
+    def test_a_rejected_login_fails_without_waiting(self) -> None:
+        for wrong, sqlstate in (("dbname=session password=wrong", "28000"), ("dbname=session user=nobody", "28000"), ("dbname=other", "3D000")):
+            self.each(INSTALLED, lambda tour, state=sqlstate: self.assert_has(tour("lease", "", 5000), result="driver", sqlstate=state, withdrawn=0),
+                      login=f"{LOGIN} port={self.pooler} {wrong}")
+
     def test_a_switchover_and_back(self) -> None:
         tours = {(driver, mode): self.tour(driver, login=f"{LOGIN} port={self.pooler} dbname={mode}")
                  for driver in INSTALLED for mode in ("session", "transaction")}
