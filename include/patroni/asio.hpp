@@ -141,6 +141,11 @@ public:
     AsioClient(executor_type executor, const AsioLoop& loop, Seeds seeds,
                ClientOptions options = {})
         : hosted_(std::move(executor), loop.thread_, std::move(seeds), std::move(options)) {}
+    /// `source` is a URL as for Client.
+    AsioClient(executor_type executor, const AsioLoop& loop, std::string_view source,
+               ClientOptions options = {})
+        : AsioClient(std::move(executor), loop, Seeds::from_url(source).value(),
+                     std::move(options)) {}
 
     executor_type get_executor() const noexcept { return hosted_.get_executor(); }
 
@@ -196,6 +201,11 @@ public:
     AsioMonitor(executor_type executor, const AsioLoop& loop, Seeds seeds,
                 MonitorOptions options = {})
         : hosted_(std::move(executor), loop.thread_, std::move(seeds), std::move(options)) {}
+    /// `source` is a URL as for Client.
+    AsioMonitor(executor_type executor, const AsioLoop& loop, std::string_view source,
+                MonitorOptions options = {})
+        : AsioMonitor(std::move(executor), loop, Seeds::from_url(source).value(),
+                      std::move(options)) {}
 
     executor_type get_executor() const noexcept { return hosted_.get_executor(); }
 
@@ -213,6 +223,18 @@ public:
     /// Give the selector a name: GCC 12 would destroy a temporary twice in a coroutine.
     template <class Token>
     void async_select(Selector&& selector, std::chrono::milliseconds wait, Token&& token) = delete;
+
+    /// `Monitor::start_status`: void(Result<StatusReport>).
+    template <class Token>
+    auto async_status(std::string_view scope, std::chrono::milliseconds timeout, Token&& token) {
+        return hosted_.template launch<StatusReport>(
+            false,
+            [scope = std::string(scope), timeout](asio_detail::EventfulMonitor& object,
+                                                  Callback<void(Result<StatusReport>)> done) {
+                return object.monitor.start_status(scope, timeout, std::move(done));
+            },
+            std::forward<Token>(token));
+    }
 
     /// The next event of `Monitor::start_events`: void(Result<TopologyEvent>). Only one call may
     /// wait at a time. The first event is `current`. Up to 10,000 events are kept between two

@@ -13,6 +13,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+struct ClusterStatus;
 struct Error;
 struct HostPort;
 struct Origin;
@@ -38,11 +39,12 @@ std::basic_ostream<char, Traits>& operator<<(std::basic_ostream<char, Traits>& o
     return out << UntrustedText(value.text()).escaped();
 }
 
-/// Prints `to_line(error)`.
-template <class Traits, std::same_as<Error> Printed>
+/// Prints `to_line(value)`.
+template <class Traits, class Printed>
+    requires std::same_as<Printed, Error> || std::same_as<Printed, ClusterStatus>
 std::basic_ostream<char, Traits>& operator<<(std::basic_ostream<char, Traits>& out,
-                                             const Printed& error) {
-    return out << to_line(error);
+                                             const Printed& value) {
+    return out << to_line(value);
 }
 
 /// Prints `iso()`. It is escaped, because it can be the text of a server.

@@ -265,6 +265,8 @@ struct ClusterStatus {
     /// Returns the member with this `name`, or else the only one with this as its other name or
     /// as `host:port` of its REST API; or nullptr.
     const MemberHealth* find(std::string_view member) const noexcept;
+    /// Like `find`, but throws Failure (not_found) with the names of the members.
+    const MemberHealth& member(std::string_view name) const;
     /// True if `problems` has this constant of `problem_kind`.
     bool has_problem(std::string_view kind) const noexcept;
     /// True if one primary is running, and nothing is known to make writes fail. Only
@@ -308,6 +310,8 @@ struct StatusReport {
     /// Returns the cluster with this scope, or nullptr. If several have it, this is the one that
     /// `patctl` would choose, and nullptr if it would refuse. An empty scope fits any cluster.
     const ClusterStatus* find(std::string_view scope) const;
+    /// Like `find`, but throws Failure with the reason.
+    const ClusterStatus& cluster(std::string_view scope) const;
 };
 
 }  // namespace patroni

@@ -87,6 +87,17 @@ const MemberHealth* ClusterStatus::find(std::string_view member) const noexcept 
     return found != nullptr ? found : codec::find_by_any_name(members, member);
 }
 
+const MemberHealth& ClusterStatus::member(std::string_view name) const {
+    if (const MemberHealth* found = find(name)) {
+        return *found;
+    }
+    const auto quoted_name = [](const MemberHealth& one) { return in_quotes(one.name); };
+    throw Failure(Error{.kind = ErrorKind::not_found,
+                        .message = "no single member of " + in_quotes(scope) + " has the name " +
+                                   in_quotes(name) + ". Choose one of " +
+                                   joined(members, ", ", quoted_name)});
+}
+
 const MemberHealth* ClusterStatus::leader() const noexcept {
     const auto& name = primary ? primary : standby_leader;
     return name ? find(*name) : nullptr;

@@ -301,3 +301,7 @@ void ClusterChoice::note_members(const ObservedCluster& chosen, const Namesakes&
 const patroni::ClusterStatus* patroni::StatusReport::find(std::string_view scope) const {
     return topology::find_cluster(clusters, scope).value_or(nullptr);
 }
+
+const patroni::ClusterStatus& patroni::StatusReport::cluster(std::string_view scope) const {
+    return *topology::find_cluster(clusters, scope).value();
+}

@@ -98,6 +98,8 @@ asio::awaitable<void> ask_all(AsioMember* member, AsioMonitor* monitor, int* ans
     const Selector for_writes;
     auto primary = co_await monitor->async_select(for_writes, seconds(5), asio::use_awaitable);
     *answers += primary && primary->member.name == "pg1" ? 1 : 0;
+    auto report = co_await monitor->async_status({}, seconds(5), asio::use_awaitable);
+    *answers += report && report->cluster({}).primary == "pg1" ? 1 : 0;
 }
 
 TEST(Asio, IsAwaitable) {
@@ -105,11 +107,11 @@ TEST(Asio, IsAwaitable) {
     asio::io_context io;
     AsioLoop loop;
     AsioMember member(io.get_executor(), loop, origin_of(fake.server));
-    AsioMonitor monitor(io.get_executor(), loop, Seeds::api(fake.server.text()).value());
+    AsioMonitor monitor(io.get_executor(), loop, "http://" + fake.server.text());
     int answers = 0;
     asio::co_spawn(io, ask_all(&member, &monitor, &answers), asio::detached);
     io.run();
-    EXPECT_EQ(answers, 4);
+    EXPECT_EQ(answers, 5);
 }
 
 template <class Request>

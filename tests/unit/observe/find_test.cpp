@@ -1,7 +1,7 @@
 #include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 namespace patroni {
 namespace {
@@ -26,6 +26,18 @@ TEST(Find, AReportHasItsClustersByScope) {
     EXPECT_EQ(report.find("robin")->find("pg1"), &report.clusters.at(1).members.at(0));
     EXPECT_EQ(report.find("joker"), nullptr);
     EXPECT_EQ(report.find(""), nullptr);
+}
+
+TEST(Find, AReferenceNeedsAnExistingName) {
+    StatusReport report;
+    report.clusters = {cluster_of("batman", "1", true)};
+    EXPECT_EQ(&report.cluster("batman").member("pg1"), &report.clusters.at(0).members.at(0));
+    EXPECT_THAT(
+        [&] { report.cluster("robin"); },
+        ::testing::ThrowsMessage<Failure>(::testing::HasSubstr("there is no cluster robin")));
+    EXPECT_THAT([&] { report.cluster("batman").member("pg2"); },
+                ::testing::ThrowsMessage<Failure>(::testing::HasSubstr(R"(Choose one of "pg1")")));
+    EXPECT_EQ(::testing::PrintToString(report.cluster("batman")), to_line(report.clusters.at(0)));
 }
 
 TEST(Find, TwoClustersOfOneScopeNeedAReasonForTheChoice) {
