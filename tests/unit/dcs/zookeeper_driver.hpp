@@ -25,11 +25,13 @@ public:
             servers.emplace_back(tree);
         }
         down.resize(count);
+        frozen.resize(count);
     }
 
     ZookeeperTree tree;
     std::vector<ZookeeperServer> servers;
     std::vector<bool> down;
+    std::vector<bool> frozen;  ///< It accepts new connections, but does not respond to them.
     /// The number of the request that fails; the handshake is 1.
     std::size_t fault_at = 0;
     Fault fault = Fault::none;
@@ -133,7 +135,7 @@ private:
     }
 
     void open(std::size_t endpoint) {
-        silent_ = false;
+        silent_ = frozen[endpoint];
         if (down[endpoint]) {
             Error error;
             error.kind = ErrorKind::connect_refused;

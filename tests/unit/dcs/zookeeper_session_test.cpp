@@ -80,6 +80,26 @@ TEST(ZookeeperSession, ReturnsToARebuiltEnsemble) {
     EXPECT_TRUE(read_leader(driver));
 }
 
+/// The first server is frozen, and the others have lower zxids.
+bool starts_over_beside_a_frozen_server(std::size_t servers) {
+    Driver driver(servers);
+    EXPECT_TRUE(read_leader(driver));
+    driver.machine.keep(true, driver.now);
+    driver.tree.sessions.clear();
+    for (auto& server : driver.servers) {
+        server.lags_behind = 5;
+    }
+    driver.frozen[0] = true;
+    driver.freeze();
+    driver.pass(milliseconds(120'000));
+    return all_of<Machine::Ready>(driver).size() > 1;
+}
+
+TEST(ZookeeperSession, AFrozenServerMayStillHaveTheNewerData) {
+    EXPECT_FALSE(starts_over_beside_a_frozen_server(2));
+    EXPECT_TRUE(starts_over_beside_a_frozen_server(3));
+}
+
 TEST(ZookeeperSession, AServerThatGivesNoSessionBesideDeadOnesHasNoQuorum) {
     Driver driver(3);
     ASSERT_TRUE(read_leader(driver));

@@ -101,6 +101,7 @@ std::size_t SessionMachine::set_endpoints(std::vector<std::string> endpoints, Ti
     if (endpoints != setup_.endpoints) {
         setup_.endpoints = std::move(endpoints);
         endpoint_ = 0;
+        failed_servers_.clear();
         for (Task& task : tasks_) {
             task.turns_left = setup_.endpoints.size();
             share_time(task, now);
@@ -136,7 +137,6 @@ void SessionMachine::on_ended(Error error, Time now) {
             error.message +=
                 " before it opened a session: it has no quorum, is behind what was read before, or "
                 "has too many clients";
-            was_refused_ = true;
             error.step = ErrorStep::session;
             error.delivery = Delivery::not_sent;
         }
@@ -177,7 +177,7 @@ void SessionMachine::advance(Time now) {
 void SessionMachine::check_connection(Time now) {
     if (is_ready()) {
         ready_until_ = now;
-        was_refused_ = false;
+        failed_servers_.clear();
     }
     if (is_ready() && !was_ready_) {
         was_ready_ = true;
@@ -353,6 +353,7 @@ void SessionMachine::on_link_failed(Error error, Time now) {
     connection_.reset();
     was_ready_ = false;
     transport::locate(error, setup_.endpoints[endpoint_]);
+    failed_servers_[endpoint_] = failure_of(error);
     endpoint_ = (endpoint_ + 1) % setup_.endpoints.size();
     failures_ = has_lasted ? 0 : failures_ + 1;
     // The callbacks of the tasks may start new ones.
@@ -374,10 +375,23 @@ void SessionMachine::on_link_failed(Error error, Time now) {
     }
 }
 
+SessionMachine::ServerFailure SessionMachine::failure_of(const Error& error) {
+    if (error.kind == ErrorKind::timeout || error.kind == ErrorKind::unreachable) {
+        return ServerFailure::silent;
+    }
+    return error.step == ErrorStep::session ? ServerFailure::refuses_session : ServerFailure::other;
+}
+
 /// A rebuilt ensemble has a lower zxid, and refuses this client indefinitely. So the client starts
-/// over like a new one, once no server has opened a session for the session timeout.
+/// over like a new one, once no server has opened a session for the session timeout. But a silent
+/// server may still have the newer data, so those that refuse must be more.
 void SessionMachine::forget_history_if_refused(Time now) {
-    if (was_refused_ && now - ready_until_ >= setup_.timeout) {
+    const auto count = [this](ServerFailure failure) {
+        return std::ranges::count_if(failed_servers_,
+                                     [&](const auto& server) { return server.second == failure; });
+    };
+    const bool is_refused = count(ServerFailure::refuses_session) > count(ServerFailure::silent);
+    if (is_refused && now - ready_until_ >= setup_.timeout) {
         session_ = {};
     }
 }

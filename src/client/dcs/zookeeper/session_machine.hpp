@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <list>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -91,6 +92,7 @@ public:
     std::vector<Notice> take_notices() { return std::exchange(notices_, {}); }
 
 private:
+    enum class ServerFailure { silent, refuses_session, other };
     enum class Link { none, opening, open };
     struct Task {
         std::uint64_t id = 0;
@@ -117,6 +119,7 @@ private:
     void add_chroot(Request& request) const;
     void disconnect(Error error, Time now, bool stay);
     void on_link_failed(Error error, Time now);
+    static ServerFailure failure_of(const Error& error);
     void forget_history_if_refused(Time now);
     std::optional<Error> task_error(Task& task, const Error& error, bool was_ready, Time now) const;
     void finish(Tasks::iterator task, Result<void> result);
@@ -134,8 +137,9 @@ private:
     std::int64_t previous_session_ = 0;
     std::size_t endpoint_ = 0;  ///< The current server.
     Time ready_at_{};
-    Time ready_until_{};        ///< The last time at which a session was open.
-    bool was_refused_ = false;  ///< A server has refused a session since then.
+    Time ready_until_{};  ///< The last time at which a session was open.
+    /// The last failure of each endpoint since then.
+    std::map<std::size_t, ServerFailure> failed_servers_;
     std::size_t failures_ = 0;  ///< Short connections in a row.
     Time retry_at_{};
     Time opened_at_{};
