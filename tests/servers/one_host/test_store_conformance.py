@@ -156,6 +156,8 @@ class Conformance:
                     self.put(name, alive[name])
                 written.append((self.path + name, alive.get(name)))
                 time.sleep(0.001)
+                if self.served.exact and count % 500 == 499:  # etcd v2 keeps only 1,000 changes for a watch that is behind.
+                    wait_through_cuts(watcher, proxy, "the watch catches up", lambda one: len(one.changes()) - before >= len(written))
             last = self.some + "-last"
             self.put(last, "word")
             written.append((self.path + last, "word"))
