@@ -100,6 +100,23 @@ TEST(ZookeeperSession, AFrozenServerMayStillHaveTheNewerData) {
     EXPECT_TRUE(starts_over_beside_a_frozen_server(3));
 }
 
+TEST(ZookeeperSession, AThawedServerGetsTimeToJoinItsQuorum) {
+    Driver driver(2);
+    ASSERT_TRUE(read_leader(driver));
+    driver.machine.keep(true, driver.now);
+    driver.tree.sessions.clear();
+    driver.servers[0].lags_behind = driver.servers[1].lags_behind = 5;
+    driver.frozen[0] = true;
+    driver.freeze();
+    driver.pass(milliseconds(60'000));
+    driver.frozen[0] = false;
+    driver.pass(milliseconds(9000));
+    EXPECT_EQ(all_of<Machine::Ready>(driver).size(), 1U);
+    driver.servers[0].lags_behind = 0;
+    driver.pass(milliseconds(3000));
+    EXPECT_EQ(driver.server(), 0U);
+}
+
 TEST(ZookeeperSession, AServerThatGivesNoSessionBesideDeadOnesHasNoQuorum) {
     Driver driver(3);
     ASSERT_TRUE(read_leader(driver));

@@ -176,8 +176,8 @@ void SessionMachine::advance(Time now) {
 
 void SessionMachine::check_connection(Time now) {
     if (is_ready()) {
-        ready_until_ = now;
         failed_servers_.clear();
+        refused_since_.reset();
     }
     if (is_ready() && !was_ready_) {
         was_ready_ = true;
@@ -383,15 +383,19 @@ SessionMachine::ServerFailure SessionMachine::failure_of(const Error& error) {
 }
 
 /// A rebuilt ensemble has a lower zxid, and refuses this client indefinitely. So the client starts
-/// over like a new one, once no server has opened a session for the session timeout. But a silent
-/// server may still have the newer data, so those that refuse must be more.
+/// over like a new one, once it has been refused for the session timeout. That gives a server with
+/// the newer data time to join its quorum. A silent server may have that data too, so those that
+/// refuse must be more.
 void SessionMachine::forget_history_if_refused(Time now) {
     const auto count = [this](ServerFailure failure) {
         return std::ranges::count_if(failed_servers_,
                                      [&](const auto& server) { return server.second == failure; });
     };
-    const bool is_refused = count(ServerFailure::refuses_session) > count(ServerFailure::silent);
-    if (is_refused && now - ready_until_ >= setup_.timeout) {
+    if (count(ServerFailure::refuses_session) <= count(ServerFailure::silent)) {
+        refused_since_.reset();
+    } else if (!refused_since_) {
+        refused_since_ = now;
+    } else if (now - *refused_since_ >= setup_.timeout) {
         session_ = {};
     }
 }

@@ -137,9 +137,9 @@ private:
     std::int64_t previous_session_ = 0;
     std::size_t endpoint_ = 0;  ///< The current server.
     Time ready_at_{};
-    Time ready_until_{};  ///< The last time at which a session was open.
-    /// The last failure of each endpoint since then.
+    /// The last failure of each endpoint since a session was open.
     std::map<std::size_t, ServerFailure> failed_servers_;
+    std::optional<Time> refused_since_;
     std::size_t failures_ = 0;  ///< Short connections in a row.
     Time retry_at_{};
     Time opened_at_{};
