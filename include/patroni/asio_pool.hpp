@@ -43,7 +43,7 @@ struct AsioPoolCallOptions {
 /// called only after the work has ended and was destroyed, so the work may use the locals of its
 /// coroutine. Anything that it shares with other handlers needs a lock.
 ///
-/// While the queue is long, handlers are posted together, up to 2 ms after their commits.
+/// While the queue is long, handlers are posted together, up to 10 ms after their commits.
 ///
 /// ### Results and errors
 /// The signature is `void(std::exception_ptr, T)`, or `void(std::exception_ptr)` for work without a

@@ -25,7 +25,7 @@ namespace {
 /// Waking the thread of a handler after each short transaction lowers the throughput. So while the
 /// queue has this many calls for each thread, finished jobs are completed together, after a delay.
 constexpr std::size_t k_long_queue_per_thread = 8;
-constexpr std::chrono::milliseconds k_completion_delay{2};
+constexpr std::chrono::milliseconds k_completion_delay{10};
 
 }  // namespace
 
