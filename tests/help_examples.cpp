@@ -287,7 +287,8 @@ private:
         ASSERT_TRUE(sim_.wait_until([&] { return start(check)->exit_code() == 0; }));
     }
 
-    Simulator sim_{{.time = SimulatedTime::real, .time_scale = 20}};
+    /// doctor would report the clock of faster members.
+    Simulator sim_{{.time = SimulatedTime::real, .time_scale = is("doctor") ? 1.0 : 20.0}};
     Simulator other_site_;
     ScriptedServer kubernetes_{&kubernetes_answer};
     std::string source_;
