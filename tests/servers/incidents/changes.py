@@ -7,7 +7,7 @@ from typing import ClassVar
 
 from hosts import faults
 from hosts.layout import DCS_PORT, POSTGRES_PORT
-from lab.waiting import wait_until
+from lab.waiting import TimedOut, wait_until
 
 from .incident import REPLICAS, Hazard
 
@@ -80,10 +80,14 @@ class setting_changed_while_the_leader_lacks_the_dcs(Hazard):
         for host in REPLICAS:
             self.lab.cut("db1", host, DCS_PORT["etcd"], verdict="reject with tcp reset")
         wait_until("etcd has a quorum again", lambda: self.get("db2", "/cluster"), 60, 0.5)
+        # While db1 still trusts its cache, it tries the write, and responds with 409. The result is then unknown.
+        wait_until("db1 has noticed the loss of etcd", lambda: not self.get("db1", "/cluster"), 60, 0.5)
         if self.is_control:
             return
         engineer.run(["patctl", "edit-config", "maximum_lag_on_failover=2097152", "--yes", "--no-wait", "--timeout", "60"], 90)
-        if self.get("db2", "/config").get("maximum_lag_on_failover") != 2097152:
+        try:  # Patroni responds with the configuration of its last HA loop.
+            wait_until("the new setting", lambda: self.get("db2", "/config").get("maximum_lag_on_failover") == 2097152, 30, 0.5)
+        except TimedOut:
             yield "the setting was not changed"
 
 
