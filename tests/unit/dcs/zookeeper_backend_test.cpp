@@ -74,11 +74,15 @@ protected:
     ZookeeperBackendTest() {
         tree_.put("/service/demo/leader", "a");
         tree_.put("/service/demo/config", "{}");
+        use_idle_limit(std::chrono::hours(1));
+    }
+
+    void use_idle_limit(milliseconds limit) {
         Seeds seeds;
         seeds.kind = Seeds::Kind::zookeeper;
         seeds.endpoints = {served_.origin()};
         SessionSetup setup;
-        setup.idle_limit = milliseconds(50);
+        setup.idle_limit = limit;
         backend_ = make_backend(loop_.http, seeds, setup).value();
     }
 
@@ -123,6 +127,7 @@ TEST_F(ZookeeperBackendTest, ReadsAndWritesOnOneSession) {
 }
 
 TEST_F(ZookeeperBackendTest, ClosesItsSessionWithoutWorkAndOpensAnother) {
+    use_idle_limit(milliseconds(50));
     ASSERT_TRUE(read());
     until([&] { return served_.server.is_closed; });
     ASSERT_TRUE(read());
