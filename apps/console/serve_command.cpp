@@ -323,9 +323,12 @@ void serve(const Options& options, Terminal& terminal) {
 /// The commands on the pages name these files, and are run in another directory.
 Options with_absolute_paths(Options options) {
     const auto resolve = [](std::string& file) {
+        if (file.empty() || file == "-") {
+            return;
+        }
         std::error_code error;
         const auto path = std::filesystem::absolute(file, error);
-        file = error || file == "-" ? file : path.string();
+        file = error ? file : path.string();
     };
     for (auto* file : {&options.config_file, &options.kubeconfig, &options.password_file,
                        &options.token_file, &options.api_password_file}) {
