@@ -1,5 +1,7 @@
 """Incidents in which a leader change or planned work can lose rows or stop all writes."""
 
+import contextlib
+import http.client
 import json
 import re
 import time
@@ -7,6 +9,7 @@ from typing import ClassVar
 
 from hosts import faults
 from hosts.layout import DCS_PORT, POSTGRES_PORT
+from hosts.machines import ADDRESS
 from lab.waiting import TimedOut, wait_until
 
 from .incident import REPLICAS, Hazard
@@ -79,7 +82,7 @@ class setting_changed_while_the_leader_lacks_the_dcs(Hazard):
         faults.kill(self.lab, "db1", "dcs")
         for host in REPLICAS:
             self.lab.cut("db1", host, DCS_PORT["etcd"], verdict="reject with tcp reset")
-        wait_until("etcd has a quorum again", lambda: self.get("db2", "/cluster"), 60, 0.5)
+        wait_until("etcd has a quorum again", lambda: all(map(self.etcd_is_healthy, REPLICAS)), 60, 0.5)
         # While db1 still trusts its cache, it tries the write, and responds with 409. The result is then unknown.
         wait_until("db1 has noticed the loss of etcd", lambda: not self.get("db1", "/cluster"), 60, 0.5)
         if self.is_control:
@@ -89,6 +92,12 @@ class setting_changed_while_the_leader_lacks_the_dcs(Hazard):
             wait_until("the new setting", lambda: self.get("db2", "/config").get("maximum_lag_on_failover") == 2097152, 30, 0.5)
         except TimedOut:
             yield "the setting was not changed"
+
+    def etcd_is_healthy(self, host):
+        """Asks the node itself, because Patroni responds from its cache while etcd elects a leader."""
+        with contextlib.closing(http.client.HTTPSConnection(ADDRESS[host], DCS_PORT["etcd"], timeout=5, context=self.lab.tls)) as link:
+            link.request("GET", "/health")
+            return link.getresponse().status == 200
 
 
 class morning_after_a_failover(Hazard):
