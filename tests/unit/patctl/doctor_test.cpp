@@ -431,8 +431,11 @@ TEST_F(Doctor, AnOpenPortIsNoFirewall) {
 
 TEST_F(Doctor, ASlowDcsMayHaveAQuorum) {
     const IdleClock idle_clock;
-    ScriptedServer slow([this](const SeenRequest& request) {
-        IdleClock::sleep_for(std::chrono::milliseconds(request.target == "/version" ? 0 : 800));
+    // The server has one thread, so a delay of another request would also delay the version.
+    ScriptedServer slow([this](const SeenRequest& request) -> std::optional<std::string> {
+        if (request.target != "/version") {
+            return std::nullopt;
+        }
         return etcd(request);
     });
     const auto printed =
