@@ -75,6 +75,29 @@ int wait_until(pthread_cond_t* condition, pthread_mutex_t* mutex, clockid_t /*cl
     return is_notified ? 0 : ETIMEDOUT;
 }
 
+// A libstdc++ for glibc before 2.30, such as conda-forge's, converts each deadline to the system
+// clock. So that clock must show the virtual time too. These two hide those of shared libraries.
+#if defined(__GLIBCXX__) && !defined(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT)
+using Date = std::chrono::system_clock::time_point;
+
+Date date() noexcept asm("_ZNSt6chrono3_V212system_clock3nowEv");
+int wait_until_date(pthread_cond_t* condition, pthread_mutex_t* mutex,
+                    const timespec* deadline) asm("pthread_cond_timedwait");
+
+Date date() noexcept {
+    if (VirtualThreads::current() != nullptr) {
+        return Date(steady_now().time_since_epoch());
+    }
+    timespec time{};
+    ::clock_gettime(CLOCK_REALTIME, &time);
+    return Date(time_of(time).time_since_epoch());
+}
+
+int wait_until_date(pthread_cond_t* condition, pthread_mutex_t* mutex, const timespec* deadline) {
+    return wait_until(condition, mutex, CLOCK_REALTIME, deadline);
+}
+#endif
+
 /// For all but one thread, that is a spurious wakeup.
 void notify_one(std::condition_variable& condition) {
     notify_all(condition);
