@@ -5,8 +5,8 @@ go 1.25.0
 require (
 	github.com/jackc/pgx/v5 v5.13.0
 	github.com/lib/pq v1.12.3
-	libpatroni.internal/patroni v0.5.0
-	libpatroni.internal/patroni/pgxhook v0.5.0
+	libpatroni.internal/patroni v0.6.0
+	libpatroni.internal/patroni/pgxhook v0.6.0
 )
 
 require (

@@ -4,7 +4,7 @@ go 1.23.0
 
 require (
 	github.com/jackc/pgx/v5 v5.7.6
-	libpatroni.internal/patroni v0.5.0
+	libpatroni.internal/patroni v0.6.0
 )
 
 require (
