@@ -37,6 +37,7 @@
 #include <patroni/pool_guard.hpp>
 #include <patroni/pool_options.hpp>
 #include <patroni/pool_statistics.hpp>
+#include <patroni/pool_workers.hpp>
 #include <patroni/postmortem.hpp>
 #include <patroni/printing.hpp>
 #include <patroni/problem_kind.hpp>
@@ -339,12 +340,14 @@ using Self = Secret;
 }
 namespace of_HostPort {
 using Self = HostPort;
-[[maybe_unused]] void make() { static_cast<void>(Self{.host = {}, .port = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.host = {}, .port = {}, .ip = {}}); }
 [[maybe_unused]] void read_host(Self& self) { static_cast<void>(self.host); }
 [[maybe_unused]] void read_port(Self& self) { static_cast<void>(self.port); }
+[[maybe_unused]] void read_ip(Self& self) { static_cast<void>(self.ip); }
 [[maybe_unused]] void call_79(const Self& self) { static_cast<void>(self.text()); }
+[[maybe_unused]] void call_80(const Self& self) { static_cast<void>(self.ip_or_host()); }
 }
-[[maybe_unused]] void call_80(std::string_view a0, std::uint16_t a1) { static_cast<void>(parse_host_port(static_cast<decltype(a0)&&>(a0))); static_cast<void>(parse_host_port(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_81(std::string_view a0, std::uint16_t a1) { static_cast<void>(parse_host_port(static_cast<decltype(a0)&&>(a0))); static_cast<void>(parse_host_port(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 namespace of_Origin {
 using Self = Origin;
 [[maybe_unused]] void make() { static_cast<void>(Self{.tls = {}, .address = {}, .proxy = {}, .way = {}, .ip = {}}); }
@@ -353,7 +356,7 @@ using Self = Origin;
 [[maybe_unused]] void read_proxy(Self& self) { static_cast<void>(self.proxy); }
 [[maybe_unused]] void read_way(Self& self) { static_cast<void>(self.way); }
 [[maybe_unused]] void read_ip(Self& self) { static_cast<void>(self.ip); }
-[[maybe_unused]] void call_81(const Self& self) { static_cast<void>(self.text()); }
+[[maybe_unused]] void call_82(const Self& self) { static_cast<void>(self.text()); }
 }
 namespace of_Url {
 using Self = Url;
@@ -364,10 +367,10 @@ using Self = Url;
 [[maybe_unused]] void read_address(Self& self) { static_cast<void>(self.address); }
 [[maybe_unused]] void read_path(Self& self) { static_cast<void>(self.path); }
 [[maybe_unused]] void read_query(Self& self) { static_cast<void>(self.query); }
-[[maybe_unused]] void call_82(const Self& self) { static_cast<void>(self.text()); }
+[[maybe_unused]] void call_83(const Self& self) { static_cast<void>(self.text()); }
 }
-[[maybe_unused]] void call_83(std::string_view a0) { static_cast<void>(parse_url(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_84(std::string_view a0, std::uint16_t a1) { static_cast<void>(parse_origin(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_84(std::string_view a0) { static_cast<void>(parse_url(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_85(std::string_view a0, std::uint16_t a1) { static_cast<void>(parse_origin(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 namespace of_Problem {
 using Self = Problem;
 [[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .where = {}, .message = {}}); }
@@ -463,7 +466,8 @@ using Self = ClusterOverview;
 [[maybe_unused]] void read_gone(Self& self) { static_cast<void>(self.gone); }
 [[maybe_unused]] void read_config(Self& self) { static_cast<void>(self.config); }
 [[maybe_unused]] void read_promoted_at(Self& self) { static_cast<void>(self.promoted_at); }
-[[maybe_unused]] void call_85(const Self& self) { static_cast<void>(self.leader()); }
+[[maybe_unused]] void call_86(const Self& self) { static_cast<void>(self.leader()); }
+[[maybe_unused]] void call_87(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_SyncState {
 using Self = SyncState;
@@ -471,7 +475,7 @@ using Self = SyncState;
 [[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
 [[maybe_unused]] void read_standbys(Self& self) { static_cast<void>(self.standbys); }
 [[maybe_unused]] void read_quorum(Self& self) { static_cast<void>(self.quorum); }
-[[maybe_unused]] void call_86(const Self& self, std::string_view a0) { static_cast<void>(self.contains(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_88(const Self& self, std::string_view a0) { static_cast<void>(self.contains(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_Cluster {
 using Self = Cluster;
@@ -503,7 +507,7 @@ using Self = Cluster;
 [[maybe_unused]] void read_missing_labels(Self& self) { static_cast<void>(self.missing_labels); }
 [[maybe_unused]] void read_lock_expired_at(Self& self) { static_cast<void>(self.lock_expired_at); }
 [[maybe_unused]] void read_lock_renewed_at(Self& self) { static_cast<void>(self.lock_renewed_at); }
-[[maybe_unused]] void call_87(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_89(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_FactSource {
 [[maybe_unused]] constexpr auto none_ = FactSource::none;
@@ -511,7 +515,7 @@ namespace of_FactSource {
 [[maybe_unused]] constexpr auto cluster_ = FactSource::cluster;
 [[maybe_unused]] constexpr auto dcs_ = FactSource::dcs;
 }
-[[maybe_unused]] void call_88(FactSource a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_90(FactSource a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_RegistratorIdentity {
 using Self = RegistratorIdentity;
 [[maybe_unused]] void make() { static_cast<void>(Self{.host = {}, .container = {}, .container_port = {}}); }
@@ -554,7 +558,7 @@ using Self = DiscoveredMember::Notes;
 }
 namespace in_Memory {
 }
-[[maybe_unused]] void call_89(const Self& self) { static_cast<void>(self.display_name()); }
+[[maybe_unused]] void call_91(const Self& self) { static_cast<void>(self.display_name()); }
 }
 namespace of_KnownStore {
 using Self = KnownStore;
@@ -576,18 +580,18 @@ using Self = Discovery;
 [[maybe_unused]] void read_configs(Self& self) { static_cast<void>(self.configs); }
 [[maybe_unused]] void read_store(Self& self) { static_cast<void>(self.store); }
 [[maybe_unused]] void read_promotions_due(Self& self) { static_cast<void>(self.promotions_due); }
-[[maybe_unused]] void call_90(Self& self, std::vector<DiscoveredMember> a0, WallTime a1) { static_cast<void>(self.remember(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_91(const Self& self, const std::set<std::pair<std::string, std::string>> & a0, WallTime a1) { static_cast<void>(self.vanished(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_92(Self& self, std::vector<DiscoveredMember> a0, WallTime a1) { static_cast<void>(self.remember(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_93(const Self& self, const std::set<std::pair<std::string, std::string>> & a0, WallTime a1) { static_cast<void>(self.vanished(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 }
-[[maybe_unused]] void call_92(const Discovery & a0) { static_cast<void>(known_to_json(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_93(std::string_view a0) { static_cast<void>(known_from_json(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_94(const Discovery & a0) { static_cast<void>(known_to_json(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_95(std::string_view a0) { static_cast<void>(known_from_json(static_cast<decltype(a0)&&>(a0))); }
 namespace of_LogLevel {
 [[maybe_unused]] constexpr auto trace_ = LogLevel::trace;
 [[maybe_unused]] constexpr auto debug_ = LogLevel::debug;
 [[maybe_unused]] constexpr auto info_ = LogLevel::info;
 [[maybe_unused]] constexpr auto warning_ = LogLevel::warning;
 }
-[[maybe_unused]] void call_94(LogLevel a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_96(LogLevel a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_RequestEvent {
 using Self = RequestEvent;
 [[maybe_unused]] void make() { static_cast<void>(Self{.endpoint = {}, .method = {}, .path = {}, .duration = {}, .http_status = {}, .error = {}}); }
@@ -610,28 +614,28 @@ using Self = Log;
 [[maybe_unused]] void make() { static_cast<void>(Self{.level = {}, .write = {}}); }
 [[maybe_unused]] void read_level(Self& self) { static_cast<void>(self.level); }
 [[maybe_unused]] void read_write(Self& self) { static_cast<void>(self.write); }
-[[maybe_unused]] void call_95(const Self& self, LogLevel a0) { static_cast<void>(self.is_enabled(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_97(const Self& self, LogLevel a0) { static_cast<void>(self.is_enabled(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_Operation {
 using Self = Operation;
-[[maybe_unused]] void call_96() { static_cast<void>(Self()); }
-[[maybe_unused]] void call_97(std::function<void ()> a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_98(Self& self) { static_cast<void>(self.cancel()); }
+[[maybe_unused]] void call_98() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_99(std::function<void ()> a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_100(Self& self) { static_cast<void>(self.cancel()); }
 }
 namespace of_Runtime {
 using Self = Runtime;
 using Impl [[maybe_unused]] = Self::Impl;
-[[maybe_unused]] void call_99() { static_cast<void>(Self()); }
-[[maybe_unused]] void call_100(Self& self) { static_cast<void>(self.run()); }
-[[maybe_unused]] void call_101(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.run_for(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_102(Self& self) { static_cast<void>(self.run_until_stopped()); }
-[[maybe_unused]] void call_103(Self& self) { static_cast<void>(self.stop()); }
-[[maybe_unused]] void call_104(Self& self, Callback<void ()> a0) { static_cast<void>(self.post(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_105(const Self& self) { static_cast<void>(self.running_in_this_thread()); }
-[[maybe_unused]] void call_106(const Self& self) { static_cast<void>(self.is_inherited()); }
+[[maybe_unused]] void call_101() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_102(Self& self) { static_cast<void>(self.run()); }
+[[maybe_unused]] void call_103(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.run_for(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_104(Self& self) { static_cast<void>(self.run_until_stopped()); }
+[[maybe_unused]] void call_105(Self& self) { static_cast<void>(self.stop()); }
+[[maybe_unused]] void call_106(Self& self, Callback<void ()> a0) { static_cast<void>(self.post(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_107(const Self& self) { static_cast<void>(self.running_in_this_thread()); }
+[[maybe_unused]] void call_108(const Self& self) { static_cast<void>(self.is_inherited()); }
 namespace in_Impl {
 }
-[[maybe_unused]] void call_107(Self& self) { static_cast<void>(self.impl()); }
+[[maybe_unused]] void call_109(Self& self) { static_cast<void>(self.impl()); }
 }
 namespace of_TlsSettings {
 using Self = TlsSettings;
@@ -653,13 +657,13 @@ using Self = MemberAddress;
 [[maybe_unused]] void read_postgres(Self& self) { static_cast<void>(self.postgres); }
 [[maybe_unused]] void read_api(Self& self) { static_cast<void>(self.api); }
 }
-[[maybe_unused]] void call_108(std::string_view a0) { static_cast<void>(parse_member_address(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_110(std::string_view a0) { static_cast<void>(parse_member_address(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Seeds {
 using Self = Seeds;
 using Kind [[maybe_unused]] = Self::Kind;
 using Registry [[maybe_unused]] = Self::Registry;
 using KubernetesAccess [[maybe_unused]] = Self::KubernetesAccess;
-[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .registry = {}, .endpoints = {}, .directory = {}, .name_space = {}, .scope = {}, .user = {}, .password = {}, .token = {}, .datacenter = {}, .chroot = {}, .auth_data = {}, .acl = {}, .srv_domain = {}, .srv_suffix = {}, .exhibitors = {}, .exhibitor_poll_interval = {}, .exhibitor_names_tls = {}, .found_with_tls = {}, .kubernetes = {}, .tls = {}, .uses_proxies = {}, .system_identifier = {}, .members_use_tls = {}, .addresses = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .registry = {}, .endpoints = {}, .directory = {}, .name_space = {}, .scope = {}, .user = {}, .password = {}, .token = {}, .datacenter = {}, .chroot = {}, .auth_data = {}, .acl = {}, .srv_domain = {}, .srv_suffix = {}, .exhibitors = {}, .exhibitor_poll_interval = {}, .exhibitor_names_tls = {}, .found_with_tls = {}, .kubernetes = {}, .tls = {}, .uses_proxies = {}, .system_identifier = {}, .members_use_tls = {}, .addresses = {}, .credential_file = {}}); }
 [[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
 [[maybe_unused]] void read_registry(Self& self) { static_cast<void>(self.registry); }
 [[maybe_unused]] void read_endpoints(Self& self) { static_cast<void>(self.endpoints); }
@@ -685,6 +689,7 @@ using KubernetesAccess [[maybe_unused]] = Self::KubernetesAccess;
 [[maybe_unused]] void read_system_identifier(Self& self) { static_cast<void>(self.system_identifier); }
 [[maybe_unused]] void read_members_use_tls(Self& self) { static_cast<void>(self.members_use_tls); }
 [[maybe_unused]] void read_addresses(Self& self) { static_cast<void>(self.addresses); }
+[[maybe_unused]] void read_credential_file(Self& self) { static_cast<void>(self.credential_file); }
 namespace in_Kind {
 [[maybe_unused]] constexpr auto registrator_ = Seeds::Kind::registrator;
 [[maybe_unused]] constexpr auto etcd2_ = Seeds::Kind::etcd2;
@@ -722,18 +727,18 @@ using Self = Seeds::KubernetesAccess;
 [[maybe_unused]] void read_impersonation(Self& self) { static_cast<void>(self.impersonation); }
 }
 }
-[[maybe_unused]] void call_109(std::string_view a0) { static_cast<void>(Self::from_url(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_110(std::string_view a0) { static_cast<void>(Self::registrator(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_111(std::string_view a0, std::string_view a1) { static_cast<void>(Self::etcd2(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::etcd2(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_112(std::string_view a0, std::string_view a1) { static_cast<void>(Self::etcd3(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::etcd3(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_113(std::string_view a0, std::string_view a1) { static_cast<void>(Self::consul(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::consul(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_114(std::string_view a0, std::string_view a1) { static_cast<void>(Self::zookeeper(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::zookeeper(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_115(std::string_view a0) { static_cast<void>(Self::api(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_116(std::string_view a0) { static_cast<void>(Self::members(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_111(std::string_view a0) { static_cast<void>(Self::from_url(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_112(std::string_view a0) { static_cast<void>(Self::registrator(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_113(std::string_view a0, std::string_view a1) { static_cast<void>(Self::etcd2(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::etcd2(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_114(std::string_view a0, std::string_view a1) { static_cast<void>(Self::etcd3(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::etcd3(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_115(std::string_view a0, std::string_view a1) { static_cast<void>(Self::consul(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::consul(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_116(std::string_view a0, std::string_view a1) { static_cast<void>(Self::zookeeper(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::zookeeper(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_117(std::string_view a0) { static_cast<void>(Self::api(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_118(std::string_view a0) { static_cast<void>(Self::members(static_cast<decltype(a0)&&>(a0))); }
 }
-[[maybe_unused]] void call_117(Seeds::Registry a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_118(Seeds::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_119(Seeds::Kind a0) { static_cast<void>(is_store(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_119(Seeds::Registry a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_120(Seeds::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_121(Seeds::Kind a0) { static_cast<void>(is_store(static_cast<decltype(a0)&&>(a0))); }
 namespace of_SqlOptions {
 using Self = SqlOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.logs_in = {}, .tests_writes = {}, .user = {}, .password = {}, .database = {}, .timeout = {}}); }
@@ -743,7 +748,7 @@ using Self = SqlOptions;
 [[maybe_unused]] void read_password(Self& self) { static_cast<void>(self.password); }
 [[maybe_unused]] void read_database(Self& self) { static_cast<void>(self.database); }
 [[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
-[[maybe_unused]] void call_120(const Self& self) { static_cast<void>(self.is_enabled()); }
+[[maybe_unused]] void call_122(const Self& self) { static_cast<void>(self.is_enabled()); }
 }
 namespace of_Verdict {
 [[maybe_unused]] constexpr auto ok_ = Verdict::ok;
@@ -752,7 +757,7 @@ namespace of_Verdict {
 [[maybe_unused]] constexpr auto split_ = Verdict::split;
 [[maybe_unused]] constexpr auto unknown_ = Verdict::unknown;
 }
-[[maybe_unused]] void call_121(Verdict a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_123(Verdict a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_MemberHealth {
 using Self = MemberHealth;
 using Notes [[maybe_unused]] = Self::Notes;
@@ -814,15 +819,15 @@ using Notes [[maybe_unused]] = Self::Notes;
 [[maybe_unused]] void read_notes(Self& self) { static_cast<void>(self.notes); }
 namespace in_Notes {
 }
-[[maybe_unused]] void call_122(const Self& self, std::string_view a0) { static_cast<void>(self.has_reason(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_123(const Self& self) { static_cast<void>(self.bytes_to_replay()); }
-[[maybe_unused]] void call_124(const Self& self) { static_cast<void>(self.replays_late()); }
+[[maybe_unused]] void call_124(const Self& self, std::string_view a0) { static_cast<void>(self.has_reason(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_125(const Self& self) { static_cast<void>(self.bytes_to_replay()); }
+[[maybe_unused]] void call_126(const Self& self) { static_cast<void>(self.replays_late()); }
 }
 namespace of_Severity {
 [[maybe_unused]] constexpr auto warning_ = Severity::warning;
 [[maybe_unused]] constexpr auto critical_ = Severity::critical;
 }
-[[maybe_unused]] void call_125(Severity a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_127(Severity a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_ClusterProblem {
 using Self = ClusterProblem;
 [[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .member = {}, .message = {}, .severity = {}, .hold = {}, .lasted = {}}); }
@@ -832,7 +837,7 @@ using Self = ClusterProblem;
 [[maybe_unused]] void read_severity(Self& self) { static_cast<void>(self.severity); }
 [[maybe_unused]] void read_hold(Self& self) { static_cast<void>(self.hold); }
 [[maybe_unused]] void read_lasted(Self& self) { static_cast<void>(self.lasted); }
-[[maybe_unused]] void call_126(const Self& self) { static_cast<void>(self.is_pending()); }
+[[maybe_unused]] void call_128(const Self& self) { static_cast<void>(self.is_pending()); }
 }
 namespace of_SyncSummary {
 using Self = SyncSummary;
@@ -875,7 +880,7 @@ namespace of_WriteEvidence {
 [[maybe_unused]] constexpr auto login_ = WriteEvidence::login;
 [[maybe_unused]] constexpr auto test_write_ = WriteEvidence::test_write;
 }
-[[maybe_unused]] void call_127(WriteEvidence a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_129(WriteEvidence a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_ClusterStatus {
 using Self = ClusterStatus;
 using Notes [[maybe_unused]] = Self::Notes;
@@ -908,16 +913,17 @@ using Notes [[maybe_unused]] = Self::Notes;
 [[maybe_unused]] void read_notes(Self& self) { static_cast<void>(self.notes); }
 namespace in_Notes {
 }
-[[maybe_unused]] void call_128(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_129(const Self& self, std::string_view a0) { static_cast<void>(self.has_problem(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_130(const Self& self) { static_cast<void>(self.accepts_writes()); }
-[[maybe_unused]] void call_131(const Self& self) { static_cast<void>(self.leader()); }
-[[maybe_unused]] void call_132(const Self& self) { static_cast<void>(self.starting_leader()); }
-[[maybe_unused]] void call_133(const Self& self, std::string_view a0) { static_cast<void>(self.is_led_by(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_134(const Self& self) { static_cast<void>(self.successors()); }
-[[maybe_unused]] void call_135(const Self& self) { static_cast<void>(self.heir()); }
+[[maybe_unused]] void call_130(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_131(const Self& self, std::string_view a0) { static_cast<void>(self.member(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_132(const Self& self, std::string_view a0) { static_cast<void>(self.has_problem(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_133(const Self& self) { static_cast<void>(self.accepts_writes()); }
+[[maybe_unused]] void call_134(const Self& self) { static_cast<void>(self.leader()); }
+[[maybe_unused]] void call_135(const Self& self) { static_cast<void>(self.starting_leader()); }
+[[maybe_unused]] void call_136(const Self& self, std::string_view a0) { static_cast<void>(self.is_led_by(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_137(const Self& self) { static_cast<void>(self.successors()); }
+[[maybe_unused]] void call_138(const Self& self) { static_cast<void>(self.heir()); }
 }
-[[maybe_unused]] void call_136(const ClusterStatus & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_139(const ClusterStatus & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
 namespace of_StatusReport {
 using Self = StatusReport;
 [[maybe_unused]] void make() { static_cast<void>(Self{.clusters = {}, .problems = {}, .source = {}, .is_remembered = {}, .observed_at = {}, .elapsed = {}, .store = {}, .partnerships = {}}); }
@@ -929,6 +935,8 @@ using Self = StatusReport;
 [[maybe_unused]] void read_elapsed(Self& self) { static_cast<void>(self.elapsed); }
 [[maybe_unused]] void read_store(Self& self) { static_cast<void>(self.store); }
 [[maybe_unused]] void read_partnerships(Self& self) { static_cast<void>(self.partnerships); }
+[[maybe_unused]] void call_140(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_141(const Self& self, std::string_view a0) { static_cast<void>(self.cluster(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_WritablePrimary {
 using Self = WritablePrimary;
@@ -951,7 +959,7 @@ using Self = PartnerOptions;
 }
 namespace of_ClientOptions {
 using Self = ClientOptions;
-[[maybe_unused]] void make() { static_cast<void>(Self{.member_tls = {}, .max_connections = {}, .trace = {}, .on_waiting = {}, .waiting_after = {}, .known = {}, .uses_member_names = {}, .log = {}, .accepts_published = {}, .partners = {}, .sql = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.member_tls = {}, .max_connections = {}, .trace = {}, .on_waiting = {}, .waiting_after = {}, .known = {}, .uses_member_names = {}, .log = {}, .accepts_published = {}, .partners = {}, .sql = {}, .reports_only_scope = {}}); }
 [[maybe_unused]] void read_member_tls(Self& self) { static_cast<void>(self.member_tls); }
 [[maybe_unused]] void read_max_connections(Self& self) { static_cast<void>(self.max_connections); }
 [[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
@@ -963,24 +971,25 @@ using Self = ClientOptions;
 [[maybe_unused]] void read_accepts_published(Self& self) { static_cast<void>(self.accepts_published); }
 [[maybe_unused]] void read_partners(Self& self) { static_cast<void>(self.partners); }
 [[maybe_unused]] void read_sql(Self& self) { static_cast<void>(self.sql); }
+[[maybe_unused]] void read_reports_only_scope(Self& self) { static_cast<void>(self.reports_only_scope); }
 }
 namespace of_Client {
 using Self = Client;
-[[maybe_unused]] void call_137(std::string_view a0, ClientOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_138(Seeds a0, ClientOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_139(Runtime & a0, Seeds a1, ClientOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_140(Client && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_141(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.discover()); static_cast<void>(self.discover(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_142(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.status()); static_cast<void>(self.status(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_143(const Self& self) { static_cast<void>(self.status_delay()); }
-[[maybe_unused]] void call_144(const Self& self) { static_cast<void>(self.known()); }
-[[maybe_unused]] void call_145(Self& self, Discovery a0) { static_cast<void>(self.remember(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_146(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_147(Self& self, std::chrono::milliseconds a0, std::string_view a1) { static_cast<void>(self.writable_primary()); static_cast<void>(self.writable_primary(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.writable_primary(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_148(Self& self, std::chrono::milliseconds a0, Callback<void (Result<Discovery>)> a1) { static_cast<void>(self.start_discover(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_149(Self& self, std::chrono::milliseconds a0, Callback<void (Result<StatusReport>)> a1) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_150(Self& self, const Cluster & a0, std::chrono::milliseconds a1, Callback<void (Result<StatusReport>)> a2) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_151(Self& self, std::chrono::milliseconds a0, std::string_view a1, Callback<void (Result<WritablePrimary>)> a2) { static_cast<void>(self.start_writable_primary(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_142(std::string_view a0, ClientOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_143(Seeds a0, ClientOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_144(Runtime & a0, Seeds a1, ClientOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_145(Client && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_146(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.discover()); static_cast<void>(self.discover(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_147(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.status()); static_cast<void>(self.status(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_148(const Self& self) { static_cast<void>(self.status_delay()); }
+[[maybe_unused]] void call_149(const Self& self) { static_cast<void>(self.known()); }
+[[maybe_unused]] void call_150(Self& self, Discovery a0) { static_cast<void>(self.remember(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_151(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_152(Self& self, std::chrono::milliseconds a0, std::string_view a1) { static_cast<void>(self.writable_primary()); static_cast<void>(self.writable_primary(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.writable_primary(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_153(Self& self, std::chrono::milliseconds a0, Callback<void (Result<Discovery>)> a1) { static_cast<void>(self.start_discover(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_154(Self& self, std::chrono::milliseconds a0, Callback<void (Result<StatusReport>)> a1) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_155(Self& self, const Cluster & a0, std::chrono::milliseconds a1, Callback<void (Result<StatusReport>)> a2) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_156(Self& self, std::chrono::milliseconds a0, std::string_view a1, Callback<void (Result<WritablePrimary>)> a2) { static_cast<void>(self.start_writable_primary(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 }
 namespace of_CommitPosition {
 using Self = CommitPosition;
@@ -1004,7 +1013,7 @@ namespace in_State {
 [[maybe_unused]] constexpr auto skipped_ = DiagnosisStep::State::skipped;
 }
 }
-[[maybe_unused]] void call_152(DiagnosisStep::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_157(DiagnosisStep::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_EndpointDiagnosis {
 using Self = EndpointDiagnosis;
 [[maybe_unused]] void make() { static_cast<void>(Self{.endpoint = {}, .steps = {}, .error = {}, .product = {}, .version = {}, .store_id = {}, .keys = {}}); }
@@ -1023,8 +1032,8 @@ using Self = DiagnosisOptions;
 [[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
 [[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
 }
-[[maybe_unused]] void call_153(const Seeds & a0) { static_cast<void>(is_consul(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_154(const Seeds & a0, DiagnosisOptions a1) { static_cast<void>(diagnose_endpoints(static_cast<decltype(a0)&&>(a0))); static_cast<void>(diagnose_endpoints(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_158(const Seeds & a0) { static_cast<void>(is_consul(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_159(const Seeds & a0, DiagnosisOptions a1) { static_cast<void>(diagnose_endpoints(static_cast<decltype(a0)&&>(a0))); static_cast<void>(diagnose_endpoints(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 namespace of_QuorumForecast {
 using Self = QuorumForecast;
 using State [[maybe_unused]] = Self::State;
@@ -1038,8 +1047,8 @@ namespace in_State {
 [[maybe_unused]] constexpr auto unknown_ = QuorumForecast::State::unknown;
 }
 }
-[[maybe_unused]] void call_155(QuorumForecast::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_156(const Seeds & a0, const std::vector<std::string> & a1, DiagnosisOptions a2) { static_cast<void>(forecast_quorum(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(forecast_quorum(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_160(QuorumForecast::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_161(const Seeds & a0, const std::vector<std::string> & a1, DiagnosisOptions a2) { static_cast<void>(forecast_quorum(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(forecast_quorum(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 namespace of_DoctorFinding {
 using Self = DoctorFinding;
 [[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .cause = {}, .severity = {}, .scope = {}, .member = {}, .evidence = {}, .effect = {}, .remedy = {}, .command = {}, .is_risk = {}}); }
@@ -1123,8 +1132,8 @@ using Self = DoctorReport::Unexamined;
 [[maybe_unused]] void read_remedy(Self& self) { static_cast<void>(self.remedy); }
 }
 }
-[[maybe_unused]] void call_157(const Self& self) { static_cast<void>(self.is_store_read()); }
-[[maybe_unused]] void call_158(const Self& self) { static_cast<void>(self.is_healthy()); }
+[[maybe_unused]] void call_162(const Self& self) { static_cast<void>(self.is_store_read()); }
+[[maybe_unused]] void call_163(const Self& self) { static_cast<void>(self.is_healthy()); }
 }
 namespace of_DoctorOptions {
 using Self = DoctorOptions;
@@ -1136,7 +1145,7 @@ using Self = DoctorOptions;
 [[maybe_unused]] void read_sudo_user(Self& self) { static_cast<void>(self.sudo_user); }
 [[maybe_unused]] void read_ask_sudo_password(Self& self) { static_cast<void>(self.ask_sudo_password); }
 }
-[[maybe_unused]] void call_159(const Seeds & a0, const DoctorOptions & a1) { static_cast<void>(run_doctor(static_cast<decltype(a0)&&>(a0))); static_cast<void>(run_doctor(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_164(const Seeds & a0, const DoctorOptions & a1) { static_cast<void>(run_doctor(static_cast<decltype(a0)&&>(a0))); static_cast<void>(run_doctor(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 namespace of_Finding {
 using Self = Finding;
 using Kind [[maybe_unused]] = Self::Kind;
@@ -1189,9 +1198,9 @@ namespace in_Severity {
 [[maybe_unused]] constexpr auto refusal_ = Finding::Severity::refusal;
 }
 }
-[[maybe_unused]] void call_160(Finding::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_161(Finding::Severity a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_162(const std::vector<Finding> & a0) { static_cast<void>(find_refusal(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_165(Finding::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_166(Finding::Severity a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_167(const std::vector<Finding> & a0) { static_cast<void>(find_refusal(static_cast<decltype(a0)&&>(a0))); }
 namespace of_FleetCluster {
 using Self = FleetCluster;
 [[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .group = {}, .verdict = {}, .reasons = {}, .leader = {}, .members = {}, .running = {}, .lag_bytes = {}, .timeline = {}, .paused = {}, .standby_cluster = {}}); }
@@ -1206,7 +1215,7 @@ using Self = FleetCluster;
 [[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
 [[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
 [[maybe_unused]] void read_standby_cluster(Self& self) { static_cast<void>(self.standby_cluster); }
-[[maybe_unused]] void call_163(const Self& self) { static_cast<void>(self.name()); }
+[[maybe_unused]] void call_168(const Self& self) { static_cast<void>(self.name()); }
 }
 namespace of_Fleet {
 using Self = Fleet;
@@ -1237,7 +1246,7 @@ using Self = HealthAlternative;
 [[maybe_unused]] void make() { static_cast<void>(Self{.as = {}, .conditions = {}}); }
 [[maybe_unused]] void read_as(Self& self) { static_cast<void>(self.as); }
 [[maybe_unused]] void read_conditions(Self& self) { static_cast<void>(self.conditions); }
-[[maybe_unused]] void call_164(const Self& self) { static_cast<void>(self.holds()); }
+[[maybe_unused]] void call_169(const Self& self) { static_cast<void>(self.holds()); }
 }
 namespace of_HealthExplanation {
 using Self = HealthExplanation;
@@ -1246,9 +1255,9 @@ using Self = HealthExplanation;
 [[maybe_unused]] void read_any_of(Self& self) { static_cast<void>(self.any_of); }
 [[maybe_unused]] void read_all_of(Self& self) { static_cast<void>(self.all_of); }
 [[maybe_unused]] void read_remarks(Self& self) { static_cast<void>(self.remarks); }
-[[maybe_unused]] void call_165(const Self& self) { static_cast<void>(self.expected()); }
+[[maybe_unused]] void call_170(const Self& self) { static_cast<void>(self.expected()); }
 }
-[[maybe_unused]] void call_166(std::string_view a0, const HealthFacts & a1) { static_cast<void>(explain_health_check(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_171(std::string_view a0, const HealthFacts & a1) { static_cast<void>(explain_health_check(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 namespace of_HistoryEntry {
 using Self = HistoryEntry;
 [[maybe_unused]] void make() { static_cast<void>(Self{.timeline = {}, .lsn = {}, .reason = {}, .timestamp = {}, .new_leader = {}, .new_leader_alias = {}}); }
@@ -1316,8 +1325,8 @@ namespace of_Reason {
 [[maybe_unused]] constexpr auto data_lost_ = Reason::data_lost;
 [[maybe_unused]] constexpr auto check_failed_ = Reason::check_failed;
 }
-[[maybe_unused]] void call_167(OutcomeKind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_168(Reason a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_172(OutcomeKind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_173(Reason a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Outcome {
 using Self = Outcome;
 [[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .reason = {}, .message = {}, .server_text = {}, .http_status = {}, .new_leader = {}, .config = {}, .error = {}, .new_leader_alias = {}}); }
@@ -1330,9 +1339,9 @@ using Self = Outcome;
 [[maybe_unused]] void read_config(Self& self) { static_cast<void>(self.config); }
 [[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
 [[maybe_unused]] void read_new_leader_alias(Self& self) { static_cast<void>(self.new_leader_alias); }
-[[maybe_unused]] void call_169(const Self& self) { static_cast<void>(self.as_asked()); }
+[[maybe_unused]] void call_174(const Self& self) { static_cast<void>(self.as_asked()); }
 }
-[[maybe_unused]] void call_170(const Outcome & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_175(const Outcome & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
 namespace of_StoreWrite {
 using Self = StoreWrite;
 using Kind [[maybe_unused]] = Self::Kind;
@@ -1346,13 +1355,13 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto remove_ = StoreWrite::Kind::remove;
 [[maybe_unused]] constexpr auto remove_prefix_ = StoreWrite::Kind::remove_prefix;
 }
-[[maybe_unused]] void call_171(std::string a0, std::string a1) { static_cast<void>(Self::put(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_172(std::string a0, std::string a1, std::uint64_t a2) { static_cast<void>(Self::put_if(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_173(std::string a0, std::string a1) { static_cast<void>(Self::create(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_174(std::string a0) { static_cast<void>(Self::remove(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_175(std::string a0, std::uint64_t a1) { static_cast<void>(Self::remove_if(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_176(std::string a0, std::string a1) { static_cast<void>(Self::put(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_177(std::string a0, std::string a1, std::uint64_t a2) { static_cast<void>(Self::put_if(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_178(std::string a0, std::string a1) { static_cast<void>(Self::create(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_179(std::string a0) { static_cast<void>(Self::remove(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_180(std::string a0, std::uint64_t a1) { static_cast<void>(Self::remove_if(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 }
-[[maybe_unused]] void call_176(StoreWrite::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_181(StoreWrite::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_StoreOutcome {
 using Self = StoreOutcome;
 [[maybe_unused]] void make() { static_cast<void>(Self{.revision = {}, .removed = {}, .current_known = {}, .current = {}}); }
@@ -1360,7 +1369,7 @@ using Self = StoreOutcome;
 [[maybe_unused]] void read_removed(Self& self) { static_cast<void>(self.removed); }
 [[maybe_unused]] void read_current_known(Self& self) { static_cast<void>(self.current_known); }
 [[maybe_unused]] void read_current(Self& self) { static_cast<void>(self.current); }
-[[maybe_unused]] void call_177(const Self& self) { static_cast<void>(self.conflict()); }
+[[maybe_unused]] void call_182(const Self& self) { static_cast<void>(self.conflict()); }
 }
 namespace of_LeaderRequest {
 using Self = LeaderRequest;
@@ -1388,7 +1397,7 @@ using Self = LeaderResult;
 [[maybe_unused]] void read_store(Self& self) { static_cast<void>(self.store); }
 [[maybe_unused]] void read_seen(Self& self) { static_cast<void>(self.seen); }
 }
-[[maybe_unused]] void call_178(LeaderRequest::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_183(LeaderRequest::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_PatchConfig {
 using Self = PatchConfig;
 using Data [[maybe_unused]] = Self::Data;
@@ -1421,7 +1430,7 @@ namespace in_Role {
 [[maybe_unused]] constexpr auto replica_ = Restart::Role::replica;
 }
 }
-[[maybe_unused]] void call_179(Restart::Role a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_184(Restart::Role a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_CancelRestart {
 using Self = CancelRestart;
 using Data [[maybe_unused]] = Self::Data;
@@ -1477,7 +1486,7 @@ namespace in_Event {
 [[maybe_unused]] constexpr auto after_promote_ = NotifyCoordinator::Event::after_promote;
 }
 }
-[[maybe_unused]] void call_180(NotifyCoordinator::Event a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_185(NotifyCoordinator::Event a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_RequestSigterm {
 using Self = RequestSigterm;
 using Data [[maybe_unused]] = Self::Data;
@@ -1619,8 +1628,8 @@ using Self = ChangeReport;
 [[maybe_unused]] void read_fingerprint(Self& self) { static_cast<void>(self.fingerprint); }
 [[maybe_unused]] void read_has_lost_data(Self& self) { static_cast<void>(self.has_lost_data); }
 [[maybe_unused]] void read_status_after(Self& self) { static_cast<void>(self.status_after); }
-[[maybe_unused]] void call_181(const Self& self) { static_cast<void>(self.is_unknown()); }
-[[maybe_unused]] void call_182(const Self& self) { static_cast<void>(self.succeeded()); }
+[[maybe_unused]] void call_186(const Self& self) { static_cast<void>(self.is_unknown()); }
+[[maybe_unused]] void call_187(const Self& self) { static_cast<void>(self.succeeded()); }
 }
 namespace of_Change {
 using Self = Change;
@@ -1639,8 +1648,8 @@ using Self = StepsReport;
 [[maybe_unused]] void read_findings(Self& self) { static_cast<void>(self.findings); }
 [[maybe_unused]] void read_steps(Self& self) { static_cast<void>(self.steps); }
 [[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
-[[maybe_unused]] void call_183(const Self& self) { static_cast<void>(self.succeeded()); }
-[[maybe_unused]] void call_184(const Self& self) { static_cast<void>(self.fingerprints()); }
+[[maybe_unused]] void call_188(const Self& self) { static_cast<void>(self.succeeded()); }
+[[maybe_unused]] void call_189(const Self& self) { static_cast<void>(self.fingerprints()); }
 }
 namespace of_RollingRestartReport {
 using Self = RollingRestartReport;
@@ -1712,7 +1721,7 @@ namespace in_State {
 [[maybe_unused]] constexpr auto member_state_ = WaitFor::State::member_state;
 }
 }
-[[maybe_unused]] void call_185(WaitFor::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_190(WaitFor::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_ChooseCandidate {
 using Self = ChooseCandidate;
 using Report [[maybe_unused]] = Self::Report;
@@ -1729,7 +1738,7 @@ using Label [[maybe_unused]] = Self::Label;
 [[maybe_unused]] void read_value(Self& self) { static_cast<void>(self.value); }
 [[maybe_unused]] void read_text(Self& self) { static_cast<void>(self.text); }
 [[maybe_unused]] void read_timestamp_ms(Self& self) { static_cast<void>(self.timestamp_ms); }
-[[maybe_unused]] void call_186(const Self& self, std::string_view a0) { static_cast<void>(self.label(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_191(const Self& self, std::string_view a0) { static_cast<void>(self.label(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_MetricFamily {
 using Self = MetricFamily;
@@ -1767,15 +1776,15 @@ using Self = MemberMetrics;
 [[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
 [[maybe_unused]] void read_postgres_state(Self& self) { static_cast<void>(self.postgres_state); }
 }
-[[maybe_unused]] void call_187(std::int64_t a0) { static_cast<void>(postgres_state_name(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_192(std::int64_t a0) { static_cast<void>(postgres_state_name(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Metrics {
 using Self = Metrics;
 [[maybe_unused]] void make() { static_cast<void>(Self{.samples = {}, .families = {}}); }
 [[maybe_unused]] void read_samples(Self& self) { static_cast<void>(self.samples); }
 [[maybe_unused]] void read_families(Self& self) { static_cast<void>(self.families); }
-[[maybe_unused]] void call_188(const Self& self, std::string_view a0, const std::vector<MetricSample::Label> & a1) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_189(const Self& self, std::string_view a0) { static_cast<void>(self.family(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_190(const Self& self) { static_cast<void>(self.member()); }
+[[maybe_unused]] void call_193(const Self& self, std::string_view a0, const std::vector<MetricSample::Label> & a1) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_194(const Self& self, std::string_view a0) { static_cast<void>(self.family(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_195(const Self& self) { static_cast<void>(self.member()); }
 }
 namespace of_GetStatus {
 using Self = GetStatus;
@@ -1815,8 +1824,8 @@ namespace of_HealthCheck {
 [[maybe_unused]] constexpr auto quorum_ = HealthCheck::quorum;
 [[maybe_unused]] constexpr auto health_ = HealthCheck::health;
 }
-[[maybe_unused]] void call_191(HealthCheck a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_192(HealthCheck a0) { static_cast<void>(path_of(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_196(HealthCheck a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_197(HealthCheck a0) { static_cast<void>(path_of(static_cast<decltype(a0)&&>(a0))); }
 namespace of_CheckHealth {
 using Self = CheckHealth;
 using Method [[maybe_unused]] = Self::Method;
@@ -1840,7 +1849,7 @@ using Self = CheckHealth::Data;
 }
 }
 }
-[[maybe_unused]] void call_193(CheckHealth::Method a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_198(CheckHealth::Method a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_CheckLiveness {
 using Self = CheckLiveness;
 using Data [[maybe_unused]] = Self::Data;
@@ -1864,7 +1873,7 @@ namespace in_Mode {
 [[maybe_unused]] constexpr auto write_ = CheckReadiness::Mode::write;
 }
 }
-[[maybe_unused]] void call_194(CheckReadiness::Mode a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_199(CheckReadiness::Mode a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_RawRequest {
 using Self = RawRequest;
 using Data [[maybe_unused]] = Self::Data;
@@ -1873,7 +1882,7 @@ using Data [[maybe_unused]] = Self::Data;
 [[maybe_unused]] void read_target(Self& self) { static_cast<void>(self.target); }
 [[maybe_unused]] void read_body(Self& self) { static_cast<void>(self.body); }
 [[maybe_unused]] void read_headers(Self& self) { static_cast<void>(self.headers); }
-[[maybe_unused]] void call_195(const Self& self) { static_cast<void>(self.is_read()); }
+[[maybe_unused]] void call_200(const Self& self) { static_cast<void>(self.is_read()); }
 namespace in_Data {
 namespace of_RawRequest_Data {
 using Self = RawRequest::Data;
@@ -1900,12 +1909,12 @@ using Self = CallOptions;
 }
 namespace of_Member {
 using Self = Member;
-[[maybe_unused]] void call_196(std::string_view a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_197(Origin a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_198(Runtime & a0, Origin a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_199(Member && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_200(const Self& self) { static_cast<void>(self.origin()); }
-[[maybe_unused]] void call_201(const Self& self) { static_cast<void>(self.version()); }
+[[maybe_unused]] void call_201(std::string_view a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_202(Origin a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_203(Runtime & a0, Origin a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_204(Member && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_205(const Self& self) { static_cast<void>(self.origin()); }
+[[maybe_unused]] void call_206(const Self& self) { static_cast<void>(self.version()); }
 }
 namespace of_MaintenanceOptions {
 using Self = MaintenanceOptions;
@@ -1938,7 +1947,7 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto refused_ = Progress::Kind::refused;
 }
 }
-[[maybe_unused]] void call_202(Progress::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_207(Progress::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_RunOptions {
 using Self = RunOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.timeout = {}, .dry_run = {}, .waits = {}, .announce = {}, .anyway = {}, .approved_plans = {}, .stop = {}, .on_progress = {}}); }
@@ -1953,11 +1962,12 @@ using Self = RunOptions;
 }
 namespace of_Maintenance {
 using Self = Maintenance;
-[[maybe_unused]] void call_203(std::string_view a0, MaintenanceOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_204(Seeds a0, MaintenanceOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_205(Runtime & a0, Seeds a1, MaintenanceOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_206(Maintenance && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_207(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_208(std::string_view a0, MaintenanceOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_209(Seeds a0, MaintenanceOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_210(Runtime & a0, Seeds a1, MaintenanceOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_211(Monitor & a0, MaintenanceOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_212(Maintenance && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_213(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 }
 namespace of_GroupOptions {
 using Self = GroupOptions;
@@ -1967,9 +1977,9 @@ using Self = GroupOptions;
 }
 namespace of_MemberGroup {
 using Self = MemberGroup;
-[[maybe_unused]] void call_208(std::vector<Origin> a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_209(Runtime & a0, std::vector<Origin> a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_210(MemberGroup && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_214(std::vector<Origin> a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_215(Runtime & a0, std::vector<Origin> a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_216(MemberGroup && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_ReplicaProgress {
 [[maybe_unused]] constexpr auto unknown_ = ReplicaProgress::unknown;
@@ -1978,7 +1988,7 @@ namespace of_ReplicaProgress {
 [[maybe_unused]] constexpr auto stands_still_ = ReplicaProgress::stands_still;
 [[maybe_unused]] constexpr auto diverged_ = ReplicaProgress::diverged;
 }
-[[maybe_unused]] void call_211(ReplicaProgress a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_217(ReplicaProgress a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_TopologyMember {
 using Self = TopologyMember;
 [[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .role = {}, .state = {}, .postgres = {}, .api = {}, .holds_lock = {}, .writable = {}, .timeline = {}, .lag = {}, .tags = {}, .round_trip = {}, .unreachable = {}, .generation = {}, .pooler = {}, .draining = {}, .patroni_name = {}, .alias = {}, .progress = {}}); }
@@ -2024,10 +2034,10 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto with_leader_ = Topology::Kind::with_leader;
 [[maybe_unused]] constexpr auto with_standby_leader_ = Topology::Kind::with_standby_leader;
 }
-[[maybe_unused]] void call_212(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_213(const Self& self) { static_cast<void>(self.lock_holder()); }
+[[maybe_unused]] void call_218(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_219(const Self& self) { static_cast<void>(self.lock_holder()); }
 }
-[[maybe_unused]] void call_214(Topology::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_220(Topology::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_TopologyEvent {
 using Self = TopologyEvent;
 using Kind [[maybe_unused]] = Self::Kind;
@@ -2062,7 +2072,7 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto forgotten_ = TopologyEvent::Kind::forgotten;
 }
 }
-[[maybe_unused]] void call_215(TopologyEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_221(TopologyEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Selector {
 using Self = Selector;
 using Target [[maybe_unused]] = Self::Target;
@@ -2083,7 +2093,7 @@ namespace in_Target {
 [[maybe_unused]] constexpr auto any_ = Selector::Target::any;
 }
 }
-[[maybe_unused]] void call_216(Selector::Target a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_222(Selector::Target a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Selection {
 using Self = Selection;
 [[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .postgres = {}, .topology = {}}); }
@@ -2106,20 +2116,26 @@ using Self = MonitorOptions;
 namespace of_Monitor {
 using Self = Monitor;
 using Impl [[maybe_unused]] = Self::Impl;
-[[maybe_unused]] void call_217(std::string_view a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_218(Seeds a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_219(Runtime & a0, Seeds a1, MonitorOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_220(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.topology()); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_221(const Self& self) { static_cast<void>(self.known()); }
-[[maybe_unused]] void call_222(Self& self, std::string_view a0) { static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_223(Self& self, Selector a0, std::chrono::milliseconds a1) { static_cast<void>(self.select()); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_224(Self& self, std::stop_token a0, Selector a1, std::chrono::milliseconds a2) { static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_225(Self& self, Selector a0, std::chrono::milliseconds a1, Callback<void (Result<Selection>)> a2) { static_cast<void>(self.start_select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_226(Self& self, Callback<void (const TopologyEvent &)> a0) { static_cast<void>(self.start_events(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_227(Self& self) { static_cast<void>(self.close()); }
+[[maybe_unused]] void call_223(std::string_view a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_224(Seeds a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_225(Runtime & a0, Seeds a1, MonitorOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_226(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.topology()); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_227(const Self& self) { static_cast<void>(self.known()); }
+[[maybe_unused]] void call_228(Self& self, Discovery a0) { static_cast<void>(self.remember(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_229(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.status()); static_cast<void>(self.status(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_230(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.discover()); static_cast<void>(self.discover(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_231(Self& self, std::string_view a0, std::chrono::milliseconds a1, Callback<void (Result<StatusReport>)> a2) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_232(Self& self, std::chrono::milliseconds a0, Callback<void (Result<Discovery>)> a1) { static_cast<void>(self.start_discover(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_233(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.forget_member(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.forget_member(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_234(Self& self, std::string_view a0) { static_cast<void>(self.forget(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_235(Self& self, Selector a0, std::chrono::milliseconds a1) { static_cast<void>(self.select()); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_236(Self& self, std::stop_token a0, Selector a1, std::chrono::milliseconds a2) { static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_237(Self& self, Selector a0, std::chrono::milliseconds a1, Callback<void (Result<Selection>)> a2) { static_cast<void>(self.start_select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_238(Self& self, Callback<void (const TopologyEvent &)> a0) { static_cast<void>(self.start_events(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_239(Self& self) { static_cast<void>(self.close()); }
 namespace in_Impl {
 }
-[[maybe_unused]] void call_228(Self& self) { static_cast<void>(self.impl()); }
+[[maybe_unused]] void call_240(Self& self) { static_cast<void>(self.impl()); }
 }
 namespace of_OperationsOptions {
 using Self = OperationsOptions;
@@ -2134,21 +2150,21 @@ using Self = OperationsOptions;
 }
 namespace of_Operations {
 using Self = Operations;
-[[maybe_unused]] void call_229(Seeds a0, OperationsOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_230(Runtime & a0, Seeds a1, OperationsOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_231(Operations && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_232(Self& self, std::string_view a0, Action a1, std::optional<int> a2) { static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_233(const Cluster & a0, Action a1) { static_cast<void>(Self::plan(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_234(Self& self, const OperationPlan & a0) { static_cast<void>(self.execute(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_235(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2) { static_cast<void>(self.verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_236(Self& self, LeaderRequest a0, std::chrono::milliseconds a1) { static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_237(Self& self, const Origin & a0, const RawRequest & a1, std::chrono::milliseconds a2) { static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_238(Self& self, std::string_view a0, Action a1, std::optional<int> a2, Callback<void (Result<OperationPlan>)> a3) { static_cast<void>(self.start_prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_239(Self& self, const OperationPlan & a0, Callback<void (Result<OperationResult>)> a1) { static_cast<void>(self.start_execute(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_240(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2, Callback<void (Result<Outcome>)> a3) { static_cast<void>(self.start_verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_241(Self& self, const OperationPlan & a0, Callback<void (std::shared_ptr<const Cluster>)> a1) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_242(Self& self, LeaderRequest a0, Callback<void (Result<LeaderResult>)> a1) { static_cast<void>(self.start_change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_243(Self& self, const Origin & a0, const RawRequest & a1, Callback<void (Result<Reply<RawRequest::Data>>)> a2) { static_cast<void>(self.start_ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_241(Seeds a0, OperationsOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_242(Runtime & a0, Seeds a1, OperationsOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_243(Operations && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_244(Self& self, std::string_view a0, Action a1, std::optional<int> a2) { static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_245(const Cluster & a0, Action a1) { static_cast<void>(Self::plan(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_246(Self& self, const OperationPlan & a0) { static_cast<void>(self.execute(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_247(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2) { static_cast<void>(self.verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_248(Self& self, LeaderRequest a0, std::chrono::milliseconds a1) { static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_249(Self& self, const Origin & a0, const RawRequest & a1, std::chrono::milliseconds a2) { static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_250(Self& self, std::string_view a0, Action a1, std::optional<int> a2, Callback<void (Result<OperationPlan>)> a3) { static_cast<void>(self.start_prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_251(Self& self, const OperationPlan & a0, Callback<void (Result<OperationResult>)> a1) { static_cast<void>(self.start_execute(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_252(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2, Callback<void (Result<Outcome>)> a3) { static_cast<void>(self.start_verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_253(Self& self, const OperationPlan & a0, Callback<void (std::shared_ptr<const Cluster>)> a1) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_254(Self& self, LeaderRequest a0, Callback<void (Result<LeaderResult>)> a1) { static_cast<void>(self.start_change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_255(Self& self, const Origin & a0, const RawRequest & a1, Callback<void (Result<Reply<RawRequest::Data>>)> a2) { static_cast<void>(self.start_ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 }
 namespace of_PatroniFile {
 using Self = PatroniFile;
@@ -2157,7 +2173,7 @@ using Self = PatroniFile;
 [[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
 [[maybe_unused]] void read_sql(Self& self) { static_cast<void>(self.sql); }
 [[maybe_unused]] void read_known(Self& self) { static_cast<void>(self.known); }
-[[maybe_unused]] void call_244(std::string_view a0) { static_cast<void>(Self::read()); static_cast<void>(Self::read(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_256(std::string_view a0) { static_cast<void>(Self::read()); static_cast<void>(Self::read(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_PoolSessionState {
 [[maybe_unused]] constexpr auto idle_ = PoolSessionState::idle;
@@ -2204,10 +2220,11 @@ using Self = PoolStatistics::Closed;
 }
 }
 }
-[[maybe_unused]] void call_245(const PoolStatistics & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_257(const PoolStatistics & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
 namespace of_PoolCore {
 using Self = PoolCore;
 using Slot [[maybe_unused]] = Self::Slot;
+using Time [[maybe_unused]] = Self::Time;
 using Connect [[maybe_unused]] = Self::Connect;
 using ReadSqlstate [[maybe_unused]] = Self::ReadSqlstate;
 using Attempt [[maybe_unused]] = Self::Attempt;
@@ -2231,15 +2248,20 @@ using Self = PoolCore::SessionFunctions;
 [[maybe_unused]] void read_query_value(Self& self) { static_cast<void>(self.query_value); }
 }
 }
-[[maybe_unused]] void call_246(Monitor & a0, PoolOptions a1, Connect a2, ReadSqlstate a3) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_247(Monitor & a0, PoolOptions a1, Connect a2, ReadSqlstate a3, SessionFunctions a4) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3), static_cast<decltype(a4)&&>(a4))); }
-[[maybe_unused]] void call_248(Self& self, const PoolCallOptions & a0) { static_cast<void>(self.acquire()); static_cast<void>(self.acquire(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_249(Self& self, const Slot & a0, std::string_view a1) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_250(Self& self, const Slot & a0, bool a1) { static_cast<void>(self.release(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_251(Self& self, const Attempt & a0, const PoolCallOptions & a1, CommitPosition * a2) { static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_252(Self& self, const Slot & a0, CommitPosition * a1) { static_cast<void>(self.prepare_commit(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_253(const Self& self) { static_cast<void>(self.statistics()); }
-[[maybe_unused]] void call_254(Self& self) { static_cast<void>(self.close()); }
+[[maybe_unused]] void call_258(Monitor & a0, PoolOptions a1, Connect a2, ReadSqlstate a3) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_259(Monitor & a0, PoolOptions a1, Connect a2, ReadSqlstate a3, SessionFunctions a4) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3), static_cast<decltype(a4)&&>(a4))); }
+[[maybe_unused]] void call_260(Self& self, const PoolCallOptions & a0) { static_cast<void>(self.acquire()); static_cast<void>(self.acquire(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_261(Self& self, const Slot & a0, std::string_view a1) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_262(Self& self, const Slot & a0, bool a1) { static_cast<void>(self.release(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_263(Self& self, const Attempt & a0, const PoolCallOptions & a1, CommitPosition * a2) { static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_264(Self& self, const Attempt & a0, const PoolCallOptions & a1, CommitPosition * a2, std::optional<Time> a3) { static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_265(Self& self, const Slot & a0, CommitPosition * a1) { static_cast<void>(self.prepare_commit(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_266(const Self& self) { static_cast<void>(self.statistics()); }
+[[maybe_unused]] void call_267(Self& self) { static_cast<void>(self.close()); }
+[[maybe_unused]] void call_268(const Self& self) { static_cast<void>(self.options()); }
+[[maybe_unused]] void call_269(Self& self) { static_cast<void>(self.begin_queued_wait()); }
+[[maybe_unused]] void call_270(Self& self, Time a0) { static_cast<void>(self.end_queued_wait(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_271(const Self& self) { static_cast<void>(self.queue_timeout()); }
 }
 namespace of_PoolClear {
 using Self = PoolClear;
@@ -2256,12 +2278,31 @@ using Self = PoolGuardOptions;
 }
 namespace of_PoolGuard {
 using Self = PoolGuard;
-[[maybe_unused]] void call_255(Monitor & a0, Selector a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_256(Monitor & a0, Selector a1, PoolGuardOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_257(const Self& self, const HostPort & a0) { static_cast<void>(self.generation(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_258(const Self& self, const HostPort & a0, std::uint64_t a1) { static_cast<void>(self.is_current(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_259(Self& self, Callback<void (const PoolClear &)> a0) { static_cast<void>(self.on_clear(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_260(Self& self, const HostPort & a0, std::uint64_t a1, std::string_view a2) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_272(Monitor & a0, Selector a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_273(Monitor & a0, Selector a1, PoolGuardOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_274(const Self& self, const HostPort & a0) { static_cast<void>(self.generation(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_275(const Self& self, const HostPort & a0, std::uint64_t a1) { static_cast<void>(self.is_current(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_276(Self& self, Callback<void (const PoolClear &)> a0) { static_cast<void>(self.on_clear(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_277(Self& self, const HostPort & a0, std::uint64_t a1, std::string_view a2) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+}
+namespace of_PoolWorkers {
+using Self = PoolWorkers;
+using Job [[maybe_unused]] = Self::Job;
+using Ticket [[maybe_unused]] = Self::Ticket;
+namespace in_Job {
+namespace of_PoolWorkers_Job {
+using Self = PoolWorkers::Job;
+[[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+[[maybe_unused]] void call_278(Self& self, const PoolCallOptions & a0, PoolCore::Time a1) { static_cast<void>(self.run(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_279(Self& self, std::unique_ptr<Job> a0) { static_cast<void>(self.complete(static_cast<decltype(a0)&&>(a0))); }
+}
+}
+[[maybe_unused]] void call_280(PoolCore & a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_281(Self& self) { static_cast<void>(self.next_ticket()); }
+[[maybe_unused]] void call_282(Self& self, Ticket a0, const PoolCallOptions & a1, std::unique_ptr<Job> a2) { static_cast<void>(self.start(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_283(Self& self, Ticket a0) { static_cast<void>(self.cancel(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_284(Self& self) { static_cast<void>(self.close()); }
+[[maybe_unused]] void call_285(Self& self) { static_cast<void>(self.stop()); }
 }
 namespace of_Incident {
 using Self = Incident;
@@ -2326,7 +2367,7 @@ using Self = PostmortemOptions;
 [[maybe_unused]] void read_since(Self& self) { static_cast<void>(self.since); }
 [[maybe_unused]] void read_until(Self& self) { static_cast<void>(self.until); }
 }
-[[maybe_unused]] void call_261(const PostmortemOptions & a0) { static_cast<void>(run_postmortem(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_286(const PostmortemOptions & a0) { static_cast<void>(run_postmortem(static_cast<decltype(a0)&&>(a0))); }
 namespace of_SimulatedStore {
 [[maybe_unused]] constexpr auto etcd2_ = SimulatedStore::etcd2;
 [[maybe_unused]] constexpr auto etcd3_ = SimulatedStore::etcd3;
@@ -2340,8 +2381,8 @@ namespace of_SimulatedMember {
 using Self = SimulatedMember;
 [[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
 [[maybe_unused]] void read_tags(Self& self) { static_cast<void>(self.tags); }
-[[maybe_unused]] void call_262(const char * a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_263(std::string a0, Value a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_287(const char * a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_288(std::string a0, Value a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 }
 namespace of_SimulatedTimings {
 using Self = SimulatedTimings;
@@ -2408,22 +2449,22 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto endless_body_ = Fault::Kind::endless_body;
 [[maybe_unused]] constexpr auto many_headers_ = Fault::Kind::many_headers;
 }
-[[maybe_unused]] void call_264() { static_cast<void>(Self::refuse()); }
-[[maybe_unused]] void call_265() { static_cast<void>(Self::silent()); }
-[[maybe_unused]] void call_266() { static_cast<void>(Self::reset_on_accept()); }
-[[maybe_unused]] void call_267() { static_cast<void>(Self::reset_after_request()); }
-[[maybe_unused]] void call_268() { static_cast<void>(Self::empty_reply()); }
-[[maybe_unused]] void call_269(std::size_t a0, std::chrono::milliseconds a1) { static_cast<void>(Self::slow(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_270(std::size_t a0) { static_cast<void>(Self::stall(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_271(std::size_t a0) { static_cast<void>(Self::truncate(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_272(std::size_t a0) { static_cast<void>(Self::reset_within(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_273() { static_cast<void>(Self::garbage()); }
-[[maybe_unused]] void call_274() { static_cast<void>(Self::double_response()); }
-[[maybe_unused]] void call_275() { static_cast<void>(Self::endless_head()); }
-[[maybe_unused]] void call_276() { static_cast<void>(Self::endless_body()); }
-[[maybe_unused]] void call_277(std::size_t a0) { static_cast<void>(Self::many_headers()); static_cast<void>(Self::many_headers(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_278(const Self& self, std::string_view a0) { static_cast<void>(self.on(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_279(const Self& self) { static_cast<void>(self.once()); }
+[[maybe_unused]] void call_289() { static_cast<void>(Self::refuse()); }
+[[maybe_unused]] void call_290() { static_cast<void>(Self::silent()); }
+[[maybe_unused]] void call_291() { static_cast<void>(Self::reset_on_accept()); }
+[[maybe_unused]] void call_292() { static_cast<void>(Self::reset_after_request()); }
+[[maybe_unused]] void call_293() { static_cast<void>(Self::empty_reply()); }
+[[maybe_unused]] void call_294(std::size_t a0, std::chrono::milliseconds a1) { static_cast<void>(Self::slow(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_295(std::size_t a0) { static_cast<void>(Self::stall(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_296(std::size_t a0) { static_cast<void>(Self::truncate(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_297(std::size_t a0) { static_cast<void>(Self::reset_within(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_298() { static_cast<void>(Self::garbage()); }
+[[maybe_unused]] void call_299() { static_cast<void>(Self::double_response()); }
+[[maybe_unused]] void call_300() { static_cast<void>(Self::endless_head()); }
+[[maybe_unused]] void call_301() { static_cast<void>(Self::endless_body()); }
+[[maybe_unused]] void call_302(std::size_t a0) { static_cast<void>(Self::many_headers()); static_cast<void>(Self::many_headers(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_303(const Self& self, std::string_view a0) { static_cast<void>(self.on(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_304(const Self& self) { static_cast<void>(self.once()); }
 }
 namespace of_SimulatedTls {
 [[maybe_unused]] constexpr auto off_ = SimulatedTls::off;
@@ -2444,62 +2485,62 @@ using Self = Simulator::Options;
 [[maybe_unused]] void read_time_scale(Self& self) { static_cast<void>(self.time_scale); }
 }
 }
-[[maybe_unused]] void call_280() { static_cast<void>(Self()); }
-[[maybe_unused]] void call_281(Options a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_282() { static_cast<void>(Self::versions()); }
-[[maybe_unused]] void call_283(std::string_view a0) { static_cast<void>(Self::is_verified(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_284(Self& self, SimulatedCluster a0) { static_cast<void>(self.add_cluster(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_285(Self& self, SimulatedMember a0, std::string_view a1) { static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_286(const Self& self, std::string_view a0) { static_cast<void>(self.api(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_287(const Self& self, std::string_view a0) { static_cast<void>(self.postgres(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_288(const Self& self) { static_cast<void>(self.etcd()); }
-[[maybe_unused]] void call_289(const Self& self, std::string_view a0) { static_cast<void>(self.leader()); static_cast<void>(self.leader(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_290(const Self& self, std::string_view a0) { static_cast<void>(self.traffic(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_291(const Self& self) { static_cast<void>(self.etcd_traffic()); }
-[[maybe_unused]] void call_292(Self& self, std::string_view a0) { static_cast<void>(self.kill(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_293(Self& self, std::string_view a0) { static_cast<void>(self.start(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_294(Self& self, std::string_view a0) { static_cast<void>(self.promote(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_295(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_296(Self& self, std::string_view a0, const Fault & a1) { static_cast<void>(self.fault(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_297(Self& self, const Fault & a0) { static_cast<void>(self.fault_etcd(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_298(Self& self, std::string_view a0) { static_cast<void>(self.clear_fault(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_299(Self& self) { static_cast<void>(self.clear_etcd_fault()); }
-[[maybe_unused]] void call_300(Self& self, std::string_view a0, SimulatedTls a1) { static_cast<void>(self.tls(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_301(Self& self, SimulatedTls a0) { static_cast<void>(self.tls_etcd(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_302(const Self& self) { static_cast<void>(self.ca_certificate()); }
-[[maybe_unused]] void call_303(Self& self) { static_cast<void>(self.silent_name_server()); }
-[[maybe_unused]] void call_304(Self& self, std::string_view a0) { static_cast<void>(self.stop_postgres(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_305(Self& self, std::string_view a0, std::uint64_t a1, std::uint64_t a2) { static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_306(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_307(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_308(Self& self, std::uint64_t a0, std::string_view a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_309(Self& self, SimulatedSync a0, std::string_view a1) { static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_310(Self& self, std::string_view a0, Value a1) { static_cast<void>(self.tags(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_311(Self& self, bool a0, std::string_view a1) { static_cast<void>(self.maintenance()); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_312(Self& self, std::string_view a0) { static_cast<void>(self.crash_postgres(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_313(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_314(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_315(Self& self, std::string_view a0) { static_cast<void>(self.partition(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_316(Self& self, std::string_view a0) { static_cast<void>(self.heal(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_317(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_318(Self& self, unsigned int a0, std::string_view a1) { static_cast<void>(self.conflict()); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_319(Self& self, std::string_view a0, std::string_view a1, std::string_view a2, std::string_view a3) { static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_320(Self& self, std::string_view a0, std::int64_t a1) { static_cast<void>(self.lag_rate(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_321(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.advance(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_322(Self& self, double a0) { static_cast<void>(self.run_real_time()); static_cast<void>(self.run_real_time(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_323(Self& self) { static_cast<void>(self.stop_time()); }
-[[maybe_unused]] void call_324(const Self& self) { static_cast<void>(self.now()); }
-[[maybe_unused]] void call_325(Self& self, const std::function<bool ()> & a0, std::chrono::milliseconds a1) { static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_326(Self& self) { static_cast<void>(self.expire()); }
-[[maybe_unused]] void call_327(Self& self, bool a0) { static_cast<void>(self.etcd_quorum(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_328(Self& self) { static_cast<void>(self.compact_etcd()); }
-[[maybe_unused]] void call_329(Self& self, std::string_view a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_330(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.etcd_login_time(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_331(Self& self) { static_cast<void>(self.forget_etcd_tokens()); }
-[[maybe_unused]] void call_332(Self& self) { static_cast<void>(self.cut_etcd_watches()); }
-[[maybe_unused]] void call_333(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_334(Self& self, SimulatedStore a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.put(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_335(Self& self, SimulatedStore a0, std::string_view a1) { static_cast<void>(self.remove(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_305() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_306(Options a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_307() { static_cast<void>(Self::versions()); }
+[[maybe_unused]] void call_308(std::string_view a0) { static_cast<void>(Self::is_verified(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_309(Self& self, SimulatedCluster a0) { static_cast<void>(self.add_cluster(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_310(Self& self, SimulatedMember a0, std::string_view a1) { static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_311(const Self& self, std::string_view a0) { static_cast<void>(self.api(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_312(const Self& self, std::string_view a0) { static_cast<void>(self.postgres(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_313(const Self& self) { static_cast<void>(self.etcd()); }
+[[maybe_unused]] void call_314(const Self& self, std::string_view a0) { static_cast<void>(self.leader()); static_cast<void>(self.leader(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_315(const Self& self, std::string_view a0) { static_cast<void>(self.traffic(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_316(const Self& self) { static_cast<void>(self.etcd_traffic()); }
+[[maybe_unused]] void call_317(Self& self, std::string_view a0) { static_cast<void>(self.kill(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_318(Self& self, std::string_view a0) { static_cast<void>(self.start(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_319(Self& self, std::string_view a0) { static_cast<void>(self.promote(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_320(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_321(Self& self, std::string_view a0, const Fault & a1) { static_cast<void>(self.fault(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_322(Self& self, const Fault & a0) { static_cast<void>(self.fault_etcd(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_323(Self& self, std::string_view a0) { static_cast<void>(self.clear_fault(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_324(Self& self) { static_cast<void>(self.clear_etcd_fault()); }
+[[maybe_unused]] void call_325(Self& self, std::string_view a0, SimulatedTls a1) { static_cast<void>(self.tls(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_326(Self& self, SimulatedTls a0) { static_cast<void>(self.tls_etcd(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_327(const Self& self) { static_cast<void>(self.ca_certificate()); }
+[[maybe_unused]] void call_328(Self& self) { static_cast<void>(self.silent_name_server()); }
+[[maybe_unused]] void call_329(Self& self, std::string_view a0) { static_cast<void>(self.stop_postgres(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_330(Self& self, std::string_view a0, std::uint64_t a1, std::uint64_t a2) { static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_331(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_332(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_333(Self& self, std::uint64_t a0, std::string_view a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_334(Self& self, SimulatedSync a0, std::string_view a1) { static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_335(Self& self, std::string_view a0, Value a1) { static_cast<void>(self.tags(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_336(Self& self, bool a0, std::string_view a1) { static_cast<void>(self.maintenance()); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_337(Self& self, std::string_view a0) { static_cast<void>(self.crash_postgres(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_338(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_339(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_340(Self& self, std::string_view a0) { static_cast<void>(self.partition(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_341(Self& self, std::string_view a0) { static_cast<void>(self.heal(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_342(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_343(Self& self, unsigned int a0, std::string_view a1) { static_cast<void>(self.conflict()); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_344(Self& self, std::string_view a0, std::string_view a1, std::string_view a2, std::string_view a3) { static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_345(Self& self, std::string_view a0, std::int64_t a1) { static_cast<void>(self.lag_rate(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_346(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.advance(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_347(Self& self, double a0) { static_cast<void>(self.run_real_time()); static_cast<void>(self.run_real_time(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_348(Self& self) { static_cast<void>(self.stop_time()); }
+[[maybe_unused]] void call_349(const Self& self) { static_cast<void>(self.now()); }
+[[maybe_unused]] void call_350(Self& self, const std::function<bool ()> & a0, std::chrono::milliseconds a1) { static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_351(Self& self) { static_cast<void>(self.expire()); }
+[[maybe_unused]] void call_352(Self& self, bool a0) { static_cast<void>(self.etcd_quorum(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_353(Self& self) { static_cast<void>(self.compact_etcd()); }
+[[maybe_unused]] void call_354(Self& self, std::string_view a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_355(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.etcd_login_time(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_356(Self& self) { static_cast<void>(self.forget_etcd_tokens()); }
+[[maybe_unused]] void call_357(Self& self) { static_cast<void>(self.cut_etcd_watches()); }
+[[maybe_unused]] void call_358(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_359(Self& self, SimulatedStore a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.put(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_360(Self& self, SimulatedStore a0, std::string_view a1) { static_cast<void>(self.remove(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 }
 namespace of_KeyChange {
 using Self = KeyChange;
@@ -2531,7 +2572,7 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto ended_ = StoreEvent::Kind::ended;
 }
 }
-[[maybe_unused]] void call_336(StoreEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_361(StoreEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_WatchOptions {
 using Self = WatchOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.raw = {}, .silence = {}}); }
@@ -2547,21 +2588,21 @@ using Self = StoreOptions;
 }
 namespace of_Store {
 using Self = Store;
-[[maybe_unused]] void call_337(std::string_view a0, StoreOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_338(Seeds a0, StoreOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_339(Runtime & a0, Seeds a1, StoreOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_340(Store && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_341(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_342(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_343(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_344(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.fleet()); static_cast<void>(self.fleet(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_345(Self& self, StoreWrite a0, std::chrono::milliseconds a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_346(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2) { static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_347(Self& self, std::string_view a0, std::chrono::milliseconds a1, Callback<void (Result<std::vector<Cluster>>)> a2) { static_cast<void>(self.start_clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_348(Self& self, std::chrono::milliseconds a0, Callback<void (Result<Fleet>)> a1) { static_cast<void>(self.start_fleet(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_349(Self& self, StoreWrite a0, std::chrono::milliseconds a1, Callback<void (Result<StoreOutcome>)> a2) { static_cast<void>(self.start_write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_350(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2, Callback<void (Result<StoreOutcome>)> a3) { static_cast<void>(self.start_remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_351(Self& self, std::string_view a0, WatchOptions a1, Callback<void (const StoreEvent &)> a2) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_362(std::string_view a0, StoreOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_363(Seeds a0, StoreOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_364(Runtime & a0, Seeds a1, StoreOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_365(Store && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_366(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_367(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_368(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_369(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.fleet()); static_cast<void>(self.fleet(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_370(Self& self, StoreWrite a0, std::chrono::milliseconds a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_371(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2) { static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_372(Self& self, std::string_view a0, std::chrono::milliseconds a1, Callback<void (Result<std::vector<Cluster>>)> a2) { static_cast<void>(self.start_clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_373(Self& self, std::chrono::milliseconds a0, Callback<void (Result<Fleet>)> a1) { static_cast<void>(self.start_fleet(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_374(Self& self, StoreWrite a0, std::chrono::milliseconds a1, Callback<void (Result<StoreOutcome>)> a2) { static_cast<void>(self.start_write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_375(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2, Callback<void (Result<StoreOutcome>)> a3) { static_cast<void>(self.start_remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_376(Self& self, std::string_view a0, WatchOptions a1, Callback<void (const StoreEvent &)> a2) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 }
 
 }  // namespace
