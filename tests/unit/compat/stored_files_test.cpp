@@ -380,4 +380,42 @@ TEST_F(StoredBy050, HistoryKeepsAnOutageAndAnOpenProblem) {
     EXPECT_EQ(shop.problems.front().what.member, "node2");
 }
 
+/// The files describe a cluster of Patroni 4.1, whose primary node2 was frozen for 8 s and later
+/// killed. The console ran with `--test-write`.
+class StoredBy060 : public StoredCopy {
+protected:
+    StoredBy060() : StoredCopy("v0.6.0") {}
+};
+
+TEST_F(StoredBy060, CacheKeepsASilentPrimary) {
+    const auto seeds =
+        patroni::Seeds::registrator("etcd://127.0.0.1:19372/dingo-postgresql95-8008").value();
+    const auto known = patroni::config::load_known_members(seeds, with_cache());
+
+    const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
+    ASSERT_THAT(lines_of(known.members),
+                ElementsAre(prefix + "000000000001 http://127.0.0.1:26518 127.0.0.1:24145",
+                            prefix + "000000000002 http://127.0.0.1:16364 127.0.0.1:31072",
+                            prefix + "000000000003 http://127.0.0.1:22880 127.0.0.1:27426"));
+    EXPECT_FALSE(known.members[0].silent_since);
+    EXPECT_TRUE(known.members[1].silent_since);
+    EXPECT_TRUE(known.members[1].notes.was_primary);
+    EXPECT_EQ(known.members[2].led_by, "node1");
+}
+
+TEST_F(StoredBy060, HistoryKeepsWhichOutageIsUnconfirmed) {
+    const auto events = open_history()->read_outages({}, 10);
+
+    ASSERT_EQ(events.size(), 2U);
+    const console::Outage freeze = events[0].facts.outage.value();
+    EXPECT_TRUE(freeze.is_unconfirmed);
+    EXPECT_EQ(freeze.limits.at_least.count(), 0);
+    EXPECT_EQ(freeze.limits.at_most.value().count(), 8'797);
+    EXPECT_EQ(events[0].facts.cause, "no_test_commit");
+    const console::Outage failover = events[1].facts.outage.value();
+    EXPECT_FALSE(failover.is_unconfirmed);
+    EXPECT_EQ(failover.limits.at_least.count(), 20'122);
+    EXPECT_EQ(failover.limits.at_most.value().count(), 21'229);
+}
+
 }  // namespace
