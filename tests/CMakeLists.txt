@@ -174,12 +174,15 @@ add_executable(01_status "${PROJECT_SOURCE_DIR}/examples/01_status.cpp")
 target_link_libraries(01_status PRIVATE -Wl,--whole-archive patroni::client -Wl,--no-whole-archive patroni_compiler program_idle_clock)
 add_test(NAME readme_program
     COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/readme_output.py" $<TARGET_FILE:cluster-demo> $<TARGET_FILE:01_status>)
+# patctl-demo with a clock that keeps its timeouts from expiring on a busy machine.
+add_executable(readme_demo "${PROJECT_SOURCE_DIR}/apps/patctl-demo/patctl_demo.cpp")
+target_link_libraries(readme_demo PRIVATE patctl_commands patroni::simulator patroni_compiler program_idle_clock)
 add_test(NAME readme_status
-    COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/readme_output.py" $<TARGET_FILE:patctl-demo> status)
+    COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/readme_output.py" $<TARGET_FILE:readme_demo> status)
 add_test(NAME readme_picture
-    COMMAND Python3::Interpreter -B "${PROJECT_SOURCE_DIR}/scripts/generate/terminal_picture" --check $<TARGET_FILE:patctl-demo>)
+    COMMAND Python3::Interpreter -B "${PROJECT_SOURCE_DIR}/scripts/generate/terminal_picture" --check $<TARGET_FILE:readme_demo>)
 set_tests_properties(readme_program readme_status readme_picture PROPERTIES LABELS unit)
-add_dependencies(test_unit cluster-demo patctl-demo 01_status)
+add_dependencies(test_unit cluster-demo readme_demo 01_status)
 
 # The same proof for the other two parts.
 foreach(part IN ITEMS diagnostics maintenance)
