@@ -139,11 +139,12 @@ void Monitor::Impl::detach_user() {
 }
 
 void Monitor::Impl::run_and_wait(const std::function<void()>& work) {
-    std::promise<void> done;
-    const std::future<void> is_done = done.get_future();
+    // ThreadSanitizer reports a false race for promise<void>, whose code is inside libc++.so.
+    std::promise<bool> done;
+    const std::future<bool> is_done = done.get_future();
     runtime_.post([&work, done = std::move(done)]() mutable {
         work();
-        done.set_value();
+        done.set_value(true);
     });
     is_done.wait();
 }
