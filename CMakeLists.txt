@@ -5,7 +5,7 @@ project(libpatroni VERSION ${patroni_release} LANGUAGES C CXX
         DESCRIPTION "Client library and command line for PostgreSQL clusters under Patroni")
 # The binary interface of the shared libraries. Add 1 when it breaks programs of the last release: tests/compat/run reports that.
 # The files are named after it as well, so that an installation keeps the libraries of earlier interfaces.
-set(PATRONI_ABI 8)
+set(PATRONI_ABI 9)
 set(patroni_library_version SOVERSION ${PATRONI_ABI} VERSION ${PATRONI_ABI}.${PROJECT_VERSION})
 
 option(PATRONI_BUILD_APPS "Build patctl" ${PROJECT_IS_TOP_LEVEL})

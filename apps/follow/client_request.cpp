@@ -163,6 +163,7 @@ Select parse_select(Fields& fields) {
     select.selector.tags = fields.tags("tags");
     select.selector.names = fields.texts("names");
     select.selector.or_primary = fields.boolean("or_primary", true);
+    select.selector.pooler = fields.boolean("pooler", false);
     select.wait = fields.seconds("wait", 30);
     return select;
 }

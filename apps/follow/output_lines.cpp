@@ -135,6 +135,7 @@ Value selection_value(const patroni::Selection& selection, std::uint64_t generat
     return Value::object({{"scope", or_null(selection.topology->scope)},
                           {"group", or_null(selection.topology->group)},
                           {"postgres", address_value(selection.postgres)},
+                          {"address", address_value(selection.address)},
                           {"generation", generation},
                           {"checks_identity", true},
                           {"member", member_value(selection.member)}});

@@ -232,7 +232,7 @@ private:
     void read_ports(Section& section, const Value& value, ClusterSettings& cluster) {
         PortSettings shared;
         shared.backend_port = section.has("backend_port") ? section.port("backend_port", 0) : 0;
-        shared.pooler = section.boolean("pooler").value_or(false);
+        shared.selector.pooler = section.boolean("pooler").value_or(false);
         if (const Value* ports = value.find("ports")) {
             const std::string path = section.path("ports");
             configuration_.set_derived(path, *ports);
@@ -245,7 +245,7 @@ private:
         cluster.ports = default_ports(cluster.name);
         for (PortSettings& port : cluster.ports) {
             port.backend_port = shared.backend_port;
-            port.pooler = shared.pooler;
+            port.selector.pooler = shared.selector.pooler;
             check_unique(section, port);
         }
     }

@@ -1,6 +1,6 @@
 #include "patroni-router/router_settings.hpp"
 
-#include "base/redirect.hpp"
+#include "routing/member_address.hpp"
 
 #include <cstdlib>
 #include <unistd.h>
@@ -8,10 +8,7 @@
 namespace patroni::route {
 
 HostPort PortSettings::address_of(const TopologyMember& member) const {
-    HostPort address = *member.postgres;
-    if (pooler && member.pooler && !has_mapped_postgres(member.api)) {
-        address = *member.pooler;
-    }
+    HostPort address = topology::session_address(member, selector);
     if (backend_port != 0) {
         address.port = backend_port;
     }

@@ -26,9 +26,7 @@ struct PortSettings {
     /// Terminates the sessions on a replica a minute after its promotion.
     bool cut_promoted = false;
     std::uint16_t backend_port = 0;  ///< Of a pooler on each member; 0: none.
-    bool pooler = false;             ///< Connect to the pooler that a member publishes.
 
-    /// An entry in `Seeds::addresses` takes precedence over a published pooler.
     HostPort address_of(const TopologyMember& member) const;
 };
 

@@ -172,6 +172,9 @@ struct Selector {
     std::string scope = {};
     /// The group of a Citus cluster; nullopt: the coordinator.
     std::optional<int> group = std::nullopt;
+    /// Connects to the pooler that the member publishes (`postgresql.proxy_address`), if it has
+    /// one. Only a DCS has that address, and an entry in `Seeds::addresses` takes precedence.
+    bool pooler = false;
 };
 
 /// "primary", "replica", "sync", "async", "standby_leader", "any".
@@ -181,8 +184,10 @@ std::string_view to_string(Selector::Target target) noexcept;
 /// select again for the next connection.
 struct Selection {
     TopologyMember member;                     ///< The selected member.
-    HostPort postgres;                         ///< Where to connect; see `HostPort::ip`.
+    HostPort postgres;                         ///< Its PostgreSQL; see `HostPort::ip`.
     std::shared_ptr<const Topology> topology;  ///< The cluster at the time of the selection.
+    /// Where to connect. It differs from `postgres` only with `Selector::pooler`.
+    HostPort address = {};
 };
 
 }  // namespace patroni

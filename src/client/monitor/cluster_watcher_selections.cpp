@@ -9,6 +9,7 @@
 #include "monitor/address_advice.hpp"
 #include "monitor/cluster_watcher.hpp"
 #include "observe/published_addresses.hpp"
+#include "routing/member_address.hpp"
 #include "routing/selection.hpp"
 
 #include <algorithm>
@@ -178,11 +179,10 @@ std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pendin
         clusters_.set_default_scope(topology->scope);
     }
     source_check_->on_found(selector.scope);
-    Selection selection;
-    selection.member = *member;
-    selection.postgres = *selection.member.postgres;
-    selection.topology = topology;
-    return selection;
+    return Selection{.member = *member,
+                     .postgres = *member->postgres,
+                     .topology = topology,
+                     .address = topology::session_address(*member, selector)};
 }
 
 const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, PendingSelection& pending) {

@@ -1,6 +1,7 @@
 #include "routing/member_address.hpp"
 
 #include "base/host.hpp"
+#include "base/redirect.hpp"
 
 namespace patroni::topology {
 
@@ -10,6 +11,11 @@ bool is_same_server(const std::optional<HostPort>& one, const std::optional<Host
     }
     return has_same_name(*one, *other) &&
            (one->ip.empty() || other->ip.empty() || one->ip == other->ip);
+}
+
+HostPort session_address(const TopologyMember& member, const Selector& selector) {
+    const bool uses_pooler = selector.pooler && member.pooler && !has_mapped_postgres(member.api);
+    return uses_pooler ? *member.pooler : *member.postgres;
 }
 
 }  // namespace patroni::topology

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <patroni/topology.hpp>
 #include <patroni/url.hpp>
 
 #include <optional>
@@ -9,5 +10,8 @@ namespace patroni::topology {
 /// True if host and port are equal, and the IP addresses are not known to differ. The IP address of
 /// a pod can become known or unknown while its sessions continue.
 bool is_same_server(const std::optional<HostPort>& one, const std::optional<HostPort>& other);
+
+/// Where the sessions of `selector` connect. Requires `member.postgres`.
+HostPort session_address(const TopologyMember& member, const Selector& selector);
 
 }  // namespace patroni::topology

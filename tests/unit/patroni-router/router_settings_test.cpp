@@ -86,7 +86,7 @@ drivers:
     mapped.postgres = members[0].postgres;
     EXPECT_EQ(primary->address_of(mapped).text(), "192.0.2.11:6432");
     route::PortSettings behind_pooler;
-    behind_pooler.pooler = true;
+    behind_pooler.selector.pooler = true;
     EXPECT_EQ(behind_pooler.address_of(pg1).text(), "pg1:5432") << "the member publishes no pooler";
     pg1.pooler = mapped.pooler = HostPort{"pg1", 6432};
     EXPECT_EQ(behind_pooler.address_of(mapped).text(), "192.0.2.11:5432");
