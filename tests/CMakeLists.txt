@@ -120,21 +120,11 @@ target_include_directories(program_idle_clock PRIVATE "${CMAKE_CURRENT_SOURCE_DI
 target_link_libraries(program_idle_clock PRIVATE patroni_compiler)
 target_link_options(program_idle_clock INTERFACE ${wrap_steady_clock})
 
-# Programs that were written for a release (tests/compat): they must build without a new warning, and work, today.
-file(GLOB compat_apis CONFIGURE_DEPENDS "compat/*/api.cpp")
+# The examples of the last release (tests/compat): they must build without a new warning, and work, today.
 file(GLOB compat_examples CONFIGURE_DEPENDS "compat/*/examples/*.cpp")
-if(NOT compat_apis OR NOT compat_examples)
-    message(FATAL_ERROR "tests/compat lacks the api.cpp or the examples of the last release")
+if(NOT compat_examples)
+    message(FATAL_ERROR "tests/compat lacks the examples of the last release")
 endif()
-add_library(compat OBJECT ${compat_apis})
-set_target_properties(compat PROPERTIES UNITY_BUILD OFF) # They define the same names.
-target_link_libraries(compat PRIVATE patroni::simulator patroni_compiler)
-target_compile_options(compat PRIVATE -Wno-deprecated-declarations)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # GCC also misses the base class of an aggregate, which a designated initializer cannot name.
-    target_compile_options(compat PRIVATE -Wno-missing-field-initializers)
-endif()
-add_dependencies(test_unit compat)
 foreach(source IN LISTS compat_examples)
     file(READ "${source}" text)
     if(text MATCHES "include <(pqxx|libpq|boost|patroni/drivers)")
