@@ -17,7 +17,7 @@ from lab.testcase import LabTestCase
 from lab.waiting import wait_until
 
 INSTALLED = ("libpq", "libpqxx")
-COPIED = ("copied-libpq", "copied-libpqxx")
+OWN = ("own-libpq", "own-libpqxx")
 SCHEMA = """
     CREATE ROLE app LOGIN PASSWORD 'app-pass';
     CREATE ROLE limited LOGIN PASSWORD 'app-pass' CONNECTION LIMIT 0;
@@ -102,7 +102,7 @@ class Drivers(PoolTestCase):
                 tour("lease", left_open)
                 self.assert_has(tour("transaction", "INSERT INTO written VALUES (2)"), result="ok", runs=1)
                 self.assertEqual(self.rows(), ["1", "2"])
-        self.each(INSTALLED + COPIED, check)
+        self.each(INSTALLED + OWN, check)
 
     def test_a_lease_that_returns_in_pipeline_mode(self):
         def check(tour):
@@ -115,7 +115,7 @@ class Drivers(PoolTestCase):
             tour("fill")
             for statement in ("SELECT * FROM secret", "SELECT * FROM remote", *(f"SELECT fail('{state}')" for state in ("08P01", "57P01", "53300"))):
                 self.assert_has(tour("transaction", statement), result="driver", runs=1, idle=3, withdrawn=0)
-        self.each(INSTALLED + COPIED, check)
+        self.each(INSTALLED + OWN, check)
 
     def test_typed_parameters(self):
         tour = self.tour("libpq")
@@ -128,7 +128,7 @@ class Drivers(PoolTestCase):
             tour("fill")
             self.assert_has(tour("transaction", "SET TRANSACTION READ ONLY; INSERT INTO written VALUES (1)"), result="driver", runs=1, idle=idle)
         self.each(INSTALLED, lambda tour: check(tour, 3))
-        self.each(COPIED, lambda tour: check(tour, 2))
+        self.each(OWN, lambda tour: check(tour, 2))
 
     def test_a_transaction_with_an_ignored_error_is_not_confirmed(self):
         self.each(INSTALLED, lambda tour: self.assert_has(tour("ignore", "SELECT 1 / 0"), result="driver", sqlstate="25P02", idle=1))
@@ -145,7 +145,7 @@ class Drivers(PoolTestCase):
 
     def test_a_terminated_session(self):
         statement = "SELECT pg_terminate_backend(pg_backend_pid()), pg_sleep(60)"
-        self.each(INSTALLED + COPIED, lambda tour: self.assert_has(tour("transaction", statement), result="reset", delivery="not_sent", runs=3))
+        self.each(INSTALLED + OWN, lambda tour: self.assert_has(tour("transaction", statement), result="reset", delivery="not_sent", runs=3))
 
     def test_the_timeout_of_a_call(self):
         def check(tour):
@@ -155,13 +155,13 @@ class Drivers(PoolTestCase):
                               == "may_have_been_sent" and one)
             self.assert_has(late, result="timeout", runs=1)
             self.cluster.primary().sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
-        self.each(INSTALLED + COPIED, check)
+        self.each(INSTALLED + OWN, check)
 
     def test_a_rejected_login(self):
         for login, sqlstate in (("password=wrong", "28P01"), ("password=''", "28P01"), ("dbname=none", "3D000"), ("user=limited", "53300")):
             login = f"{LOGIN} {login}"
             self.each(INSTALLED, lambda tour, state=sqlstate: self.assert_has(tour("lease"), result="driver", sqlstate=state, withdrawn=0), login=login)
-            self.each(COPIED, lambda tour: self.assert_has(tour("lease", "", 500), result="timeout", withdrawn=0), login=login)
+            self.each(OWN, lambda tour: self.assert_has(tour("lease", "", 500), result="timeout", withdrawn=0), login=login)
 
     def test_quoted_text_does_not_classify_an_error(self) -> None:
         for text in ("fe_sendauth: no password supplied", "FATAL:  57P03: the database system is starting up"):

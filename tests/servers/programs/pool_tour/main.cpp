@@ -2,6 +2,8 @@
 //   pool_tour DRIVER SOURCE SCOPE "LIBPQ OPTIONS"
 // Each line of the input is a command. Each response is a line of NAME=VALUE, separated by tabs.
 // The log goes to standard error.
+#include "own_drivers.hpp"
+
 #include <patroni/drivers/libpq.hpp>
 #include <patroni/drivers/libpqxx.hpp>
 
@@ -15,25 +17,6 @@
 #include <syncstream>
 #include <thread>
 #include <vector>
-
-// The drivers that users have copied from a release. Their `main` is an ordinary function here.
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wreturn-type"
-namespace copied {
-namespace libpq {
-#include "../../../compat/v0.2.0/examples/08_always_write.cpp"
-}
-#if PQXX_VERSION_MAJOR < 8  // It has never compiled with a later one.
-namespace libpqxx {
-#include "../../../compat/v0.2.0/examples/09_pool.cpp"
-}
-#else
-namespace libpqxx {
-using Libpqxx = libpq::Libpq;
-}
-#endif
-}  // namespace copied
-#pragma GCC diagnostic pop
 
 namespace {
 
@@ -304,10 +287,10 @@ int main(int argc, char** argv) try {
     if (driver == "libpqxx") {
         return serve<patroni::Libpqxx>(seeds, argv[4]);
     }
-    if (driver == "copied-libpq") {
-        return serve<copied::libpq::Libpq>(seeds, argv[4]);
+    if (driver == "own-libpq") {
+        return serve<own::Libpq>(seeds, argv[4]);
     }
-    return serve<copied::libpqxx::Libpqxx>(seeds, argv[4]);
+    return serve<own::Libpqxx>(seeds, argv[4]);
 } catch (const std::exception& error) {
     std::cerr << error.what() << '\n';
     return 1;
