@@ -14,6 +14,9 @@ NO_LOGIN = frozenset({"53300", "57P03"})
 #: If they end the session, these SQLSTATEs and classes can follow a successful commit: a lost connection, a shutdown, a timeout of the
 #: transaction, a full disk, an I/O error, an internal error. After a PANIC, recovery may still replay the commit record.
 INTERRUPTED = ("08", "57P", "25P03", "25P04", "53", "58", "XX")
+#: In response to COMMIT, these SQLSTATEs and classes leave the outcome unknown even if the session continues. With postgres_fdw or Citus,
+#: PostgreSQL passes on the error of another server, which may have committed.
+UNKNOWN_AT_COMMIT = ("08", "53", "57", "58", "HV", "XX", "25P03", "25P04", "40003")
 #: The outcome is unknown even if the connection is open: transaction_resolution_unknown, statement_completion_unknown.
 IN_DOUBT = frozenset({"08007", "40003"})
 #: The end of a transaction block raises one of these after the original error. Any misuse of psycopg2 or asyncpg has the same class, and can
@@ -60,8 +63,8 @@ def is_retryable(error: BaseException, *, before_commit: bool = False, idempoten
 
 def has_rejected_commit(error: BaseException) -> bool:
     """Whether this error of a COMMIT proves that the transaction was not committed."""
-    reported = reported_error(error)
-    return sqlstate_of(reported) not in ("", *NO_LOGIN) and _failure_of(reported) is not Failure.CONNECTION_LOST
+    sqlstate = sqlstate_of(reported_error(error))
+    return bool(sqlstate) and not sqlstate.startswith(UNKNOWN_AT_COMMIT)
 
 
 def is_in_doubt(error: BaseException) -> bool:

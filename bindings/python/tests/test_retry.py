@@ -7,6 +7,7 @@ from conftest import REPOSITORY
 
 from libpatroni import PatroniError, is_retryable
 from libpatroni.plan import Change
+from libpatroni.retry import has_rejected_commit
 
 psycopg_pool = pytest.importorskip("psycopg_pool")
 sqlalchemy = pytest.importorskip("sqlalchemy")
@@ -98,6 +99,7 @@ def test_a_pool_without_a_connection(fake, monkeypatch, conninfo, expected):
 def test_errors_of_a_commit(row):
     error = Exception()
     error.sqlstate, error.severity_en, meaning = row.split()[:3]
-    expected = meaning if meaning in ("failed", "unknown") else "retry"
-    results = {(True, True): "retry", (False, True): "unknown", (False, False): "failed"}
-    assert results[is_retryable(error), is_retryable(error, idempotent=True)] == expected
+    assert has_rejected_commit(error) == (meaning not in ("unknown", "no_login"))
+    assert is_retryable(error) == (meaning not in ("failed", "unknown"))
+    if error.severity_en != "ERROR":
+        assert is_retryable(error, idempotent=True)
