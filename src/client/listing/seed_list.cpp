@@ -69,7 +69,7 @@ SeedUse use_of(const Contact& seed, const roster::Members& published, const Cont
         return SeedUse::spare;
     }
     // A second request would only add to the load of a slow member.
-    if (!own.failing_since || own.sign == topology::StopSign::no_response) {
+    if (!own.failing_since || own.sign == topology::LifeSign::hung) {
         return SeedUse::none;
     }
     // An earlier response says nothing about a member that has failed in the meantime.

@@ -393,7 +393,7 @@ void ClusterWatcher::publish_changes(WatchedCluster& cluster) {
         }
         notify_listeners(event);
     }
-    warn_without_rest_api(*published);
+    warn_of_rest_apis(*published);
     retry_selections();
 }
 

@@ -6,6 +6,7 @@
 #include "monitor/member_watcher.hpp"
 #include "monitor/member_witness.hpp"
 #include "monitor/read_choice.hpp"
+#include "monitor/rest_api_warnings.hpp"
 #include "monitor/source_check.hpp"
 #include "monitor/store_warning.hpp"
 #include "requests/dispatcher.hpp"
@@ -116,7 +117,7 @@ public:
     std::string source_problem(const Selector& selector);
     /// See `discovery::label_hint`.
     std::string label_hint() const;
-    /// Receives the one warning that no REST API responds.
+    /// Receives the RestApiWarnings.
     void set_rest_api_log(Log log) { rest_api_log_ = std::move(log); }
     /// Returns nullptr if the cluster is not known yet.
     Result<monitoring::WatchedCluster*> find_cluster(const Selector& selector);
@@ -151,7 +152,7 @@ private:
     void on_clusters_listed() override { is_complete_ = true; }
     void on_cluster_unlisted(const Name& name) override { on_cluster_changed(name, nullptr); }
     void drop_unused_contacts();
-    void warn_without_rest_api(const Topology& now);
+    void warn_of_rest_apis(const Topology& now);
     std::vector<monitoring::MemberWitness::Expected> members_on(const std::string& host);
 
     // Clusters
@@ -210,7 +211,8 @@ private:
     monitoring::ClusterTable clusters_;
     std::optional<monitoring::MemberWatcher> members_;  ///< From `start` on.
     std::size_t kept_contacts_ = 0;
-    Log rest_api_log_;          ///< Reset by the warning.
+    Log rest_api_log_;
+    monitoring::RestApiWarnings rest_api_warnings_;
     bool is_complete_ = false;  ///< The initial state of all clusters is known.
 
     bool refuses_selections_ = false;

@@ -35,26 +35,10 @@ void measure_unused(monitoring::WatchedCluster& cluster, monitoring::ReadChoice&
     }
 }
 
-/// Returns the error of a REST API, unless one has ever responded.
-std::optional<Error> error_of_rest_apis(const Topology& cluster,
-                                        const topology::Contacts& contacts) {
-    std::optional<Error> last;
-    for (const TopologyMember& member : cluster.members) {
-        const topology::Contact& contact = contacts.at(member.api);
-        if (contact.last_response) {
-            return std::nullopt;
-        }
-        if (contact.has_result() && !contact.seen.answer) {
-            last = contact.seen.answer.error();
-        }
-    }
-    return last;
-}
-
 /// Registrator and Patroni's keys can show a cluster whose members have all failed from the start.
 std::optional<Error> error_of_all_members(const Topology& cluster,
                                           const topology::Contacts& contacts) {
-    return cluster.writable ? std::nullopt : error_of_rest_apis(cluster, contacts);
+    return cluster.writable ? std::nullopt : monitoring::error_of_rest_apis(cluster, contacts);
 }
 
 }  // namespace
@@ -315,18 +299,14 @@ std::string ClusterWatcher::source_problem(const Selector& selector) {
     return to_line(source_check_->explained(selector.scope, selection_timeout(selector)));
 }
 
-/// Without a writable primary, the cluster may simply be down.
-void ClusterWatcher::warn_without_rest_api(const Topology& now) {
-    if (is_stopped_ || source_ != Source::store || !now.writable ||
-        !rest_api_log_.is_enabled(LogLevel::warning)) {
+void ClusterWatcher::warn_of_rest_apis(const Topology& now) {
+    if (is_stopped_ || !rest_api_log_.is_enabled(LogLevel::warning)) {
         return;
     }
-    if (const auto error = error_of_rest_apis(now, dispatcher_->contacts())) {
-        write_log(std::exchange(rest_api_log_, {}), LogLevel::warning,
-                  "no REST API of " + shown_word(now.scope) +
-                      " has responded, so commits can be lost in a failover while the DCS is "
-                      "unreachable. Check its port and its CA: " +
-                      to_line(*error));
+    std::string warning =
+        rest_api_warnings_.review(now, dispatcher_->contacts(), source_ == Source::store);
+    if (!warning.empty()) {
+        write_log(rest_api_log_, LogLevel::warning, std::move(warning));
     }
 }
 

@@ -46,7 +46,7 @@ StatusResult result_of_contact(const Contact& contact) {
     if (const MemberStatus* status = contact.response()) {
         return status_result(*status, contact.seen.at);
     }
-    if (contact.sign == StopSign::no_response) {
+    if (contact.sign == LifeSign::hung) {
         const auto time = contact.ended_at - contact.failing_since.value_or(contact.ended_at);
         const WallTime since =
             contact.seen.at - std::chrono::duration_cast<WallTime::duration>(time);
@@ -88,7 +88,7 @@ StatusResult status_result(const MemberStatus& status, WallTime seen_at) {
 
 StatusResult status_result(const Error& error, WallTime started_at,
                            std::optional<WallTime> silent_since) {
-    if (stop_sign(error) == StopSign::no_response) {
+    if (life_sign(error) == LifeSign::hung) {
         const WallTime since = std::min(started_at, silent_since.value_or(started_at));
         return {.slowness = Slowness{.since = since, .is_new = since == started_at}};
     }
@@ -174,7 +174,7 @@ bool may_try_next_member(const Error& error, std::chrono::steady_clock::duration
         return false;
     }
     // A TLS handshake needs a thread too, and the requests of other programs may hold them all.
-    if (stop_sign(error) == StopSign::no_response) {
+    if (life_sign(error) == LifeSign::hung) {
         return false;
     }
     // Patroni waits `retry_timeout` for its DCS. Then it responds with 503, or closes the

@@ -13,9 +13,6 @@
 namespace patroni::topology {
 namespace {
 
-constexpr int k_bad_gateway = 502;
-constexpr int k_gateway_timeout = 504;
-
 bool is_backup_tool(const ReplicationConnection& connection) {
     constexpr std::array<std::string_view, 4> k_prefixes{"pg_basebackup", "pg_receive",
                                                          "pg_recvlogical", "barman_"};
@@ -79,23 +76,6 @@ const Contact& no_contact() {
 
 }  // namespace
 
-StopSign stop_sign(const Error& error) {
-    // The kernel accepts connections for a hung process.
-    const bool was_accepted = error.step == ErrorStep::tls || error.delivery != Delivery::not_sent;
-    if (error.kind == ErrorKind::timeout && was_accepted) {
-        return StopSign::no_response;
-    }
-    // A port forwarder accepts the connection and closes it. A proxy responds instead of Patroni.
-    const bool is_closed = error.kind == ErrorKind::reset ||
-                           (error.kind == ErrorKind::tls && error.tls_cause == TlsCause::not_tls);
-    const bool is_from_proxy =
-        error.http_status >= k_bad_gateway && error.http_status <= k_gateway_timeout;
-    if (error.kind == ErrorKind::connect_refused || is_closed || is_from_proxy) {
-        return StopSign::refused;
-    }
-    return StopSign::none;
-}
-
 std::set<Standby> standbys_of(const MemberStatus& status) {
     std::set<Standby> standbys;
     for (const ReplicationConnection& connection : status.replication) {
@@ -106,7 +86,7 @@ std::set<Standby> standbys_of(const MemberStatus& status) {
     return standbys;
 }
 
-void Contacts::on_result(const Origin& api, Observation seen, StopSign sign, Time now) {
+void Contacts::on_result(const Origin& api, Observation seen, LifeSign sign, Time now) {
     Contact& contact = contacts_[api];
     if (seen.answer) {
         contact.change = change_by_response(contact, *seen.answer, now);

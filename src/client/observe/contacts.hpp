@@ -1,6 +1,7 @@
 #pragma once
 
 #include "observe/grouping.hpp"
+#include "observe/life_sign.hpp"
 #include "observe/member_kind.hpp"
 
 #include <patroni/member_status.hpp>
@@ -20,14 +21,6 @@ namespace patroni::topology {
 inline constexpr std::chrono::seconds k_late_response{2};
 /// A leader is in doubt after this time without a response. Its probe begins after at most 6 s.
 inline constexpr std::chrono::seconds k_leader_silence{8};
-
-/// What a failed request shows about Patroni.
-enum class StopSign {
-    none,         ///< The request has not reached Patroni's port, or Patroni has responded.
-    no_response,  ///< Patroni is slow or hung.
-    refused,      ///< Patroni may have been killed.
-};
-StopSign stop_sign(const Error& error);
 
 struct Standby {
     std::string name;
@@ -56,7 +49,7 @@ struct Contact {
     std::uint64_t number = 0;  ///< Unique among all results; 0: there is none yet.
     Time sent_at{};
     Time ended_at{};
-    StopSign sign = StopSign::none;
+    LifeSign sign = LifeSign::none;
     Change change = Change::none;
     bool has_new_dcs_contact = false;  ///< Between its last two responses.
 
@@ -80,7 +73,7 @@ public:
     using Time = Contact::Time;
 
     void on_sent(const Origin& api, Time now) { contacts_[api].open_since = now; }
-    void on_result(const Origin& api, Observation seen, StopSign sign, Time now);
+    void on_result(const Origin& api, Observation seen, LifeSign sign, Time now);
 
     /// An unknown address has no result.
     const Contact& at(const Origin& api) const;

@@ -14,7 +14,7 @@ namespace patroni::monitoring {
 namespace {
 
 using Reach = Scheduler::Reach;
-using topology::StopSign;
+using topology::LifeSign;
 
 /// Limits the descriptors for leaders without sessions. A source can have thousands.
 constexpr std::size_t k_max_spent_in_background = 16;
@@ -311,16 +311,16 @@ void Dispatcher::on_status(const Request& request, const Spent& spent, topology:
             (!request.is_background || spent_.size() < k_max_spent_in_background)) {
             spent_[api] = spent;
         }
-        return finish_status(request, std::move(seen), StopSign::none);
+        return finish_status(request, std::move(seen), LifeSign::none);
     }
     if (seen.notes.is_postgres_hung) {  // That can block the HA loop.
-        return finish_status(request, std::move(seen), StopSign::no_response);
+        return finish_status(request, std::move(seen), LifeSign::hung);
     }
     const Error& error = seen.answer.error();
-    if (is_behind_proxy(api) && error.http_status == 0) {  // The proxy itself has failed.
-        return finish_status(request, std::move(seen), StopSign::none);
+    const LifeSign sign = topology::life_sign(error);
+    if (is_behind_proxy(api) && (error.http_status == 0 || sign == LifeSign::running)) {
+        return finish_status(request, std::move(seen), LifeSign::none);  // It is the proxy's own.
     }
-    const StopSign sign = topology::stop_sign(error);
     const bool is_not_accepted = error.kind == ErrorKind::timeout && error.step == ErrorStep::tcp;
     if (!is_not_accepted || !spent_.contains(api)) {
         return finish_status(request, std::move(seen), sign);
@@ -328,12 +328,11 @@ void Dispatcher::on_status(const Request& request, const Spent& spent, topology:
     // A hung Patroni accepts six connections. Other clients may have taken all of them.
     spent_.extract(api).mapped()->check_port(
         http_, while_running([this, request, seen = std::move(seen)](bool is_reached) mutable {
-            finish_status(request, std::move(seen),
-                          is_reached ? StopSign::no_response : StopSign::none);
+            finish_status(request, std::move(seen), is_reached ? LifeSign::hung : LifeSign::none);
         }));
 }
 
-void Dispatcher::finish_status(const Request& request, topology::Observation seen, StopSign sign) {
+void Dispatcher::finish_status(const Request& request, topology::Observation seen, LifeSign sign) {
     const Reach reach = reach_of(seen.answer);
     contacts_.on_result(request.need.server, std::move(seen), sign, steady_now());
     finish(request, NewContact{}, reach);

@@ -104,7 +104,7 @@ private:
     void send(const Request& request);
     void send_status(const Request& request);
     void on_status(const Request& request, const Spent& spent, topology::Observation seen);
-    void finish_status(const Request& request, topology::Observation seen, topology::StopSign sign);
+    void finish_status(const Request& request, topology::Observation seen, topology::LifeSign sign);
     void connect(const Request& request);
     void probe(const Request& request, PortRequest kind);
     void read_source(const Request& request);

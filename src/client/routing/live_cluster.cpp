@@ -305,11 +305,12 @@ void LiveCluster::on_contact(TopologyMember& member, const Contact& contact, Tim
         member.unreachable = true;
     }
     if (response == nullptr) {
-        return rules_.on_probe_failed(member.name, contact.seen.answer.error(), contact.sign, now);
+        return rules_.on_probe_failed(member.name, contact.seen.answer.error(), contact.sign,
+                                      contact.sent_at, now);
     }
     if (std::string other = other_identity(member, *response); !other.empty()) {
         const Error conflict{.kind = ErrorKind::conflict, .message = std::move(other)};
-        return rules_.on_probe_failed(member.name, conflict, StopSign::none, now);
+        return rules_.on_probe_failed(member.name, conflict, LifeSign::none, contact.sent_at, now);
     }
     add_round_trip(member, contact.seen.round_trip);
     if (response->name && member.name == rules_.last_leader()) {
@@ -373,8 +374,7 @@ void LiveCluster::update_succession(const Contacts& contacts) {
     found.successor = std::max(found.successor, unlisted_successor_);
     // R11: a firewall probably rejects this client at every REST API.
     if (found.successor == Successor::presumed && source_ == RouteRules::Source::store_lost &&
-        !rules_.has_any_member_responded() &&
-        contact_of_leader(contacts).sign == StopSign::refused) {
+        !rules_.has_any_member_responded() && may_be_killed(contact_of_leader(contacts).sign)) {
         found.successor = Successor::unknown;
     }
     rules_.lock_expiry().on_succession(found);

@@ -37,6 +37,7 @@ void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time no
     leader_.silent_since = now;
     leader_.responded_at = probed_at;
     leader_.dcs_seen_at.reset();
+    leader_.unverified_since.reset();
     // In failsafe mode, the HA loop keeps the replicas from a promotion without the DCS.
     if (status.dcs_last_seen.value_or(0) > 0 && !status.failsafe_mode_is_active) {
         const auto wall = wall_at(now);
@@ -52,21 +53,38 @@ void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time no
     }
 }
 
+/// A running Patroni renews the lock, or else demotes its PostgreSQL. After a stop, it needs one HA
+/// loop for that.
+void LockExpiry::on_unverified_response(Time probed_at, Time now) {
+    leader_.unverified_since = leader_.unverified_since.value_or(now);
+    if (holds_writes() && now < *leader_.unverified_since + timing_.loop_wait) {
+        return;
+    }
+    leader_.state = State::responding;
+    leader_.silent_since = now;
+    leader_.responded_at = probed_at;
+    leader_.dcs_seen_at.reset();
+    leader_.has_refused = false;
+}
+
 /// A stopped Patroni never becomes `unreachable`, although it looks so when its queue is full.
-void LockExpiry::on_failure(StopSign sign, Time now) {
+void LockExpiry::on_failure(LifeSign sign, Time probed_at, Time now) {
+    if (sign == LifeSign::running) {
+        return on_unverified_response(probed_at, now);
+    }
+    leader_.unverified_since.reset();
     if (leader_.state == State::responding) {
         leader_.state = State::unreachable;
         leader_.failed_at = now;
     }
-    const bool is_first_refusal =
-        sign == StopSign::refused && !std::exchange(leader_.has_refused, true);
+    const bool is_first_refusal = may_be_killed(sign) && !std::exchange(leader_.has_refused, true);
     if (leader_.state == State::stopped || leader_.state == State::expiring) {
         return;
     }
     if (is_first_refusal) {  // It was probably running until now, whatever has failed before.
         leader_.state = State::stopped;
         leader_.failed_at = now;
-    } else if (sign == StopSign::no_response && now < leader_.failed_at + timing_.longest_ttl()) {
+    } else if (sign == LifeSign::hung && now < leader_.failed_at + timing_.longest_ttl()) {
         leader_.state = State::stopped;
     }
 }
@@ -74,6 +92,7 @@ void LockExpiry::on_failure(StopSign sign, Time now) {
 /// Only a complete search can end a hold by time, because it would have found a new primary.
 void LockExpiry::on_succession(const Succession& succession) {
     successor_ = succession.successor;
+    unverified_successor_ = succession.unverified;
     dcs_missed_at_ = std::max(dcs_missed_at_, succession.dcs_missed_at);
     if (holds_writes() && succession.searched_at >= end_of_hold()) {
         leader_.state = State::overdue;
@@ -129,6 +148,9 @@ std::optional<LockExpiry::Time> LockExpiry::due() const {
 }
 
 std::optional<LockExpiry::Time> LockExpiry::doubted_from() const {
+    if (leader_.unverified_since) {
+        return leader_.unverified_since;
+    }
     if (leader_.state == State::responding) {
         const bool has_hung_loop =
             leader_.dcs_seen_at && !is_paused_ &&

@@ -8,6 +8,7 @@
 
 #include <chrono>
 #include <optional>
+#include <string>
 
 namespace patroni::topology {
 
@@ -49,7 +50,7 @@ public:
 
     /// The leader's Patroni has responded, with any role.
     void on_response(const MemberStatus& status, Time probed_at, Time now);
-    void on_failure(StopSign sign, Time now);
+    void on_failure(LifeSign sign, Time probed_at, Time now);
     void on_succession(const Succession& succession);
     /// At this time, another member has read in the DCS that the leader holds the lock.
     void on_lock_read(Time read_at);
@@ -59,6 +60,8 @@ public:
     bool holds_writes() const noexcept { return leader_.state == State::expiring; }
     /// True if the leader's Patroni does not respond, and no other member can be promoted.
     bool lacks_successor() const noexcept;
+    /// See `Succession::unverified`.
+    const std::string& unverified_successor() const noexcept { return unverified_successor_; }
 
     /// When `update` must be called.
     std::optional<Time> due() const;
@@ -84,10 +87,13 @@ private:
         std::optional<Time> dcs_seen_at;   ///< Its `dcs_last_seen`, if that shows its last HA loop.
         Time failed_at{};                  ///< The first failure since `responded_at`.
         Time held_at{};                    ///< The start of `expiring`.
-        bool has_refused = false;          ///< Since `responded_at`.
-        bool had_successor = false;        ///< One was `possible` during `expiring`.
+        /// Since then, each request has shown that Patroni is running, but not its role.
+        std::optional<Time> unverified_since;
+        bool has_refused = false;    ///< Since `responded_at`.
+        bool had_successor = false;  ///< One was `possible` during `expiring`.
     };
 
+    void on_unverified_response(Time probed_at, Time now);
     bool may_fail_over() const noexcept;
     Time earliest_expiry() const;
     Time end_of_hold() const;
@@ -99,6 +105,7 @@ private:
     LockTiming timing_;
     Leader leader_;
     Successor successor_ = Successor::presumed;
+    std::string unverified_successor_;
     Time dcs_missed_at_{};  ///< When etcd returns, it gives each lease its whole `ttl` again.
     bool is_probed_ = false;
     bool is_paused_ = false;

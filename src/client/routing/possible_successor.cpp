@@ -1,5 +1,6 @@
 #include "routing/possible_successor.hpp"
 
+#include "base/text.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
@@ -32,8 +33,25 @@ bool stays_ineligible(const Observation& seen, const Value& config) {
            has_missed_dcs_for_ttl(seen, config) || stays_asynchronous(seen, config);
 }
 
+/// True if the member may be running, but its role is hidden. It can even be the new primary.
+bool hides_role(const Contact& contact, const Contact& leader) {
+    switch (contact.sign) {
+        case LifeSign::running:
+        case LifeSign::hung:
+            return true;
+        case LifeSign::closed:  // If the leader fails in the same way, their proxy can be the
+                                // cause.
+            return leader.sign != LifeSign::closed;
+        case LifeSign::none:
+        case LifeSign::refused:
+            break;
+    }
+    return false;
+}
+
 /// `contact` is nullptr without a recent result.
-Successor as_successor(const TopologyMember& member, const Contact* contact, const Value& config) {
+Successor as_successor(const TopologyMember& member, const Contact* contact, const Contact& leader,
+                       const Value& config) {
     if (contact != nullptr && contact->response() != nullptr) {
         return stays_ineligible(contact->seen, config) ? Successor::none : Successor::possible;
     }
@@ -43,11 +61,10 @@ Successor as_successor(const TopologyMember& member, const Contact* contact, con
     if (contact == nullptr) {
         return Successor::presumed;
     }
-    if (contact->sign == StopSign::no_response) {
+    if (hides_role(*contact, leader)) {
         return Successor::possible;
     }
-    const bool is_stopped = contact->seen.answer.error().kind == ErrorKind::connect_refused;
-    return is_stopped ? Successor::none : Successor::unknown;
+    return contact->sign == LifeSign::refused ? Successor::none : Successor::unknown;
 }
 
 Contact::Time find_missed_dcs(const std::vector<const TopologyMember*>& others,
@@ -81,10 +98,17 @@ Succession find_succession(const std::vector<const TopologyMember*>& others,
         }
         const Contact& contact = contacts.at(member->api);
         const bool is_recent = contact.has_result() && contact.ended_at >= leader.responded_at;
-        found.successor = std::max(found.successor,
-                                   as_successor(*member, is_recent ? &contact : nullptr, config));
+        const Successor successor =
+            as_successor(*member, is_recent ? &contact : nullptr, leader, config);
+        found.successor = std::max(found.successor, successor);
         found.searched_at = std::min(found.searched_at.value_or(contact.sent_at), contact.sent_at);
-        is_complete = is_complete && is_recent && contact.sign != StopSign::no_response;
+        const bool is_hidden = is_recent && hides_role(contact, leader);
+        is_complete = is_complete && is_recent && !is_hidden;
+        if (is_hidden && contact.sign != LifeSign::hung && found.unverified.empty()) {
+            found.unverified =
+                shown_word(member->name) +
+                " may take over, but cannot be verified: " + contact.seen.answer.error().message;
+        }
     }
     if (!is_complete) {
         found.searched_at.reset();

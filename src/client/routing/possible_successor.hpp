@@ -6,6 +6,7 @@
 #include <patroni/value.hpp>
 
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace patroni::topology {
@@ -16,16 +17,19 @@ enum class Successor {
     none,
     unknown,   ///< This host does not reach the member, or the source does not list it.
     presumed,  ///< It has no result since the last response of the leader.
-    possible,  ///< It is eligible, or it accepts connections but is slow.
+    possible,  ///< It is eligible, or it may be running without a usable response.
 };
 
 /// What the other members have shown since the last response of the leader.
 struct Succession {
     Successor successor = Successor::presumed;
-    /// Each of them has responded or was absent since then. nullopt: one is slow, or has no result.
+    /// Each of them has responded or was absent since then. nullopt: the role of one is hidden, or
+    /// one has no result.
     std::optional<Contact::Time> searched_at = std::nullopt;
     /// The time of the last response, if each one that responds has lost the DCS.
     Contact::Time dcs_missed_at = {};
+    /// Names a member whose error hides its role, and that error. Empty: there is none.
+    std::string unverified = {};
 };
 
 /// `config` is the dynamic configuration, or null.

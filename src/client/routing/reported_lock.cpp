@@ -75,7 +75,7 @@ LockReport::State state_by_claim(const Contact& claim, const OverviewFacts& over
 /// True if the member last ran as primary, saw a leader lock, and has missed no HA loop since then.
 /// A slow member keeps that claim until its contact with the DCS is too old.
 bool defends_lock(const Contact& contact, const Value& config) {
-    if (!contact.last_response || contact.sign == StopSign::refused) {
+    if (!contact.last_response || may_be_killed(contact.sign)) {
         return false;
     }
     const MemberStatus& status = *contact.last_response;

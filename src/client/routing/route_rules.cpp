@@ -215,13 +215,14 @@ void RouteRules::on_member_status(std::string_view name, const Contact& contact,
 }
 
 /// R7: a failed probe alone does not affect the leader. Without the lock the grace period starts.
-void RouteRules::on_probe_failed(std::string_view name, const Error& error, StopSign sign,
-                                 Time now) {
+void RouteRules::on_probe_failed(std::string_view name, const Error& error, LifeSign sign,
+                                 Time probed_at, Time now) {
     Member& member = members_[std::string(name)];
     member.probe_error = error;
+    member.probe_sign = sign;
     member.probe_failed_at = now;
     if (is_judged_by_expiry(name)) {
-        expiry_.on_failure(sign, now);
+        expiry_.on_failure(sign, probed_at, now);
     }
     if (!lock_ && needs_lock() && name == last_leader_ && !grace_started_at_) {
         grace_started_at_ = now;
@@ -379,8 +380,10 @@ std::string RouteRules::reason_against_leader(const std::string& fact) const {
 }
 
 std::string RouteRules::reason_without_patroni() const {
+    const std::string& unverified = expiry_.unverified_successor();
     return "Patroni on " + shown_word(last_leader_) + " is not responding, so its leader lock " +
-           (lock_ ? "can expire" : "has expired") + ", and later commits would be lost";
+           (lock_ ? "can expire" : "has expired") + ", and later commits would be lost" +
+           (unverified.empty() ? "" : ". " + unverified);
 }
 
 std::string RouteRules::reason_without_leader() const {
@@ -449,9 +452,9 @@ bool RouteRules::has_rival(std::string_view name) const {
 /// member key expires together with the lock, which is harmless only in failsafe mode. A Patroni
 /// that was killed refuses connections; a firewall that always does so proves nothing.
 bool RouteRules::has_lock_expired(const Member& leader) const {
-    const bool has_stopped = leader.report && leader.probe_error &&
-                             leader.probe_error->kind != ErrorKind::timeout &&
-                             leader.probe_failed_at >= *grace_started_at_;
+    const bool has_stopped =
+        leader.report && leader.probe_error && leader.probe_error->kind != ErrorKind::timeout &&
+        leader.probe_sign != LifeSign::running && leader.probe_failed_at >= *grace_started_at_;
     return has_stopped || (leader.key.has_expired && !config_.failsafe_mode);
 }
 

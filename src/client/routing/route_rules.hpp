@@ -109,7 +109,8 @@ public:
     void on_address_lost(std::string_view member, std::string reason, Time now);
     void on_member_status(std::string_view member, const Contact& contact, Time now);
     /// `conflict`: another member responded at this address.
-    void on_probe_failed(std::string_view member, const Error& error, StopSign sign, Time now);
+    void on_probe_failed(std::string_view member, const Error& error, LifeSign sign, Time probed_at,
+                         Time now);
     /// A connection to PostgreSQL has succeeded (nullopt) or failed.
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time now);
     /// The server closed a session on its own.
@@ -160,6 +161,7 @@ private:
     struct Member {
         std::optional<SelfReport> report;
         std::optional<Error> probe_error;  ///< Of the last probe, if it failed.
+        LifeSign probe_sign = LifeSign::none;
         Time probe_failed_at{};
         MemberKey key;
         std::string absence;                     ///< Why it has no address; empty: it has one.

@@ -64,6 +64,15 @@ Error error_of_word(const Value& failure) {
     if (is_word(failure, "refused")) {
         return {.kind = ErrorKind::connect_refused};
     }
+    if (is_word(failure, "closed")) {
+        return {.kind = ErrorKind::reset, .delivery = Delivery::may_have_been_sent};
+    }
+    if (is_word(failure, "error")) {
+        return {.kind = ErrorKind::http_status,
+                .message = "HTTP status 500",
+                .http_status = 500,
+                .delivery = Delivery::answered};
+    }
     const bool is_accepted = !is_word(failure, "timeout");
     return {.kind = ErrorKind::timeout,
             .delivery = is_accepted ? Delivery::may_have_been_sent : Delivery::not_sent};
@@ -185,10 +194,10 @@ void ConformancePlayer::deliver_answers(const Phase& phase) {
         if (answer.if_object() != nullptr || is_word(answer, "stranger")) {
             contacts.on_result(
                 api, {codec::decode_member_status(members_.status_document(name)), wall_now()},
-                topology::StopSign::none, steady_now());
+                topology::LifeSign::none, steady_now());
         } else {
             const Error error = error_of_word(answer);
-            contacts.on_result(api, {error, wall_now()}, topology::stop_sign(error), steady_now());
+            contacts.on_result(api, {error, wall_now()}, topology::life_sign(error), steady_now());
         }
         if (open_since) {
             contacts.on_sent(api, *open_since);

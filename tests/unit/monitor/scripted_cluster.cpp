@@ -207,7 +207,12 @@ void ScriptedMembers::serve(const std::string& member, VirtualSocket& socket) {
     }
     const std::string path(split(socket.received, ' ').at(1));
     requests.push_back(member + " " + path);
-    if (path == "/patroni") {
+    if (is_word(answers_.at(member), "closed")) {
+        return socket.close();
+    }
+    if (is_word(answers_.at(member), "error")) {
+        socket.send(python_answer(500, ""));
+    } else if (path == "/patroni") {
         socket.send(python_answer(200, status_document(member)));
     } else if (overview_.is_null()) {
         socket.send(python_answer(404, ""));

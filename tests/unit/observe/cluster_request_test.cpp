@@ -23,14 +23,14 @@ protected:
         status.role = role;
         status.timeline = timeline;
         status.dcs_last_seen = (time_ - silence).count();
-        note(member, status, topology::StopSign::none);
+        note(member, status, topology::LifeSign::none);
     }
 
     void time_out(std::size_t member) {
-        note(member, Error{.kind = ErrorKind::timeout}, topology::StopSign::no_response);
+        note(member, Error{.kind = ErrorKind::timeout}, topology::LifeSign::hung);
     }
 
-    void note(std::size_t member, Result<MemberStatus> result, topology::StopSign sign) {
+    void note(std::size_t member, Result<MemberStatus> result, topology::LifeSign sign) {
         contacts_.on_result(apis_.at(member), {std::move(result), WallTime(time_)}, sign,
                             topology::Contact::Time(time_));
     }

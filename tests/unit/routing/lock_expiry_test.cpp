@@ -11,33 +11,9 @@ namespace patroni::testing {
 namespace {
 
 using namespace std::chrono_literals;
+using topology::LifeSign;
 using topology::LockExpiry;
-using topology::stop_sign;
-using topology::StopSign;
 using topology::Successor;
-
-TEST(SignOfStop, IsAFailureAtThePortOfPatroni) {
-    for (const Error& error :
-         {Error{.kind = ErrorKind::connect_refused}, Error{.kind = ErrorKind::reset},
-          Error{.kind = ErrorKind::tls, .tls_cause = TlsCause::not_tls},
-          Error{.kind = ErrorKind::http_status, .http_status = 502}}) {
-        EXPECT_EQ(stop_sign(error), StopSign::refused) << to_string(error.kind);
-    }
-    EXPECT_EQ(stop_sign({.kind = ErrorKind::timeout, .step = ErrorStep::tls}),
-              StopSign::no_response);
-    EXPECT_EQ(stop_sign({.kind = ErrorKind::timeout, .delivery = Delivery::may_have_been_sent}),
-              StopSign::no_response);
-}
-
-TEST(SignOfStop, IsNoFailureOnTheWayAndNoResponse) {
-    for (const Error& error : {Error{.kind = ErrorKind::timeout, .step = ErrorStep::tcp},
-                               Error{.kind = ErrorKind::unreachable},
-                               Error{.kind = ErrorKind::resolve}, Error{.kind = ErrorKind::limit},
-                               Error{.kind = ErrorKind::tls, .tls_cause = TlsCause::expired},
-                               Error{.kind = ErrorKind::unauthorized, .http_status = 401}}) {
-        EXPECT_EQ(stop_sign(error), StopSign::none) << to_string(error.kind);
-    }
-}
 
 /// A cluster with a failover candidate and the default timing.
 class LockExpiryOfLeader : public ::testing::Test {
@@ -56,6 +32,8 @@ protected:
         expiry_.on_response(status, k_start, k_start);
     }
 
+    void fail(LifeSign sign, LockExpiry::Time now) { expiry_.on_failure(sign, now, now); }
+
     LockExpiry expiry_;
 };
 
@@ -70,15 +48,15 @@ TEST_F(LockExpiryOfLeader, SilenceHoldsWritesWithoutAFailedRequest) {
 TEST_F(LockExpiryOfLeader, ASlowLeaderKeepsItsTimeWhileFailsafeModeBegins) {
     expiry_.set_probed(true);
     respond(k_wall_seconds - 19);
-    expiry_.on_failure(StopSign::no_response, k_start + 5s);
+    fail(LifeSign::hung, k_start + 5s);
     EXPECT_EQ(expiry_.due(), k_start + 8s);
-    expiry_.on_failure(StopSign::refused, k_start + 6s);
+    fail(LifeSign::refused, k_start + 6s);
     EXPECT_EQ(expiry_.due(), k_start + 1s);
 }
 
 TEST_F(LockExpiryOfLeader, AHoldEndsIfAPresumedSuccessorIsNone) {
     expiry_.on_succession({Successor::presumed});
-    expiry_.on_failure(StopSign::refused, k_start);
+    fail(LifeSign::refused, k_start);
     expiry_.update(k_start);
     EXPECT_TRUE(expiry_.holds_writes());
     expiry_.on_succession({Successor::none});
@@ -88,13 +66,13 @@ TEST_F(LockExpiryOfLeader, AHoldEndsIfAPresumedSuccessorIsNone) {
 
 TEST_F(LockExpiryOfLeader, AClockInTheFutureDoesNotDelayTheHold) {
     respond(std::numeric_limits<std::int64_t>::max());
-    expiry_.on_failure(StopSign::refused, k_start + 1s);
+    fail(LifeSign::refused, k_start + 1s);
     EXPECT_EQ(expiry_.due(), k_start + 18s);
 }
 
 TEST_F(LockExpiryOfLeader, AnOldReadOfTheLockIsNoRenewal) {
     respond(k_wall_seconds);
-    expiry_.on_failure(StopSign::refused, k_start + 1s);
+    fail(LifeSign::refused, k_start + 1s);
     expiry_.update(k_start + 20s);
     expiry_.on_lock_read(k_start + 40s);
     EXPECT_TRUE(expiry_.holds_writes());
@@ -103,7 +81,7 @@ TEST_F(LockExpiryOfLeader, AnOldReadOfTheLockIsNoRenewal) {
 }
 
 TEST_F(LockExpiryOfLeader, AHoldEndsOnlyWithASearch) {
-    expiry_.on_failure(StopSign::refused, k_start);
+    fail(LifeSign::refused, k_start);
     expiry_.update(k_start);
     expiry_.update(k_start + 1h);
     EXPECT_TRUE(expiry_.holds_writes());

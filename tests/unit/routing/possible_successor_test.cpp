@@ -6,14 +6,14 @@ namespace patroni::testing {
 namespace {
 
 using namespace std::chrono_literals;
-using topology::StopSign;
+using topology::LifeSign;
 using topology::Successor;
 
 class SuccessionOfAReplica : public ::testing::Test {
 protected:
     static constexpr topology::Contact::Time k_leader_responded{1h};
 
-    topology::Succession after(ErrorKind error, StopSign sign, std::chrono::seconds time) {
+    topology::Succession after(ErrorKind error, LifeSign sign, std::chrono::seconds time) {
         TopologyMember replica;
         replica.api = Origin{false, {"127.0.0.2", 8008}};
         topology::Contacts contacts;
@@ -25,18 +25,18 @@ protected:
 };
 
 TEST_F(SuccessionOfAReplica, IsPossibleWhileItIsSlow) {
-    const auto found = after(ErrorKind::timeout, StopSign::no_response, 60s);
+    const auto found = after(ErrorKind::timeout, LifeSign::hung, 60s);
     EXPECT_EQ(found.successor, Successor::possible);
     EXPECT_FALSE(found.searched_at) << "it may be the new primary";
 }
 
 TEST_F(SuccessionOfAReplica, IsUnknownIfNoPacketReachesIt) {
-    EXPECT_EQ(after(ErrorKind::timeout, StopSign::none, 1s).successor, Successor::unknown);
+    EXPECT_EQ(after(ErrorKind::timeout, LifeSign::none, 1s).successor, Successor::unknown);
 }
 
 TEST_F(SuccessionOfAReplica, IsExcludedOnlyByARecentRefusal) {
-    EXPECT_EQ(after(ErrorKind::connect_refused, StopSign::refused, 1s).successor, Successor::none);
-    EXPECT_EQ(after(ErrorKind::connect_refused, StopSign::refused, -1s).successor,
+    EXPECT_EQ(after(ErrorKind::connect_refused, LifeSign::refused, 1s).successor, Successor::none);
+    EXPECT_EQ(after(ErrorKind::connect_refused, LifeSign::refused, -1s).successor,
               Successor::presumed);
 }
 
