@@ -70,7 +70,8 @@ struct SimulatedCluster {
     std::string rest_user = {};
     std::string rest_password = {};
     SimulatedTimings timings = {};
-    /// Empty: it is derived from the scope. Two clusters with one scope need two Simulators.
+    /// Empty: it is derived from the scope, and pools then accept any PostgreSQL for this cluster.
+    /// Two clusters with one scope need two Simulators.
     std::string system_identifier = {};
 };
 

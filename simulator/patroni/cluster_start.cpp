@@ -1,4 +1,5 @@
 #include "base/base64.hpp"
+#include "base/simulated_identifier.hpp"
 #include "simulator/patroni/transitions.hpp"
 
 #include <algorithm>
@@ -15,7 +16,8 @@ std::string system_identifier(std::string_view scope) {
     for (const char c : scope) {
         hash = (hash ^ static_cast<unsigned char>(c)) * 1099511628211ULL;
     }
-    return std::to_string(7700000000000000000ULL + hash % 100000000000000000ULL);
+    return std::to_string((7700000000000000000ULL + hash % 100000000000000000ULL) |
+                          k_simulated_identifier_bits);
 }
 
 /// For new clusters and for members added later. Throws std::invalid_argument if the name exists.

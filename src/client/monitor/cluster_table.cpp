@@ -62,12 +62,6 @@ std::set<std::string> ClusterTable::scopes() const {
     return scopes;
 }
 
-bool ClusterTable::has_system_identifier(const std::string& identifier) const {
-    return std::ranges::any_of(clusters_, [&](const auto& entry) {
-        return entry.second->system_identifier() == identifier;
-    });
-}
-
 void ClusterTable::remove(const Name& name) {
     clusters_.erase(name);
     const std::lock_guard lock(mutex_);

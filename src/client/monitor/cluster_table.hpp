@@ -37,7 +37,6 @@ public:
     /// Without a group it returns the Citus coordinator. nullptr: none matches, or several do.
     WatchedCluster* find(const std::string& scope, std::optional<int> group) const;
     std::set<std::string> scopes() const;
-    bool has_system_identifier(const std::string& identifier) const;
     void remove(const Name& name);
     /// Removes the clusters of this scope, with their choices and interests.
     void forget(const std::string& scope);

@@ -103,9 +103,6 @@ public:
     /// The Dispatcher calls it for the requests of a cluster.
     void on_answer(const monitoring::Name& name, const monitoring::Request& request,
                    const monitoring::Answer& answer);
-    bool has_cluster_with(const std::string& system_identifier) const {
-        return clusters_.has_system_identifier(system_identifier);
-    }
     /// nullptr if it is not watched.
     const topology::LiveCluster* live_cluster(const std::string& scope,
                                               std::optional<int> group) const {

@@ -72,17 +72,14 @@ std::optional<Result<void>> IdentityChecks::judge(Check& check) {
     }
     cluster->identities.keep_only_members(*now);
     const std::string identifier = cluster->system_identifier();
-    const bool differs =
-        !server.system_identifier.empty() && server.system_identifier != identifier;
-    const auto [kind, reason] = cluster->identities.judge(
-        {.scope = now->scope,
-         .cluster_identifier = identifier,
-         .server_identifier = server.system_identifier,
-         .member = *member,
-         .contact = watcher_->dispatcher().contacts().at(member->api),
-         .connected_at = check.connected_at,
-         .is_of_neighbour = differs && watcher_->has_cluster_with(server.system_identifier)},
-        steady_now());
+    const auto [kind, reason] =
+        cluster->identities.judge({.scope = now->scope,
+                                   .cluster_identifier = identifier,
+                                   .server_identifier = server.system_identifier,
+                                   .member = *member,
+                                   .contact = watcher_->dispatcher().contacts().at(member->api),
+                                   .connected_at = check.connected_at},
+                                  steady_now());
     using enum IdentityRules::Verdict::Kind;
     if (kind == accepted) {
         return Result<void>();
@@ -91,16 +88,9 @@ std::optional<Result<void>> IdentityChecks::judge(Check& check) {
         check.api = *member->api;
         return std::nullopt;
     }
-    const std::string finding = "PostgreSQL at " + server.postgres.text() + " is not " +
+    const std::string refusal = "PostgreSQL at " + server.postgres.text() + " is not " +
                                 shown_word(member->name) + " of " + in_quotes(now->scope) + ": " +
-                                reason;
-    if (kind == tolerated) {
-        warn(finding +
-             ". It is used, because the REST API confirms the cluster. Unless this is a "
-             "test, correct the address of that member");
-        return Result<void>();
-    }
-    const std::string refusal = finding + ". It is not used. Run patctl status";
+                                reason + ". It is not used. Check the address of that member";
     warn(refusal);
     watcher_->report_refused(server.pool, server.postgres, ErrorKind::conflict);
     return wrong_server(server.postgres, refusal);

@@ -1,5 +1,6 @@
 #include "monitor/identity_rules.hpp"
 
+#include "base/simulated_identifier.hpp"
 #include "base/text.hpp"
 #include "codec/member_decoder.hpp"
 #include "routing/selection.hpp"
@@ -14,10 +15,6 @@ constexpr std::chrono::minutes k_trust_after_timeout{1};
 
 bool has_fresh_result(const IdentityRules::Facts& facts) {
     return facts.contact.has_result() && facts.contact.sent_at >= facts.connected_at;
-}
-
-bool has_fresh_response(const IdentityRules::Facts& facts) {
-    return has_fresh_result(facts) && facts.contact.response() != nullptr;
 }
 
 bool has_timed_out(const IdentityRules::Facts& facts) {
@@ -42,35 +39,16 @@ std::string stranger_at_rest_api(const IdentityRules::Facts& facts) {
 }  // namespace
 
 IdentityRules::Verdict IdentityRules::judge(const Facts& facts, Time now) {
-    if (facts.server_identifier.empty() || facts.cluster_identifier.empty()) {
+    if (facts.server_identifier.empty() || facts.cluster_identifier.empty() ||
+        is_simulated_identifier(facts.cluster_identifier)) {
         return check_with_rest_api(facts, now);
     }
     if (facts.server_identifier != facts.cluster_identifier) {
-        return check_other_identifier(facts, now);
+        return {Verdict::Kind::refused, "its system identifier is " +
+                                            shown_word(facts.server_identifier) + ", not " +
+                                            shown_word(facts.cluster_identifier)};
     }
-    has_matched_ = true;
     return {Verdict::Kind::accepted};
-}
-
-/// In tests with a fake cluster and a local PostgreSQL, the identifiers never match.
-IdentityRules::Verdict IdentityRules::check_other_identifier(const Facts& facts, Time now) {
-    const std::string difference = "its system identifier is " +
-                                   shown_word(facts.server_identifier) + ", not " +
-                                   shown_word(facts.cluster_identifier);
-    if (has_matched_ || facts.is_of_neighbour) {
-        return {Verdict::Kind::refused, difference};
-    }
-    if (tolerated_.contains(facts.server_identifier)) {
-        return {Verdict::Kind::accepted};
-    }
-    if (awaits_rest_api(facts, now)) {
-        return {Verdict::Kind::undecided};
-    }
-    if (!has_fresh_response(facts) || !stranger_at_rest_api(facts).empty()) {
-        return {Verdict::Kind::refused, difference};
-    }
-    tolerated_.insert(facts.server_identifier);
-    return {Verdict::Kind::tolerated, difference};
 }
 
 IdentityRules::Verdict IdentityRules::check_with_rest_api(const Facts& facts, Time now) {

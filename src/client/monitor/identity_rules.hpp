@@ -7,7 +7,6 @@
 
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 
 namespace patroni::monitoring {
@@ -24,18 +23,16 @@ public:
         const TopologyMember& member;           ///< The one with the address of the connection.
         const topology::Contact& contact;       ///< Of its REST API.
         Time connected_at;
-        bool is_of_neighbour = false;  ///< Another cluster of the Monitor has its identifier.
     };
 
     struct Verdict {
         enum class Kind {
             undecided,  ///< Query the REST API, and judge again by `due`.
             accepted,
-            tolerated,  ///< Accepted with a warning.
             refused,
         };
         Kind kind;
-        std::string reason = {};  ///< For the last two.
+        std::string reason = {};  ///< For a refusal.
     };
 
     Verdict judge(const Facts& facts, Time now);
@@ -53,11 +50,8 @@ private:
         Time trusted_until{};           ///< Even if it drops more connections.
     };
 
-    Verdict check_other_identifier(const Facts& facts, Time now);
     Verdict check_with_rest_api(const Facts& facts, Time now);
 
-    bool has_matched_ = false;
-    std::set<std::string> tolerated_;  ///< System identifiers.
     std::map<HostPort, Address> addresses_;
 };
 

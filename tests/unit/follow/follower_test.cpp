@@ -22,7 +22,8 @@ using std::chrono::milliseconds;
 class FollowerTest : public testing::Test {
 protected:
     FollowerTest() {
-        sim_.add_cluster({.scope = "demo", .automatic_failover = true});
+        sim_.add_cluster(
+            {.scope = "demo", .automatic_failover = true, .system_identifier = "7001"});
         source_.seeds = patroni::Seeds::etcd3(sim_.etcd().text(), "demo").value();
         sim_.run_real_time(30);
         followed_.emplace(runtime_, source_, patroni::MonitorOptions()).change_options.emplace();

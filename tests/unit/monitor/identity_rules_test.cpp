@@ -45,23 +45,11 @@ protected:
     std::string identifier_;
 };
 
-TEST_F(IdentityRulesTest, RefusesAnotherIdentifierAfterAMatch) {
-    EXPECT_EQ(connect("1"), accepted);
+TEST_F(IdentityRulesTest, RefusesAnotherIdentifierEvenIfTheRestApiConfirmsTheCluster) {
     EXPECT_EQ(connect("2"), refused);
-}
-
-TEST_F(IdentityRulesTest, ToleratesAnotherIdentifierOnlyAfterAFreshConfirmation) {
-    EXPECT_EQ(connect("2"), undecided);
-    now_ = IdentityRules::due(connected_at_);
-    EXPECT_EQ(verdict(), refused);
-    EXPECT_EQ(connect("2"), undecided);
-    respond("demo", "2");
-    EXPECT_EQ(verdict(), refused) << "it is a namesake";
-    EXPECT_EQ(connect("2"), undecided);
     respond("demo", "1");
-    EXPECT_EQ(verdict(), tolerated);
-    EXPECT_EQ(connect("2"), accepted);
-    EXPECT_EQ(connect("3"), undecided);
+    EXPECT_EQ(verdict(), refused);
+    EXPECT_EQ(connect("1"), accepted);
 }
 
 TEST_F(IdentityRulesTest, WithoutAnIdentifierRefusesAStrangerUntilTheMemberResponds) {

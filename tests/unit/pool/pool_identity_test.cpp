@@ -27,25 +27,18 @@ TEST_F(PoolIdentityTest, ClosesANewConnectionToAnotherCluster) {
     }
 }
 
-TEST_F(PoolIdentityTest, WarnsOnceOfALocalServerBehindAFakeCluster) {
-    std::vector<std::string> warnings;
-    {
-        Monitor monitor(Seeds::etcd3(sim_.etcd().text(), "batman").value(),
-                        {.log = {LogLevel::warning, [&](const LogEvent& event) {
-                                     warnings.push_back(event.message);
-                                 }}});
-        Pool pool(monitor, driver_with({"8002"}));
-        fill(pool, 3);
-    }
-    EXPECT_THAT(warnings, ::testing::Contains(HasSubstr("8002, not 7001. It is used")).Times(1));
+TEST_F(PoolIdentityTest, GivesNoWorkToAServerThatNeverHadTheIdentifier) {
+    Pool pool(*monitor_, driver_with({"8002", "8002", k_own_identifier}));
+    pool.acquire();
+    EXPECT_EQ(identified_, 3U);
 }
 
-TEST_F(PoolIdentityTest, NeverToleratesAServerOfANeighbour) {
-    sim_.add_cluster({.scope = "robin", .members = {"r1"}, .system_identifier = "8002"});
-    Monitor monitor("etcd3://" + sim_.etcd().text());
-    Pool pool(monitor, driver_with({"8002", k_own_identifier}), {.selector = {.scope = "batman"}});
+TEST_F(PoolIdentityTest, AcceptsALocalServerBehindASimulatedCluster) {
+    sim_.add_cluster({.scope = "robin", .members = {"r1"}});
+    Monitor monitor(Seeds::etcd3(sim_.etcd().text(), "robin").value());
+    Pool pool(monitor, driver_with({"8002"}));
     pool.acquire();
-    EXPECT_EQ(identified_, 2U);
+    EXPECT_EQ(identified_, 1U);
 }
 
 TEST_F(PoolIdentityTest, UsesAServerThatRefusesTheQuery) {
