@@ -31,8 +31,6 @@ using patroni::codec::to_json;
 constexpr std::chrono::seconds k_heartbeat{5};
 /// Leaves most of the write permission for a restart of this program.
 constexpr std::chrono::seconds k_writer_heartbeat{1};
-/// A late heartbeat must not stop writes. While this program runs, a `clear` stops them in time.
-constexpr std::chrono::milliseconds k_min_write_permission = 3 * k_writer_heartbeat;
 constexpr std::size_t k_max_changes = 32;
 constexpr std::size_t k_max_queries = 100;
 constexpr std::size_t k_max_operations = 10'000;
@@ -68,7 +66,9 @@ void Follower::print(const Value& line) const {
 }
 
 void Follower::send_heartbeat() {
+    followed_.monitor.impl()->watcher().renew_write_permissions();
     const auto permission = write_permission();
+    is_permission_suspended_ = permission == std::chrono::milliseconds(0);
     // Without a selection, the client may still have write connections from before a restart.
     print(alive_line(permission.value_or(2 * k_heartbeat),
                      followed_.monitor.impl()->watcher().store_warning().text(),
@@ -83,8 +83,7 @@ std::optional<std::chrono::milliseconds> Follower::write_permission() const {
     for (const auto& [pool, guard] : guards_) {
         const auto& [scope, group, is_for_writes] = pool;
         if (is_for_writes) {
-            const auto left =
-                std::max(watcher.write_permission(scope, group), k_min_write_permission);
+            const auto left = watcher.write_permission(scope, group);
             shortest = std::min(left, shortest.value_or(left));
         }
     }
@@ -92,6 +91,9 @@ std::optional<std::chrono::milliseconds> Follower::write_permission() const {
 }
 
 void Follower::on_event(const patroni::TopologyEvent& event) {
+    if (is_permission_suspended_ && event.kind == patroni::TopologyEvent::Kind::writable) {
+        send_heartbeat();
+    }
     print(event_line(event, event.now != printed_, patroni::wall_now()));
     printed_ = event.now;
     if (event.kind == patroni::TopologyEvent::Kind::forgotten) {

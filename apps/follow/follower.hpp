@@ -97,6 +97,7 @@ private:
     Followed& followed_;
     std::function<void(const std::string&)> print_;
     patroni::transport::LoopTimer heartbeat_timer_;
+    bool is_permission_suspended_ = false;  ///< By the last heartbeat.
     std::shared_ptr<patroni::monitoring::StoreWarning::Listener> on_store_warning_;
     patroni::Operation events_;
     patroni::Operation observer_;

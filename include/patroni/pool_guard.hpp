@@ -37,9 +37,10 @@ struct PoolGuardOptions {
 ///     const auto generation = guard.generation(endpoint);   // before connecting
 ///     ...
 ///     if (!guard.is_current(endpoint, generation)) { close(connection); }   // before reuse
+///     if (!guard.may_commit(endpoint, generation)) { close(connection); }   // before COMMIT
 ///     guard.report_error(endpoint, generation, sqlstate);   // after a lost connection
 ///
-/// Endpoints are those of `Selection::postgres`. All functions are thread-safe and fast. The
+/// Endpoints are those of `Selection::postgres`. All functions are thread-safe. The
 /// guard keeps working after the Monitor was destroyed.
 ///
 /// After `fork`, the guard belongs to the parent. In the child, no connection is current,
@@ -76,6 +77,13 @@ public:
 
     /// True if the connection may still be used.
     bool is_current(const HostPort& endpoint, std::uint64_t generation) const;
+
+    /// Call this just before `COMMIT`. If it is false, the commit could be lost in a failover, so
+    /// close the connection and repeat the transaction. It is always true in a guard for reads.
+    ///
+    /// It compares the clock with the last time at which the Monitor was running, so it also works
+    /// right after this program was frozen. Only then does it wait for news, for up to 2 s.
+    bool may_commit(const HostPort& endpoint, std::uint64_t generation) const;
 
     /// `clear` is called on the monitor's thread when connections become stale, before the event
     /// for the next primary. A new function replaces the old one. This function and the destructor

@@ -2,6 +2,7 @@
 
 #include <patroni/result.hpp>
 
+#include <chrono>
 #include <condition_variable>
 #include <mutex>
 #include <optional>
@@ -25,6 +26,12 @@ public:
         std::unique_lock lock(mutex_);
         ended_.wait(lock, [this] { return result_.has_value(); });
         return *result_;
+    }
+
+    /// Gives up even if the loop is not running.
+    void wait_for(std::chrono::milliseconds time) {
+        std::unique_lock lock(mutex_);
+        ended_.wait_for(lock, time, [this] { return result_.has_value(); });
     }
 
 private:

@@ -153,23 +153,24 @@ Interest ClusterTable::interest_in(const Topology& cluster) const {
 
 void ClusterTable::publish(const topology::LiveCluster& cluster) {
     const auto& now = cluster.topology();
-    const topology::LockExpiry& expiry = cluster.lock_expiry();
     const std::lock_guard lock(mutex_);
-    newest_[{now->scope, now->group}] = {now, expiry.timing(), expiry.due()};
+    newest_[{now->scope, now->group}] = {now, WritePermission(cluster)};
 }
 
 Duration ClusterTable::write_permission(const std::string& scope, std::optional<int> group) const {
+    const auto* found = find_in(newest_, scope.empty() ? default_scope_ : scope, group);
+    return (found != nullptr ? found->second.permission : WritePermission()).from_now();
+}
+
+bool ClusterTable::may_write(const std::string& scope, std::optional<int> group) const {
     const std::lock_guard lock(mutex_);
     const auto* found = find_in(newest_, scope.empty() ? default_scope_ : scope, group);
-    if (found == nullptr) {
-        return {};
-    }
-    const auto& [cluster, timing, hold_at] = found->second;
-    Duration permission = timing.ttl - 2 * timing.loop_wait;
-    if (hold_at) {
-        permission = std::min(permission, std::chrono::floor<Duration>(*hold_at - steady_now()));
-    }
-    return std::max(permission, Duration(0));
+    return found != nullptr && last_renewal_ && found->second.permission.is_valid(*last_renewal_);
+}
+
+void ClusterTable::renew_write_permissions() {
+    const std::lock_guard lock(mutex_);
+    last_renewal_ = Renewal::now();
 }
 
 std::shared_ptr<const Topology> ClusterTable::topology(const std::string& scope,

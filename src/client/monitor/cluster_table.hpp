@@ -1,6 +1,7 @@
 #pragma once
 
 #include "monitor/watched_cluster.hpp"
+#include "monitor/write_permission.hpp"
 #include "observe/cluster_choice.hpp"
 
 #include <functional>
@@ -64,8 +65,13 @@ public:
     /// Thread-safe.
     std::shared_ptr<const Topology> topology(const std::string& scope,
                                              std::optional<int> group) const;
-    /// See `ClusterWatcher::write_permission`. Thread-safe.
+    /// See `WritePermission::from_now`.
     Duration write_permission(const std::string& scope, std::optional<int> group) const;
+    /// False if the write permission of the cluster has ended. Thread-safe.
+    bool may_write(const std::string& scope, std::optional<int> group) const;
+    void renew_write_permissions();
+    /// nullopt before the first renewal.
+    const std::optional<Renewal>& last_renewal() const noexcept { return last_renewal_; }
 
     /// Without a DCS, a choice outlives its cluster, so that no other one takes its place.
     std::map<Name, topology::ClusterChoice> choices;
@@ -73,8 +79,7 @@ public:
 private:
     struct Published {
         std::shared_ptr<const Topology> cluster;
-        topology::LockTiming timing;
-        std::optional<Time> hold_at;  ///< Without news, writes wait from then on.
+        WritePermission permission;
     };
 
     void visit_each(const std::vector<Name>& names, const Visitor& visit);
@@ -88,6 +93,7 @@ private:
     mutable std::mutex mutex_;  ///< For the fields below. Only the loop writes them.
     std::string default_scope_;
     std::map<Name, Published> newest_;
+    std::optional<Renewal> last_renewal_;
 };
 
 }  // namespace patroni::monitoring

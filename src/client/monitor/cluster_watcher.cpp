@@ -48,7 +48,8 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
                                                               roster_->known())),
       witness_(std::make_shared<monitoring::MemberWitness>(
           *dispatcher_, std::move(member_tls), std::bind_front(&ClusterWatcher::members_on, this))),
-      clusters_(std::bind_front(&ClusterWatcher::make_cluster, this)) {}
+      clusters_(std::bind_front(&ClusterWatcher::make_cluster, this)),
+      renewal_timer_(http.context(), transport::LoopTimer::Kind::background) {}
 
 void ClusterWatcher::start(Log log) {
     source_check_->start(weak_from_this(), std::move(log));
@@ -89,6 +90,7 @@ void ClusterWatcher::stop() {
     listeners_.clear();
     selections_.clear();
     store_timer_.stop();
+    renewal_timer_.stop();
     store_warning_.stop();
     witness_.reset();
     source_check_->stop();
@@ -345,10 +347,30 @@ void ClusterWatcher::add_interest(const std::string& scope, monitoring::Interest
         return;
     }
     if (is_first_selection) {  // The other clusters need less from now on.
+        renew_write_permissions();
         return publish_all();
     }
     clusters_.for_each_of(
         scope, [this](const Name&, WatchedCluster& cluster) { publish_changes(cluster); });
+}
+
+void ClusterWatcher::renew_write_permissions() {
+    const auto self = shared_from_this();  // A callback may destroy the Monitor.
+    const auto& last = clusters_.last_renewal();
+    const milliseconds pause = last ? last->age() : milliseconds(0);
+    if (pause >= monitoring::k_min_write_permission) {
+        clusters_.for_each([&](const Name&, WatchedCluster& cluster) {
+            if (cluster.interest().is_selected &&
+                pause >= monitoring::WritePermission(cluster.live).longest()) {
+                cluster.live.on_thawed(steady_now());
+                publish_changes(cluster);
+            }
+        });
+    }
+    if (!is_stopped_ && clusters_.has_selection()) {
+        clusters_.renew_write_permissions();
+        renewal_timer_.start(monitoring::k_renewal_interval, [this] { renew_write_permissions(); });
+    }
 }
 
 /// A cluster that was requested by name has events even before it exists.

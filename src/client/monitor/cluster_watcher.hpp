@@ -89,11 +89,17 @@ public:
                                              std::optional<int> group) const {
         return clusters_.topology(scope, group);
     }
-    /// How long from now writes to the present primary stay safe without further news. 0 for an
-    /// unknown cluster. Thread-safe.
+    /// Records that the loop is running. After a freeze, it first suspends the permissions until
+    /// each leader has responded again. A timer calls it from the first selection on.
+    void renew_write_permissions();
+    /// See `WritePermission::from_now`. Renew it first.
     std::chrono::milliseconds write_permission(const std::string& scope,
                                                std::optional<int> group) const {
         return clusters_.write_permission(scope, group);
+    }
+    /// False if the write permission has ended. Thread-safe.
+    bool may_write(const std::string& scope, std::optional<int> group) const {
+        return clusters_.may_write(scope, group);
     }
     /// Thread-safe.
     const std::shared_ptr<roster::Roster>& roster() const noexcept { return roster_; }
@@ -206,6 +212,7 @@ private:
     std::shared_ptr<monitoring::SourceCheck> source_check_;
     std::shared_ptr<monitoring::MemberWitness> witness_;  ///< nullptr after `stop`.
     monitoring::ClusterTable clusters_;
+    transport::LoopTimer renewal_timer_;
     std::optional<monitoring::MemberWatcher> members_;  ///< From `start` on.
     std::size_t kept_contacts_ = 0;
     Log rest_api_log_;

@@ -45,6 +45,7 @@ std::optional<Error> error_of_all_members(const Topology& cluster,
 
 int ClusterWatcher::add(Selector selector, std::chrono::milliseconds timeout,
                         SelectionCallback done) {
+    renew_write_permissions();  // After a freeze, this call can precede the timer.
     add_interest(selector.scope, monitoring::interest_of(selector));
     if (is_stopped_) {  // A listener has destroyed the Monitor.
         return 0;

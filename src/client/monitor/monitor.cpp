@@ -307,6 +307,22 @@ void Monitor::Impl::observe(std::string_view scope) {
     }
 }
 
+/// A selection of the primary ends when the leader has responded after a freeze.
+bool Monitor::Impl::await_write_permission(const Selector& pool) const {
+    if (watcher_->may_write(pool.scope, pool.group)) {
+        return true;
+    }
+    if (runtime_.running_in_this_thread()) {
+        return false;
+    }
+    constexpr std::chrono::milliseconds k_wait = topology::k_late_response;
+    const auto blocked = std::make_shared<BlockedCall<void>>();
+    add(pool, k_wait,
+        ClusterWatcher::SelectionCallback([blocked](const auto&) { blocked->end({}); }));
+    blocked->wait_for(k_wait);
+    return watcher_->may_write(pool.scope, pool.group);
+}
+
 Selection Monitor::Impl::select_until(std::stop_token stop, Selector selector,
                                       std::chrono::milliseconds wait,
                                       std::stop_token caller_gone) const {

@@ -74,6 +74,10 @@ public:
                            std::stop_token caller_gone = {}) const;
     Operation start_events(ClusterWatcher::Listener listener) const;
 
+    /// True if the write permission of this cluster is valid. Otherwise it first waits a few
+    /// seconds for the loop to catch up. Thread-safe.
+    bool await_write_permission(const Selector& pool) const;
+
     /// Calls `function(watcher)` on the loop, unless the monitor ends before. Thread-safe.
     template <class Function>
     void post(Function function) const {

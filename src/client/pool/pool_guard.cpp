@@ -82,6 +82,16 @@ public:
         return !topology || moves_.why_unusable(endpoint, *topology).empty();
     }
 
+    /// Unlike a stale connection, a cut one must not even finish its transaction.
+    bool is_cut(const HostPort& named, std::uint64_t generation) {
+        const std::lock_guard lock(mutex_);
+        const auto topology = monitor_.topology(selector_.scope, selector_.group);
+        const HostPort endpoint = with_ip(topology.get(), named);
+        const TopologyMember* member = find(topology.get(), endpoint);
+        return member == nullptr || forgotten.stop_requested() ||
+               generation <= connections_to(member, endpoint).last_cut;
+    }
+
     std::vector<ServerUse> review(
         const Topology& cluster,
         const monitoring::ReadMoves::FindDestinations& destinations) override {
@@ -234,6 +244,7 @@ private:
         std::uint64_t member_generation = 1;  ///< When `first` was opened.
         std::uint64_t first = 1;              ///< Earlier ones are stale.
         std::uint64_t last = 0;
+        std::uint64_t last_cut = 0;     ///< Only in a guard for writes.
         std::set<std::uint64_t> ended;  ///< Since `first` was opened.
         std::optional<Termination> terminated;
         /// Only in a guard for writes: the last generation for each `HostPort::ip` that was used.
@@ -362,11 +373,13 @@ private:
             return;
         }
         if (options_.generation_per_connection) {
-            return clear(connections, connections.last);
+            connections.last_cut = connections.last;
+        } else {
+            // Keeps in step with the member. Its generation starts over in a recreated cluster.
+            const std::uint64_t steps = now > before ? now - before : 1;
+            connections.last_cut = connections.first + steps - 1;
         }
-        // Keeps in step with the member. Its generation starts over if the cluster is recreated.
-        const std::uint64_t steps = now > before ? now - before : 1;
-        clear(connections, connections.first + steps - 1);
+        clear(connections, connections.last_cut);
     }
 
     /// nullptr: all connections of this generation are stale.
@@ -463,6 +476,15 @@ std::stop_token PoolGuardAccess::forgotten(const PoolGuard& guard) {
 
 bool PoolGuard::is_current(const HostPort& endpoint, std::uint64_t generation) const {
     return !state_->owner().is_inherited() && state_->is_current(endpoint, generation);
+}
+
+bool PoolGuard::may_commit(const HostPort& endpoint, std::uint64_t generation) const {
+    if (!state_->is_for_writes()) {
+        return true;
+    }
+    return !state_->owner().is_inherited() &&
+           monitor_->await_write_permission(state_->selector()) &&
+           !state_->is_cut(endpoint, generation);
 }
 
 void PoolGuard::on_clear(Callback<void(const PoolClear&)> clear) {

@@ -397,6 +397,11 @@ void LiveCluster::on_timer(Time now) {
     update(now);
 }
 
+void LiveCluster::on_thawed(Time now) {
+    rules_.on_thawed(now);
+    update(now);
+}
+
 /// Patroni ignores scheduled changes in maintenance mode.
 template <class Members>
 void LiveCluster::set_announced_stops(const Members& members, const Value& config, Time now) {

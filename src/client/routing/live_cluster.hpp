@@ -78,6 +78,7 @@ public:
                     Time now);
     void on_session_lost(std::string_view member, Time now) { rules_.on_session_lost(member, now); }
     void on_timer(Time now);
+    void on_thawed(Time now);
 
     /// Starts the events with one of the kind `current`.
     void start_events();
@@ -89,6 +90,7 @@ public:
     std::optional<Probe> probe() const;
     std::optional<Time> due() const;
     const LockExpiry& lock_expiry() const noexcept { return rules_.lock_expiry(); }
+    bool awaits_confirmation() const { return rules_.awaits_confirmation(); }
     const ReplicaWatch& replicas() const noexcept { return replicas_; }
     /// nullopt unless the DCS is Kubernetes.
     const std::optional<PodEvidence>& pods() const noexcept { return pods_; }

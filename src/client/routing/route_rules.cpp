@@ -140,6 +140,17 @@ void RouteRules::drop_old_evidence(Time now) {
     }
 }
 
+/// The watch needs some seconds to deliver what it has missed, or to notice that it is broken.
+void RouteRules::on_thawed(Time now) {
+    if (last_leader_.empty() || !needs_lock()) {
+        return;
+    }
+    members_[last_leader_].evidence_valid_from = now;
+    keys_valid_from_ = now + k_silent_leader_timeout;
+    confirmation_due_ = now + k_late_response;
+    decide(now);
+}
+
 void RouteRules::on_cluster_replaced() {
     for (auto& [name, member] : members_) {
         const auto next = member.generation + 1;
@@ -266,6 +277,9 @@ void RouteRules::decide(Time now) {
         expiry_.reset();
     }
     expiry_.update(now);
+    if (awaits_confirmation() && now >= *confirmation_due_) {  // R15
+        close_sessions(members_[last_leader_]);
+    }
     if (config_.standby_cluster) {  // R8
         return hold("a standby cluster accepts no writes");
     }
@@ -364,6 +378,7 @@ void RouteRules::open(const std::string& name, Member& member, Time now) {
         opened_at_ = now;
         route_ = {name, ""};
     }
+    confirmation_due_.reset();
     member.may_have_sessions = true;
     member.connect_error.reset();
 }
@@ -425,7 +440,7 @@ const RouteRules::SelfReport* RouteRules::valid_report(const Member& member) con
 /// report. Patroni writes `promoted` during the promotion and `primary` after it.
 bool RouteRules::is_key_newest(const Member& member) const {
     return member.key.revision > acquired_revision_ &&
-           member.key.seen_at >= member.evidence_valid_from &&
+           member.key.seen_at >= std::max(member.evidence_valid_from, keys_valid_from_) &&
            (!member.report || member.key.seen_at > member.report->probed_at);
 }
 
@@ -475,7 +490,8 @@ std::optional<RouteRules::Time> RouteRules::due() const {
     if (expiry_.holds_writes()) {
         return std::nullopt;  // No timeout ends it, so one that has passed would stay due.
     }
-    return earlier(expiry_.due(), timeout_due());
+    return earlier(earlier(expiry_.due(), timeout_due()),
+                   awaits_confirmation() ? confirmation_due_ : std::nullopt);
 }
 
 std::optional<RouteRules::Time> RouteRules::timeout_due() const {
@@ -544,6 +560,11 @@ bool RouteRules::runs_as_primary(std::string_view name) const {
         return key.is_primary();
     }
     return report->is_primary();
+}
+
+bool RouteRules::awaits_confirmation() const {
+    const auto leader = members_.find(last_leader_);
+    return confirmation_due_ && leader != members_.end() && leader->second.may_have_sessions;
 }
 
 bool RouteRules::is_failsafe() const {

@@ -29,7 +29,7 @@ enum class Split {
 };
 
 /// Detects the failovers of a cluster (`on_lock_changed`), and decides which member is writable and
-/// which sessions are stale. conformance/rules.md has the rules R1 to R14.
+/// which sessions are stale. conformance/rules.md has the rules R1 to R15.
 ///
 /// The leader lock changes before a promotion is complete, and a primary with a hung Patroni
 /// accepts writes after it has lost the lock. So the members' own reports count as well.
@@ -97,6 +97,8 @@ public:
     }
     /// The leader was neither watched nor probed, so writes wait unless it has just responded.
     void drop_old_evidence(Time now);
+    /// R15: this program was frozen, so it may have missed a failover.
+    void on_thawed(Time now);
     /// The DCS was restored or replaced: its revisions may be lower than before.
     void on_watch_gap() { newest_revision_ = acquired_revision_ = 0; }
     /// The DCS has another cluster of the same name: all sessions are stale.
@@ -127,6 +129,8 @@ public:
     /// By its response or its member key, whichever was seen later.
     bool runs_as_primary(std::string_view member) const;
     bool is_failsafe() const;
+    /// True after `on_thawed`, until the leader is writable again or its sessions are closed.
+    bool awaits_confirmation() const;
     bool has_any_member_responded() const noexcept { return any_member_responded_; }
     /// See `TopologyMember::generation`.
     std::uint64_t generation(std::string_view member) const;
@@ -214,6 +218,8 @@ private:
     Split split_ = Split::none;
     Time split_began_at_{};  ///< Only a later response shows that the last leader is still primary.
     Time opened_at_{};
+    std::optional<Time> confirmation_due_;  ///< After a freeze.
+    Time keys_valid_from_{};                ///< An earlier event may have waited during a freeze.
     bool any_member_responded_ = false;
     std::map<std::string, Member, std::less<>> members_;
     Route route_{{}, "the state of the cluster is not known yet"};
