@@ -1,5 +1,4 @@
 // What a pool concludes from an error, with a driver that has only the required functions.
-#include "support/idle_clock.hpp"
 #include "unit/pool/pool_fixture.hpp"
 
 #include <boost/asio/io_context.hpp>
@@ -76,7 +75,6 @@ TEST_F(PoolTest, SendsNoRollbackOnAStaleConnection) {
 }
 
 TEST_F(PoolTest, KeepsThePrimaryAfterARejectedLogin) {
-    const IdleClock clock;
     monitor_->select();
     std::atomic<int> withdrawn = 0;
     auto events = monitor_->start_events([&](const TopologyEvent& event) {
