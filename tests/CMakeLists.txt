@@ -16,9 +16,7 @@ target_include_directories(patroni_test_support PRIVATE
 target_compile_definitions(patroni_test_support PRIVATE
     PATRONI_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
 target_link_libraries(patroni_test_support PUBLIC patroni_whole PRIVATE patroni_compiler patroni_boost)
-# support/idle_clock.cpp replaces steady_clock::now.
-set(wrap_steady_clock "LINKER:--wrap=_ZNSt6chrono3_V212steady_clock3nowEv,--wrap=_ZNSt3__16chrono12steady_clock3nowEv")
-target_link_options(patroni_test_support INTERFACE ${wrap_steady_clock})
+add_subdirectory(virtual_clock)
 
 # A program of tests, one library of objects for each folder below unit/ that is named. ctest runs it in PROCESSES
 # processes, which share the tests among them.
@@ -55,6 +53,9 @@ patroni_tests(test_unit unit 32 ${folders}) # Most of them wait for timers.
 # Every fault of a server, and of doctor's reads.
 patroni_tests(test_faults unit-sweep 4 faults)
 target_sources(tests_faults PRIVATE unit/dcs/zookeeper_server.cpp)
+foreach(program IN ITEMS test_unit test_faults)
+    target_link_libraries(${program} PRIVATE virtual_clock date_of_each_test)
+endforeach()
 # Every missing descriptor. These tests cannot run with the sanitizers, so they have a small program of their own.
 patroni_tests(test_descriptors unit 1 descriptors)
 target_sources(tests_descriptors PRIVATE unit/faults/fault_cell.cpp unit/faults/fault_lab.cpp)
@@ -73,6 +74,7 @@ target_link_libraries(simulation PRIVATE patroni::simulator patroni_test_support
 set_target_properties(simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 # simulation/blocking_calls.cpp replaces these functions. Some have another name with libc++.
 foreach(function IN ITEMS pthread_cond_clockwait
+        _ZNSt6chrono3_V212steady_clock3nowEv _ZNSt3__16chrono12steady_clock3nowEv
         _ZNSt18condition_variable4waitERSt11unique_lockISt5mutexE _ZNSt3__118condition_variable4waitERNS_11unique_lockINS_5mutexEEE
         _ZNSt18condition_variable10notify_oneEv _ZNSt3__118condition_variable10notify_oneEv
         _ZNSt18condition_variable10notify_allEv _ZNSt3__118condition_variable10notify_allEv
@@ -114,12 +116,6 @@ target_link_libraries(console_day PRIVATE patctl_console patroni::simulator patr
     GTest::gtest_main)
 set_target_properties(console_day PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
-# For the recorded examples, whose timeouts are too short for a busy machine.
-add_library(program_idle_clock OBJECT program_idle_clock.cpp support/idle_clock.cpp)
-target_include_directories(program_idle_clock PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
-target_link_libraries(program_idle_clock PRIVATE patroni_compiler)
-target_link_options(program_idle_clock INTERFACE ${wrap_steady_clock})
-
 # The examples of the last release (tests/compat): they must build without a new warning, and work, today.
 file(GLOB compat_examples CONFIGURE_DEPENDS "compat/*/examples/*.cpp")
 if(NOT compat_examples)
@@ -138,7 +134,7 @@ foreach(source IN LISTS compat_examples)
     endif()
     add_dependencies(test_unit ${program})
     if(program MATCHES "_test_with_")
-        target_link_libraries(${program} PRIVATE program_idle_clock)
+        target_link_libraries(${program} PRIVATE virtual_clock)
         add_test(NAME ${program} COMMAND ${program})
         set_tests_properties(${program} PROPERTIES LABELS unit)
     endif()
@@ -154,19 +150,20 @@ add_custom_command(OUTPUT documented_tests.cpp
 add_custom_target(documented_tests_source DEPENDS documented_tests.cpp) # without it, the file would need the libraries
 add_executable(documented_tests "${CMAKE_CURRENT_BINARY_DIR}/documented_tests.cpp")
 add_dependencies(documented_tests documented_tests_source)
-target_link_libraries(documented_tests PRIVATE patroni::simulator patroni_compiler)
+target_link_libraries(documented_tests PRIVATE patroni::simulator patroni_compiler virtual_clock)
 add_test(NAME documented_tests COMMAND documented_tests)
 set_tests_properties(documented_tests PROPERTIES LABELS unit)
 add_dependencies(test_unit documented_tests)
 
 # The README shows this program with its output. It links every object of the client, which proves that none needs another part.
-add_executable(01_status "${PROJECT_SOURCE_DIR}/examples/01_status.cpp")
-target_link_libraries(01_status PRIVATE -Wl,--whole-archive patroni::client -Wl,--no-whole-archive patroni_compiler program_idle_clock)
+add_executable(01_status "${PROJECT_SOURCE_DIR}/examples/01_status.cpp" virtual_clock/always_real_time.cpp)
+target_include_directories(01_status PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
+target_link_libraries(01_status PRIVATE -Wl,--whole-archive patroni::client -Wl,--no-whole-archive patroni_compiler virtual_clock)
 add_test(NAME readme_program
     COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/readme_output.py" $<TARGET_FILE:cluster-demo> $<TARGET_FILE:01_status>)
-# patctl-demo with a clock that keeps its timeouts from expiring on a busy machine.
+# patctl-demo in virtual time, so that its timeouts do not expire on a busy machine.
 add_executable(readme_demo "${PROJECT_SOURCE_DIR}/apps/patctl-demo/patctl_demo.cpp")
-target_link_libraries(readme_demo PRIVATE patctl_commands patroni::simulator patroni_compiler program_idle_clock)
+target_link_libraries(readme_demo PRIVATE patctl_commands patroni::simulator patroni_compiler virtual_clock)
 add_test(NAME readme_status
     COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/readme_output.py" $<TARGET_FILE:readme_demo> status)
 add_test(NAME readme_picture

@@ -22,8 +22,8 @@ inline constexpr bool k_descriptors_can_be_limited = false;
 inline constexpr bool k_descriptors_can_be_limited = true;
 #endif
 
-/// The number of open file descriptors of this process. It leaves out files in /proc, which an
-/// IdleClock opens in any thread.
+/// The number of open file descriptors of this process. It leaves out files in /proc, which the
+/// virtual clock opens in its own thread.
 inline std::size_t open_descriptors() {
     std::size_t count = 0;
     for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {

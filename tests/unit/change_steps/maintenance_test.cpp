@@ -1,6 +1,5 @@
 // The tasks of Maintenance and the checks of Operations, on a simulated cluster.
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 
 #include <patroni/asio.hpp>
 #include <patroni/maintenance.hpp>
@@ -80,7 +79,6 @@ protected:
         return maintenance.run(std::move(task), {.timeout = 8s, .dry_run = true});
     }
 
-    const IdleClock idle_clock_;
     Simulator sim_;
 };
 
@@ -144,7 +142,6 @@ TEST_F(MaintainedCluster, ShowsEachPlanAndChangesNothingWithoutAConfirmation) {
 
 TEST_F(MaintainedCluster, ChecksTheCandidateAgainAfterTheConfirmation) {
     sim_.stop_time();
-    const IdleClock idle_clock;
     const auto cut_replication = [&](const ChangeReport&) {
         sim_.stall_replication("pg2");
         sim_.write(160U << 10U);

@@ -1,6 +1,5 @@
 // Prepare, execute and verify, with lost responses.
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "unit/entry_points/listed.hpp"
 
@@ -66,7 +65,6 @@ TEST_F(FrozenCluster, WritesToTheDcsIfTheMemberRejects) {
 }
 
 TEST_F(FrozenCluster, WritesToTheDcsIfTheRequestIsLost) {
-    const IdleClock idle_clock;
     for (const Fault& fault : {Fault::silent(), Fault::reset_on_accept()}) {
         SCOPED_TRACE(static_cast<int>(fault.kind));
         Simulator other;
@@ -87,7 +85,6 @@ TEST_F(FrozenCluster, WritesToTheDcsIfTheRequestIsLost) {
 }
 
 TEST_F(FrozenCluster, WritesNothingDuringTheSwitchover) {
-    const IdleClock idle_clock;
     // The member accepts the switchover and never responds.
     Operations operations = this->operations({.member_timeout = milliseconds(500)});
     const auto result = operations.change_leader(switchover());
@@ -121,7 +118,6 @@ TEST_F(FrozenCluster, WritesNothingIfAnotherMemberIsLeader) {
 }
 
 TEST_F(FrozenCluster, WritesNothingIfTheDcsIsUnreadable) {
-    const IdleClock idle_clock;
     sim.fault("pg1", Fault::refuse());
     sim.fault_etcd(Fault::refuse());
     const auto refused = operations().change_leader(switchover());
@@ -184,7 +180,6 @@ TEST_F(FrozenCluster, UsesTheScopeOfTheSeeds) {
 }
 
 TEST_F(FrozenCluster, NeedsAMemberWithoutAScope) {
-    const IdleClock idle_clock;
     LeaderRequest request = switchover();
     for (const char* scope : {"", "demo//", ".."}) {
         EXPECT_EQ(failure_of([&] { operations().prepare(scope, SetPause{}); }).kind,
@@ -381,7 +376,6 @@ TEST_F(FrozenCluster, ReinitializeIsNotCompleteBeforeItStarts) {
 }
 
 TEST_F(FrozenCluster, VerifiesAChangeThatEndedBeforeTheFirstPoll) {
-    const IdleClock idle_clock;
     // Only the response of a reinitialization comes at its beginning. That of the restart is lost.
     Operations operations = this->operations({.member_timeout = milliseconds(1000)});
     for (const Action& action : std::vector<Action>{ReinitializeMembers{{{"pg2"}, {}}, {}},
@@ -395,7 +389,6 @@ TEST_F(FrozenCluster, VerifiesAChangeThatEndedBeforeTheFirstPoll) {
 }
 
 TEST_F(FrozenCluster, DoesNotConfirmARestartThatWasNotCarriedOut) {
-    const IdleClock idle_clock;
     sim.fault("pg2", Fault::silent().on("POST /restart"));
     Operations operations = this->operations({.member_timeout = milliseconds(300)});
     const auto plan = operations.prepare("demo", RestartMembers{{{"pg2"}, {}}, {}});
@@ -483,7 +476,6 @@ protected:
 
     Operations operations() const { return Operations{seeds_of(sim)}; }
 
-    IdleClock clock;
     Simulator sim;
 };
 

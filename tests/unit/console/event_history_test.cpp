@@ -1,6 +1,5 @@
 #include "console/history/event_history.hpp"
 
-#include "support/idle_clock.hpp"
 #include "support/own_file.hpp"
 
 #include <gmock/gmock.h>
@@ -9,6 +8,7 @@
 #include <csignal>
 #include <filesystem>
 #include <sys/resource.h>
+#include <thread>
 #include <unistd.h>
 
 namespace console {
@@ -151,14 +151,13 @@ TEST_F(HistoryFile, BelongsToOneProcess) {
 
 // A busy disk can delay one attempt. A longer interval fails all, because each has a new timer.
 TEST_F(HistoryFile, LosesAtMostTheLastSecond) {
-    const patroni::testing::IdleClock idle_clock;
     bool has_survived = false;
     for (int attempt = 1; attempt <= 5 && !has_survived; ++attempt) {
         const std::string file = folder_ + "/history" + std::to_string(attempt) + ".db";
         const auto history = EventHistory::open(file, [](const std::string&) {});
         ASSERT_TRUE(history);
         (*history)->write(event(1));
-        patroni::testing::IdleClock::sleep_for(std::chrono::milliseconds(1500));
+        std::this_thread::sleep_for(std::chrono::milliseconds(1500));
         if (!std::filesystem::exists(file + "-wal")) {
             continue;
         }

@@ -1,7 +1,7 @@
 // How often the console sends its requests.
 #include "console/watch/poll_pace.hpp"
 
-#include "support/idle_clock.hpp"
+#include "support/stopwatch.hpp"
 #include "unit/console/cluster_script.hpp"
 #include "unit/console/console_fleet.hpp"
 
@@ -52,7 +52,7 @@ TEST_F(ConsoleFleet, ChecksASilentWatchAsOftenAsAMonitor) {
     sim_.add_cluster({.scope = "one", .members = {"a1"}});
     watch();
     ASSERT_TRUE(run_until([&] { return fleet_.stores().front()->is_checked(); }));
-    const patroni::testing::IdleClock clock;
+    const patroni::testing::Stopwatch clock;
     const auto before = sim_.etcd_traffic().requests;
     ASSERT_TRUE(run_until([&] { return sim_.etcd_traffic().requests >= before + 2; }));
     EXPECT_LT(clock.elapsed(), 10s);

@@ -1,5 +1,4 @@
 // The console with the URL of a member as its source.
-#include "support/idle_clock.hpp"
 #include "unit/console/console_fleet.hpp"
 
 #include <algorithm>
@@ -40,8 +39,6 @@ protected:
     }
     const WatchedStore& store() const { return *fleet_.stores().front(); }
     const WatchedCluster& cluster() const { return *fleet_.find("eu1", "one")->cluster; }
-
-    const patroni::testing::IdleClock clock_;
 };
 
 TEST_F(ConsoleWithMemberUrl, QueriesAReplicaOnceInEachPoll) {

@@ -2,7 +2,6 @@
 
 #include "dcs/backend.hpp"
 #include "support/event_loop.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "unit/dcs/dialogue_checks.hpp"
 #include "unit/transport/fake_resolver.hpp"
@@ -165,7 +164,6 @@ TEST_F(FindEndpoints, AListThatIsNoneOfAStoreIsRefused) {
 }
 
 TEST_F(FindEndpoints, ExhibitorsAreTriedInTurn) {
-    const IdleClock idle_clock;
     ScriptedServer wrong([](const SeenRequest&) { return http_answer(200, "{}"); });
     ScriptedServer silent([](const SeenRequest&) { return std::nullopt; });
     ScriptedServer good([](const SeenRequest&) {
@@ -187,7 +185,6 @@ TEST_F(FindEndpoints, ExhibitorsAreTriedInTurn) {
 }
 
 TEST_F(FindEndpoints, TheLimitInTimeHolds) {
-    const IdleClock idle_clock;
     ScriptedServer silent([](const SeenRequest&) { return std::nullopt; });
     seeds_ = Seeds();
     seeds_.exhibitors = {{false, silent.address()}};

@@ -5,7 +5,6 @@
 #include "dcs/etcd2/etcd2_dialogues.hpp"
 #include "dcs/etcd3/etcd3_dialogues.hpp"
 #include "support/event_loop.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/store_samples.hpp"
 #include "unit/dcs/dialogue_checks.hpp"
@@ -84,7 +83,6 @@ TEST(StoreReader, AnEndpointWithoutALeaderIsFollowedByTheNext) {
 }
 
 TEST(StoreReader, ASilentEndpointLeavesTimeForTheNext) {
-    const IdleClock idle_clock;
     ScriptedServer first(silence);
     ScriptedServer second(good);
     const auto reading = read_from({first.address(), second.address()}, milliseconds(800));
@@ -94,7 +92,6 @@ TEST(StoreReader, ASilentEndpointLeavesTimeForTheNext) {
 }
 
 TEST(StoreReader, TwoSilentEndpointsOfThreeLeaveTimeForTheThird) {
-    const IdleClock idle_clock;
     ScriptedServer first(silence);
     ScriptedServer second(silence);
     ScriptedServer third(good);
@@ -105,7 +102,6 @@ TEST(StoreReader, TwoSilentEndpointsOfThreeLeaveTimeForTheThird) {
 }
 
 TEST(StoreReader, AllSilentEndsWithTheDeadlineAndNamesEachEndpoint) {
-    const IdleClock idle_clock;
     ScriptedServer first(silence);
     ScriptedServer second(silence);
     const auto reading = read_from({first.address(), second.address()}, milliseconds(400));
@@ -119,7 +115,6 @@ TEST(StoreReader, AllSilentEndsWithTheDeadlineAndNamesEachEndpoint) {
 }
 
 TEST(StoreReader, AServerThatWaitsForDeadOnesHasLostTheQuorum) {
-    const IdleClock idle_clock;
     ScriptedServer left(silence);
     const auto lost = read_from({closed_port(), left.address(), closed_port()}, milliseconds(400));
     ASSERT_FALSE(lost.result);
@@ -160,7 +155,6 @@ TEST(StoreReader, ABusyDcsIsRetriedAfterItsDelay) {
 }
 
 TEST(StoreReader, ABusyStoreThatWantsMoreTimeThanThereIsIsAFailure) {
-    const IdleClock idle_clock;
     ScriptedServer busy([](const SeenRequest&) {
         return "HTTP/1.1 429 Too Many Requests\r\nRetry-After: 60\r\nContent-Length: 0\r\n\r\n";
     });

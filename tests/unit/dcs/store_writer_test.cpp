@@ -5,7 +5,6 @@
 #include "dcs/etcd3/etcd3_dialogues.hpp"
 #include "dcs/write_judge.hpp"
 #include "support/event_loop.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 
 #include <gmock/gmock.h>
@@ -362,7 +361,6 @@ TEST(StoreWriter, APutIsNeverSentTwice) {
 }
 
 TEST(StoreWriter, TheOtherEndpointIsLookedAtFirstAndWrittenTo) {
-    const IdleClock idle_clock;
     Node first({k_silence});
     Node second({holds("old", 5), written(8)});
     const auto write =
@@ -376,7 +374,6 @@ TEST(StoreWriter, TheOtherEndpointIsLookedAtFirstAndWrittenTo) {
 }
 
 TEST(StoreWriter, SilenceEndsWithTheDeadline) {
-    const IdleClock idle_clock;
     Node node({k_silence});
     const auto write = write_to(seeds_of({node.address()}), k_cas, milliseconds(400));
     ASSERT_TRUE(write.result) << write.result.error().message;

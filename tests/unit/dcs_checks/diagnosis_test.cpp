@@ -1,5 +1,4 @@
 #include "dcs_checks/diagnosis_steps.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 
 #include <gmock/gmock.h>
@@ -113,7 +112,6 @@ TEST(Diagnosis, FullEtcd) {
 }
 
 TEST(Diagnosis, ChecksEachEndpoint) {
-    const IdleClock idle_clock;
     ScriptedServer good(etcd(200, k_range));
     ScriptedServer locked(etcd(400, R"({"code":3,"message":"etcdserver: user name is empty"})"));
     ScriptedServer denied(etcd(403, R"({"code":7,"message":"etcdserver: permission denied"})"));
@@ -146,7 +144,6 @@ TEST(Diagnosis, ChecksEachEndpoint) {
 }
 
 TEST(Diagnosis, EtcdWithHungReads) {
-    const IdleClock idle_clock;
     ScriptedServer hung([](const SeenRequest& request) {
         return request.target == "/version" ? etcd(200, "")(request) : std::nullopt;
     });

@@ -4,7 +4,6 @@
 #include "base/base64.hpp"
 #include "status/seed_members.hpp"
 #include "support/event_loop.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/store_samples.hpp"
 
@@ -225,7 +224,6 @@ TEST(Discover, ADeadSeedIsAProblemAndTheNextIsUsed) {
 }
 
 TEST(Discover, AnUnresponsiveSeedLeavesTimeForTheNext) {
-    const IdleClock idle_clock;
     ScriptedServer quiet([](const SeenRequest&) { return std::nullopt; });
     ScriptedServer good([](const SeenRequest&) { return http_answer(200, k_cluster); });
     const auto discovery =

@@ -1,5 +1,3 @@
-#include "support/idle_clock.hpp"
-
 #include <patroni/client.hpp>
 #include <patroni/doctor.hpp>
 #include <patroni/simulator.hpp>
@@ -12,7 +10,6 @@ namespace patroni::testing {
 namespace {
 
 TEST(DoctorWithLittleTime, DoesNotCallADcsSilentThatHasResponded) {
-    const IdleClock clock;
     Simulator sim{{.time = SimulatedTime::real}};
     sim.add_cluster({.scope = "demo"});
     sim.require_etcd_login("patroni", "secret");

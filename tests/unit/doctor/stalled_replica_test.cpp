@@ -1,5 +1,3 @@
-#include "support/idle_clock.hpp"
-
 #include <patroni/doctor.hpp>
 #include <patroni/simulator.hpp>
 
@@ -12,7 +10,6 @@ namespace patroni::testing {
 namespace {
 
 TEST(DoctorWithLittleTime, FindsAReplicaThatReceivesNothing) {
-    const IdleClock clock;
     Simulator sim;
     sim.add_cluster({.scope = "demo"});
     sim.stall_replication("pg3");

@@ -1,5 +1,4 @@
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 #include "support/store_samples.hpp"
 #include "unit/entry_points/fake_member.hpp"
 #include "unit/entry_points/listed.hpp"
@@ -63,7 +62,6 @@ TEST(BlockingClient, DoesNotQueryOldMembersForCluster) {
 }
 
 TEST(BlockingClient, DoesNotRepeatABlockedRequestOnAnotherMember) {
-    const IdleClock idle_clock;
     FakeMember primary("p", "primary", {.status = true, .cluster = false});
     FakeMember replica("r", "replica");
     Client client(listed({&primary.server, &replica.server}));
@@ -139,7 +137,6 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& test) { return std::string(test.param.what); });
 
 TEST(BlockingClient, UnreachableMemberLeavesTimeForCluster) {
-    const IdleClock idle_clock;
     FakeMember primary("p");
     FakeMember quiet("q", "replica", {.status = false, .cluster = false});
     Client client(listed({&primary.server, &quiet.server}));
@@ -150,7 +147,6 @@ TEST(BlockingClient, UnreachableMemberLeavesTimeForCluster) {
 }
 
 TEST(BlockingClient, ReportsOnceWhatItWaitsFor) {
-    const IdleClock idle_clock;
     FakeMember primary("p");
     FakeMember quiet("q", "replica", {.status = false, .cluster = false});
     std::vector<std::vector<std::string>> told;
@@ -167,7 +163,6 @@ TEST(BlockingClient, ReportsOnceWhatItWaitsFor) {
 }
 
 TEST(BlockingClient, ReportsThatItWaitsForTheSource) {
-    const IdleClock idle_clock;
     FakeMember quiet("q", "primary", {.status = false, .cluster = false});
     std::vector<std::string> told;
     ClientOptions options;
@@ -179,7 +174,6 @@ TEST(BlockingClient, ReportsThatItWaitsForTheSource) {
 }
 
 TEST(BlockingClient, SeedWithAHungDcsReportsItself) {
-    const IdleClock idle_clock;
     FakeMember alone("q", "primary", {.cluster = false});
     const auto report = Client(Seeds::api(alone.server.text()).value()).status(milliseconds(1500));
     ASSERT_EQ(report.clusters.size(), 1U);

@@ -1,4 +1,3 @@
-#include "support/idle_clock.hpp"
 #include "unit/entry_points/fake_member.hpp"
 #include "unit/entry_points/listed.hpp"
 
@@ -6,6 +5,8 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+
+#include <thread>
 
 namespace patroni::testing {
 namespace {
@@ -17,7 +18,7 @@ class StopLater {
 public:
     StopLater(Runtime& runtime, milliseconds time, Callback<void()> first)
         : thread_([&runtime, time, work = std::move(first)]() mutable {
-              IdleClock::sleep_for(time);
+              std::this_thread::sleep_for(time);
               runtime.post(std::move(work));
           }) {}
     ~StopLater() { thread_.join(); }
@@ -103,7 +104,6 @@ struct Phase {
 class CancelIn : public ::testing::TestWithParam<Phase> {};
 
 TEST_P(CancelIn, CallsBackSoonAndOnce) {
-    const IdleClock idle_clock;
     FakeMember first("p", "primary", GetParam().first);
     FakeMember second("r", "replica", GetParam().second);
     Runtime runtime;
@@ -167,7 +167,6 @@ TEST(CallbackClient, CancelsADiscovery) {
 class DestroyIn : public ::testing::TestWithParam<Phase> {};
 
 TEST_P(DestroyIn, DropsTheCallback) {
-    const IdleClock idle_clock;
     FakeMember first("p", "primary", GetParam().first);
     FakeMember second("r", "replica", GetParam().second);
     Runtime runtime;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "support/scripted_server.hpp"
+#include "support/stopwatch.hpp"
 
 #include <chrono>
 #include <string>
@@ -54,18 +55,6 @@ private:
 
 public:
     ScriptedServer server;
-};
-
-/// Whether and when something ended.
-class Stopwatch {
-public:
-    std::chrono::milliseconds elapsed() const {
-        return std::chrono::duration_cast<std::chrono::milliseconds>(
-            std::chrono::steady_clock::now() - started_);
-    }
-
-private:
-    std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
 };
 
 }  // namespace patroni::testing

@@ -1,5 +1,3 @@
-#include "support/idle_clock.hpp"
-
 #include <patroni/client.hpp>
 #include <patroni/log.hpp>
 #include <patroni/maintenance.hpp>
@@ -28,7 +26,6 @@ protected:
     }
     Seeds seeds() { return Seeds::etcd3(sim_.etcd().text(), "batman").value(); }
 
-    IdleClock idle_clock_;
     Simulator sim_;
     std::vector<LogEvent> events_;
 };

@@ -1,5 +1,4 @@
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 
 #include <patroni/member.hpp>
@@ -116,7 +115,6 @@ TEST(Member, SendsCredentialsOnlyWithWrites) {
 }
 
 TEST(Member, ReportsWhetherAWriteWasSent) {
-    const IdleClock idle_clock;
     const auto refused = failure_of([] {
         Member member(closed_port().text());
         member.call(Reload{});
@@ -145,7 +143,6 @@ TEST(Member, ReportsWhetherAWriteWasSent) {
 }
 
 TEST(Member, RetriesAReadWithinItsTimeout) {
-    const IdleClock idle_clock;
     std::atomic<int> count = 0;
     ScriptedServer server([&](const SeenRequest&) -> std::optional<std::string> {
         return ++count < 3 ? "" : status_answer("4.1.5");

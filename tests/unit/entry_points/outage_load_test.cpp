@@ -5,7 +5,6 @@
 #include "monitor/known_members_writer.hpp"
 #include "status/seed_members.hpp"
 #include "status/status_round.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"
 
@@ -210,7 +209,6 @@ public:
     }
 
 private:
-    IdleClock idle_clock_;
     Seeds seeds_;
     boost::asio::io_context context_;
     transport::HttpClient http_{context_};
@@ -309,7 +307,6 @@ TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
 TEST(TimeLimitOfStatus, LeavesTheHandshakeOfAMemberAllOfItsTime) {
     ScriptedServer busy([](const SeenRequest&) { return std::nullopt; });
     Client client(Seeds::members("https://" + busy.text()).value());
-    const IdleClock clock;
     const auto error = client.status(6s).clusters.at(0).members.at(0).error;
     EXPECT_THAT(error.value().message, ::testing::ContainsRegex("no TLS handshake in [3-5]... ms"));
 }

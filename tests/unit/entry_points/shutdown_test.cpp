@@ -1,5 +1,4 @@
 // What a program needs to start and end cleanly around the library.
-#include "support/idle_clock.hpp"
 
 #include <patroni/client.hpp>
 #include <patroni/diagnosis.hpp>
@@ -136,7 +135,6 @@ TEST(ClosedMonitor, StillMakesConnectionsStale) {
 class SpecialTimeout : public ::testing::TestWithParam<std::chrono::milliseconds> {};
 
 TEST_P(SpecialTimeout, DoesNotEndACall) {
-    const IdleClock idle_clock;
     const auto timeout = GetParam();
     Simulator sim;
     sim.add_cluster({});

@@ -1,7 +1,6 @@
 // A Monitor without a DCS, when only Patroni fails on the primary. conformance/lock_expiry has the
 // times; these tests cover the way from each source to that rule.
 #include "routing/live_cluster.hpp"
-#include "support/idle_clock.hpp"
 #include "unit/entry_points/listed.hpp"
 
 #include <patroni/client.hpp>
@@ -71,7 +70,6 @@ protected:
     }
 
     void expect_hold_after(const std::function<void()>& fault) {
-        const IdleClock clock;
         Monitor monitor{seeds()};
         const Selection before = monitor.select({}, 60s);
         PoolGuard guard(monitor, {});
@@ -145,7 +143,6 @@ TEST(StandbyWithoutPatroni, IsNotReportedAsDownWhileItsPortResponds) {
 }
 
 TEST(MembersOfASeed, AreKnownAlthoughItsFirstResponseFailed) {
-    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({});
     sim.fault("pg1", Fault::reset_after_request().on("/patroni").once());
@@ -154,7 +151,6 @@ TEST(MembersOfASeed, AreKnownAlthoughItsFirstResponseFailed) {
 }
 
 TEST(MembersOfASeed, AreListedOnceBesideASeedWithAWrongScheme) {
-    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({});
     Monitor monitor{"http://" + sim.api("pg1").text() + ",https://" + sim.api("pg2").text()};

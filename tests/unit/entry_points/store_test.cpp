@@ -1,6 +1,5 @@
 // With both APIs of etcd.
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 
 #include <patroni/simulator.hpp>
 #include <patroni/store.hpp>
@@ -136,7 +135,6 @@ TEST_P(StoreOfBothApis, ReadsTheResultOfALostWrite) {
 }
 
 TEST_P(StoreOfBothApis, WriteWithoutQuorumIsUnknown) {
-    const IdleClock idle_clock;
     Store store = this->store();
     const StoredKey before = key_of(store, "config");
     sim.etcd_quorum(false);

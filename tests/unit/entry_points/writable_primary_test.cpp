@@ -1,6 +1,5 @@
 #include "entry_points/primary_search.hpp"
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 #include "support/version_name.hpp"
 #include "unit/entry_points/fake_member.hpp"
 #include "unit/entry_points/listed.hpp"
@@ -76,7 +75,6 @@ INSTANTIATE_TEST_SUITE_P(Versions, PrimaryOfVersion, ::testing::ValuesIn(Simulat
                          [](const auto& tested) { return version_name(tested.param); });
 
 TEST(WritablePrimary, ErrorDescribesEveryMember) {
-    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({});
     sim.kill("pg1");
@@ -93,7 +91,6 @@ TEST(WritablePrimary, ErrorDescribesEveryMember) {
 
 /// At whatever time the last attempt starts.
 TEST(WritablePrimary, ShortLastAttemptKeepsTheError) {
-    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({});
     sim.kill("pg1");
@@ -202,7 +199,7 @@ TEST(WritablePrimary, CanBeCancelledBetweenAttempts) {
     std::thread canceller([&] {
         while (sim.traffic("pg2").requests < 2 ||
                sim.traffic("pg2").open + sim.traffic("pg3").open > 0) {
-            std::this_thread::yield();
+            std::this_thread::sleep_for(std::chrono::milliseconds(1));
         }
         runtime.post([&] { operation.cancel(); });
     });

@@ -1,7 +1,6 @@
 // TLS that breaks at an exact byte of the handshake or the response, for every query, command and
 // source.
 #include "support/descriptors.hpp"
-#include "support/idle_clock.hpp"
 #include "unit/faults/byte_relay.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/faulty_member.hpp"
@@ -151,7 +150,6 @@ protected:
         return settings;
     }
 
-    IdleClock idle_clock_;
     std::string ca_file_;
 };
 

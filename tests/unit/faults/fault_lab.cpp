@@ -17,7 +17,7 @@ bool comes_true(Condition condition) {
         if (steady_clock::now() > patience) {
             return false;
         }
-        std::this_thread::yield();
+        std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     return true;
 }

@@ -1,6 +1,5 @@
 // Every fault of a simulated server, for every source of the client.
 #include "support/descriptors.hpp"
-#include "support/idle_clock.hpp"
 #include "unit/faults/fault_cell.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/fault_rows.hpp"
@@ -35,7 +34,6 @@ protected:
         const std::size_t descriptors = open_descriptors();
         {
             Client client(seeds);
-            const IdleClock idle_clock;
             const auto start = std::chrono::steady_clock::now();
             error = read(client, total);
             expect_no_hang(start, total);

@@ -2,7 +2,6 @@
 // an unknown outcome and is sent once.
 #include "support/descriptors.hpp"
 #include "support/hung_name_service.hpp"
-#include "support/idle_clock.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/faulty_member.hpp"
 #include "unit/faults/member_calls.hpp"
@@ -119,7 +118,6 @@ protected:
         expect_end(end, call.is_write, expected);
     }
 
-    IdleClock idle_clock_;
     FaultyMember server_;
 };
 
@@ -267,7 +265,6 @@ TEST(FaultRequest, AServerThatDoesNotReadALargeOneLeavesItUnknown) {
             Member member("127.0.0.1:" + std::to_string(deaf.local_endpoint().port()));
             Value config = large_config(1);
             const CallOptions options{.timeout = milliseconds(1000)};
-            const IdleClock idle_clock;
             const auto start = std::chrono::steady_clock::now();
             outcome = replace ? member.call(PutConfig{std::move(config)}, options).data
                               : member.call(PatchConfig{std::move(config)}, options).data;
@@ -280,7 +277,6 @@ TEST(FaultRequest, AServerThatDoesNotReadALargeOneLeavesItUnknown) {
 
 /// The query for the version fails, so the write must not be sent.
 TEST(FaultMemberVersion, AWriteThatNeedsAVersionIsNotSentWithoutOne) {
-    const IdleClock idle_clock;
     FaultyMember server;
     for (const auto& fault : {Fault::silent(), Fault::reset_after_request(), Fault::garbage(),
                               Fault::truncate(100), Fault::endless_body()}) {

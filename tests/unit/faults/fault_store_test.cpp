@@ -1,6 +1,5 @@
 // Every fault, for Consul and ZooKeeper as sources and for the watches of every DCS.
 #include "support/descriptors.hpp"
-#include "support/idle_clock.hpp"
 #include "unit/faults/fault_cell.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/fault_rows.hpp"
@@ -56,7 +55,6 @@ void ask_in_a_cell(const Question& question, const Seeds& seeds, const Expected&
     count_cell();
     const std::size_t descriptors = open_descriptors();
     const milliseconds total = time_for(expected);
-    const IdleClock idle_clock;
     const auto start = std::chrono::steady_clock::now();
     const auto error = thrown_by([&] { question.ask(seeds, total); });
     expect_no_hang(start, total);
@@ -167,7 +165,6 @@ void watch_in_a_cell(const Breakable& store, const Expected& expected, bool goes
     const std::size_t descriptors = open_descriptors();
     store.spoil();
     {
-        const IdleClock idle_clock;
         BrokenWatch watch(store.seeds, store.heal);
         EXPECT_TRUE(watch.run(expected, goes_on));
         if (expected.kind && !expected.by_deadline) {

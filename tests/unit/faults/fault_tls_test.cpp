@@ -3,7 +3,6 @@
 #include "status/status_round.hpp"
 #include "support/descriptors.hpp"
 #include "support/hung_name_service.hpp"
-#include "support/idle_clock.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/faulty_member.hpp"
 #include "unit/faults/member_calls.hpp"
@@ -83,7 +82,6 @@ TEST_P(FaultTls, EndsWithItsKindOnEveryPath) {
                    lab_.sim.traffic(FaultLab::member(kind, "pg1")).requests;
         };
         const auto before = requests();
-        const IdleClock idle_clock;
         const auto start = std::chrono::steady_clock::now();
         const auto error = thrown_by([&] { client.status(GetParam().total); });
         expect_no_hang(start, GetParam().total);
@@ -98,7 +96,6 @@ TEST_P(FaultTls, EndsWithItsKindOnEveryPath) {
 }
 
 TEST_P(FaultTls, OfOneMemberLeavesTheOthersAlone) {
-    const IdleClock idle_clock;
     for (const auto* name : {"pg1", "pg2", "pg3"}) {
         const bool bad = name == std::string("pg2");
         lab_.sim.tls(FaultLab::member(Kind::members, name),
@@ -139,7 +136,6 @@ TEST_P(FaultTls, EndsEveryCallUnsent) {
         const milliseconds total =
             GetParam().kind == ErrorKind::timeout ? milliseconds(120) : k_ample;
         const auto before = server.requests();
-        const IdleClock idle_clock;
         const auto start = std::chrono::steady_clock::now();
         const CallEnd end = call.run(member, {.timeout = total});
         expect_no_hang(start, total);
@@ -166,7 +162,6 @@ INSTANTIATE_TEST_SUITE_P(
 
 /// A TLS port responds to plain HTTP with an alert, possibly after the request was sent.
 TEST(FaultPlain, OnATlsPortIsToldToEveryCall) {
-    const IdleClock idle_clock;
     FaultyMember server;
     server.tls(SimulatedTls::valid);
     for (const MemberCall& call : member_calls()) {

@@ -1,5 +1,4 @@
 // The load on servers: one connection at a time to each node, and none that is idle or abandoned.
-#include "support/idle_clock.hpp"
 #include "unit/faults/fault_lab.hpp"
 
 #include <patroni/member_group.hpp>
@@ -21,7 +20,6 @@ constexpr Kind k_polite_kinds[] = {Kind::members, Kind::api, Kind::etcd2, Kind::
                                    Kind::registrator};
 
 TEST(Politeness, OneConnectionAtATimeAndEachWithOneRequest) {
-    const IdleClock idle_clock;
     for (const Kind kind : k_polite_kinds) {
         SCOPED_TRACE(to_string(kind));
         FaultLab lab;
@@ -52,7 +50,6 @@ TEST(Politeness, OneConnectionAtATimeAndEachWithOneRequest) {
 }
 
 TEST(Politeness, AStoreHasOneConnectionThatIsUsedAgain) {
-    const IdleClock idle_clock;
     for (const Kind kind : {Kind::etcd2, Kind::etcd3, Kind::registrator}) {
         SCOPED_TRACE(to_string(kind));
         FaultLab lab;
@@ -72,7 +69,6 @@ TEST(Politeness, AStoreHasOneConnectionThatIsUsedAgain) {
 }
 
 TEST(Politeness, ASilentMemberIsAwaitedOnOneConnection) {
-    const IdleClock idle_clock;
     for (const Kind kind : k_polite_kinds) {
         SCOPED_TRACE(to_string(kind));
         FaultLab lab;
@@ -97,7 +93,6 @@ TEST(Politeness, ASilentMemberIsAwaitedOnOneConnection) {
 }
 
 TEST(Politeness, AStoreThatIsSilentIsLeftAtTheDeadline) {
-    const IdleClock idle_clock;
     FaultLab lab;
     lab.sim.fault_etcd(Fault::silent());
     Client client(lab.seeds(Kind::etcd3));
@@ -143,7 +138,6 @@ TEST(Politeness, AQuestionToAnyMemberGoesToOne) {
 }
 
 TEST(Politeness, WhoIsSilentIsLeftWhenAnotherAnswered) {
-    const IdleClock idle_clock;
     FaultLab lab;
     for (const auto* name : {"pg1", "pg2"}) {
         lab.sim.fault(FaultLab::member(Kind::members, name), Fault::silent());
@@ -157,7 +151,6 @@ TEST(Politeness, WhoIsSilentIsLeftWhenAnotherAnswered) {
 }
 
 TEST(Politeness, AMonitorThatSelectsThePrimaryAsksAsStatusDoes) {
-    const IdleClock idle_clock;
     for (const Kind kind : k_polite_kinds) {
         SCOPED_TRACE(to_string(kind));
         FaultLab lab;
@@ -176,7 +169,6 @@ TEST(Politeness, AMonitorThatSelectsThePrimaryAsksAsStatusDoes) {
 }
 
 TEST(Politeness, AMonitorWithoutPrimaryAsksTwiceASecond) {
-    const IdleClock idle_clock;
     FaultLab lab;
     lab.sim.kill("batman/pg1");
     lab.sim.expire();
@@ -215,7 +207,6 @@ TEST(Politeness, AVerificationHearsOfChangesAndAsksNoMember) {
 }
 
 TEST(Politeness, AVerificationKnowsAtOnceWhatTheStoreTells) {
-    const IdleClock idle_clock;
     FaultLab lab;
     Operations operations(lab.seeds(Kind::etcd3));
     const auto plan = operations.prepare("batman", CancelScheduledSwitchover{});

@@ -1,6 +1,5 @@
 // Monitor::select on simulated clusters, as the first call of a program.
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 #include "support/version_name.hpp"
 #include "unit/entry_points/fake_member.hpp"
 #include "unit/entry_points/listed.hpp"
@@ -28,7 +27,6 @@ using Target = Selector::Target;
 class EveryVersion : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(EveryVersion, FindsThePrimaryFromEachSource) {
-    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({.patroni_version = GetParam()});
     sim.register_in_etcd("postgresql");
@@ -76,7 +74,7 @@ public:
     }
     void wait(int count) const {
         while (count_ < count) {
-            std::this_thread::yield();
+            std::this_thread::sleep_for(std::chrono::milliseconds(1));
         }
     }
 
@@ -109,7 +107,6 @@ TEST(MonitorSelect, IgnoresADeadPrimaryWithAMemberKey) {
 }
 
 TEST(MonitorSelect, IgnoresADeadReplicaUntilItIsBack) {
-    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({.members = {"pg1", "pg2"}});
     sim.kill("pg2");
@@ -136,7 +133,6 @@ TEST(MonitorSelect, FindsAMemberWithAHungPatroni) {
 }
 
 TEST(MonitorSelect, ReturnsOnlyRequestedMembers) {
-    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({});
     Monitor monitor{etcd_of(sim)};

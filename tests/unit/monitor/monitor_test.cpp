@@ -1,7 +1,6 @@
 // Monitor and PoolGuard against simulated clusters.
 #include "base/wall_now.hpp"
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 #include "support/version_name.hpp"
 #include "unit/entry_points/listed.hpp"
 

@@ -1,6 +1,6 @@
 // Which requests a Monitor sends for what its program uses.
 #include "codec/yaml.hpp"
-#include "support/idle_clock.hpp"
+#include "support/stopwatch.hpp"
 #include "unit/monitor/scripted_cluster.hpp"
 
 #include <patroni/monitor.hpp>
@@ -207,7 +207,7 @@ TEST_F(RequestsWithMemberUrls, UnreplayedWalIsLagBeforeThePrimaryHasResponded) {
 }
 
 TEST(RequestsInANamespace, ProtectTheSelectedClusterAndSpareTheOthers) {
-    const IdleClock clock;
+    const Stopwatch clock;
     Simulator sim;
     sim.add_cluster({});
     for (int number = 0; number < 25; ++number) {

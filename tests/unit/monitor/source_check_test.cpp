@@ -1,13 +1,15 @@
 // The first mistakes with a source, as a Monitor and a Client report them.
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
+#include "support/stopwatch.hpp"
 
 #include <patroni/client.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/simulator.hpp>
 
 #include <gmock/gmock.h>
+
+#include <thread>
 
 namespace patroni::testing {
 namespace {
@@ -25,7 +27,7 @@ protected:
 
     static void expect_early_failure(const std::string& source, const std::string& remedy) {
         SCOPED_TRACE(source);
-        const IdleClock clock;
+        const Stopwatch clock;
         EXPECT_THAT(failure_of([&] { Monitor(source).select({}, 20s); }).message,
                     HasSubstr(remedy));
         EXPECT_LT(clock.elapsed(), 10s);
@@ -41,7 +43,7 @@ protected:
     static Error expect_wait(const std::string& source, const std::string& remedy,
                              const std::string& scope = "") {
         SCOPED_TRACE(source);
-        const IdleClock clock;
+        const Stopwatch clock;
         std::vector<std::string> warnings;
         MonitorOptions options;
         options.log = {LogLevel::warning, [&](const LogEvent& event) {
@@ -72,7 +74,6 @@ TEST_F(FirstMistake, AnotherKindOfSourceFailsEarly) {
 }
 
 TEST_F(FirstMistake, TheOtherApiIsNamedBesideOtherClusters) {
-    const IdleClock clock;
     sim_.add_cluster({.scope = "robin", .members = {"pg2"}, .store = SimulatedStore::etcd3});
     Monitor monitor("etcd3://" + etcd());
     const Error error = failure_of([&] { monitor.select({.scope = "batman"}, 20s); });
@@ -97,7 +98,7 @@ TEST_F(FirstMistake, WrongTlsFailsEarly) {
 }
 
 TEST_F(FirstMistake, TheCaOfTheDcsIsNotThatOfTheMembers) {
-    const IdleClock clock;
+    const Stopwatch clock;
     sim_.tls("pg1", SimulatedTls::valid);
     for (const std::string& url :
          {"https://" + member(), "registrator+etcd://" + etcd() + "/pg-8008?members=https"}) {
@@ -128,13 +129,13 @@ TEST_F(FirstMistake, OneWrongEndpointDoesNotEndTheWait) {
 }
 
 TEST_F(FirstMistake, TheMonitorKeepsTrying) {
-    const IdleClock clock;
+    const Stopwatch clock;
     sim_.tls("pg1", SimulatedTls::valid);
     Monitor monitor(member());
     failure_of([&] { monitor.select({}, 20s); });
     sim_.tls("pg1", SimulatedTls::off);
     while (!monitor.topology() && clock.elapsed() < 30s) {
-        IdleClock::sleep_for(20ms);
+        std::this_thread::sleep_for(20ms);
     }
     EXPECT_EQ(monitor.select({}, 20s).postgres, sim_.postgres("pg1"));
 }

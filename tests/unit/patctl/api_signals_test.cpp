@@ -1,5 +1,4 @@
 // Ctrl-C while `patctl api` waits for the response to a write.
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "unit/patctl/command_line.hpp"
 
@@ -45,7 +44,6 @@ private:
 class ApiSignalsDeathTest : public ::testing::TestWithParam<int> {
 protected:
     BlockedSignals signals_;
-    IdleClock idle_clock_;  ///< patctl ends the process if a stop takes longer than its grace time.
     ScriptedServer silent_{
         [](const SeenRequest&) -> std::optional<std::string> { return std::nullopt; }};
 };

@@ -1,7 +1,6 @@
 // Commands that change a cluster, on simulated clusters with a running HA loop.
 #include "base/text.hpp"
 #include "codec/json.hpp"
-#include "support/idle_clock.hpp"
 #include "support/own_file.hpp"
 #include "support/scripted_server.hpp"
 #include "unit/patctl/command_line.hpp"
@@ -72,7 +71,6 @@ TEST_F(ChangeCommands, ADryRunWithADoubtExitsWithOne) {
 }
 
 TEST_F(ChangeCommands, AHungPatroniAcceptsConnections) {
-    const IdleClock idle_clock;
     sim_.fault("pg2", Fault::silent());
     const auto status = patctl(with({"status", "-fpretty", "--timeout", "1"}, sources()[0]));
     EXPECT_THAT(status.out, HasSubstr("! pg2  Patroni accepts connections, but does not respond"));
@@ -490,7 +488,6 @@ TEST_F(ChangeCommands, OptionsOfEarlierVersionsWorkAsTheyDid) {
 }
 
 TEST_F(ChangeCommands, DsnAndWaitAreForScripts) {
-    const IdleClock idle_clock;
     const auto postgres = [&](const char* name) {
         const auto address = sim_.postgres(name);
         return "host=" + address.host + " port=" + std::to_string(address.port) + "\n";
@@ -529,7 +526,6 @@ TEST_F(ChangeCommands, PatronictlCommandsAcceptEverySource) {
 }
 
 TEST_F(ChangeCommands, ALostResponseIsUnknown) {
-    const IdleClock idle_clock;
     sim_.fault("pg3", Fault::silent().on("POST /restart"));
     const auto printed =
         patctl(with({"restart", "--yes", "--timeout", "1", "-fjson"}, with(sources()[0], {"pg3"})));

@@ -1,6 +1,5 @@
 // Output and exit codes of whole command lines on simulated clusters.
 #include "codec/json.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "unit/patctl/command_line.hpp"
 
@@ -96,7 +95,6 @@ TEST_F(Commands, Patroni090FailsOver) {
 }
 
 TEST_F(Commands, CheckReturnsTheVerdict) {
-    const IdleClock idle_clock;
     const auto check = [&] { return patctl(with(etcd3("status"), {"--check"})).code; };
     EXPECT_EQ(check(), 0);
     sim_.silence("db3");
@@ -264,7 +262,6 @@ TEST_F(Commands, AScopeSelectsAmongReportedClusters) {
 }
 
 TEST_F(Commands, ATerminalShowsUnresponsiveMembers) {
-    const IdleClock idle_clock;
     sim_.silence("db3");
     const auto words = with(etcd3("status"), {"--timeout", "700ms"});
     EXPECT_EQ(patctl(words, {.err_is_terminal = true}).err, "waiting for db3\r\x1b[K");

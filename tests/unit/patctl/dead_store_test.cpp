@@ -1,6 +1,5 @@
 // Commands without a working DCS, and completion.
 #include "patctl/options/completion.hpp"
-#include "support/idle_clock.hpp"
 #include "support/test_with_folder.hpp"
 #include "unit/patctl/command_line.hpp"
 
@@ -32,7 +31,6 @@ protected:
 
     Printed status() { return patctl({"status", source_, "demo", "-fpretty"}, around_); }
 
-    IdleClock idle_clock_;
     Simulator sim_;
     std::string source_ = "etcd3://" + sim_.etcd().text();
     Surroundings around_;

@@ -1,7 +1,6 @@
 #include "base/base64.hpp"
 #include "codec/json.hpp"
 #include "doctor/connection_advice.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"
 #include "unit/patctl/command_line.hpp"
@@ -307,7 +306,6 @@ TEST_F(Doctor, ADeadDcsEndsTheCheck) {
 }
 
 TEST_F(Doctor, ALostQuorumIsOneFailure) {
-    const IdleClock idle_clock;
     ScriptedServer left([this](const SeenRequest& request) {
         return request.target == "/version" ? etcd(request) : std::nullopt;
     });
@@ -321,7 +319,6 @@ TEST_F(Doctor, ALostQuorumIsOneFailure) {
 }
 
 TEST_F(Doctor, OneDeadServerOfThreeIsNoLostQuorum) {
-    const IdleClock idle_clock;
     const auto waits = [this](const SeenRequest& request) {
         return request.target == "/version" ? etcd(request) : std::nullopt;
     };
@@ -430,7 +427,6 @@ TEST_F(Doctor, AnOpenPortIsNoFirewall) {
 }
 
 TEST_F(Doctor, ASlowDcsMayHaveAQuorum) {
-    const IdleClock idle_clock;
     // The server has one thread, so a delay of another request would also delay the version.
     ScriptedServer slow([this](const SeenRequest& request) -> std::optional<std::string> {
         if (request.target != "/version") {

@@ -1,7 +1,6 @@
 // Leader changes while replicas report `streaming` but receive nothing, and outdated plans.
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "support/idle_clock.hpp"
 #include "unit/patctl/command_line.hpp"
 
 #include <patroni/member.hpp>
@@ -50,7 +49,6 @@ protected:
     }
     /// Shortens the wait.
     void expect_refusal(Words words, const std::string& text = "has not received 160 kB") const {
-        const IdleClock clock;
         words.insert(words.end(), {"--timeout", "8", "-fpretty"});
         const Printed printed = run(words);
         EXPECT_EQ(printed.code, 1) << words.front() << printed.out << printed.err;

@@ -1,6 +1,5 @@
 // patctl api and health on simulated clusters.
 #include "codec/json.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"
 #include "unit/patctl/command_line.hpp"
@@ -131,10 +130,9 @@ std::string host_of(const SeenRequest& request) {
 }
 
 TEST_F(MemberCommands, TheTimeoutIncludesTheSource) {
-    const IdleClock idle_clock;
     ScriptedServer seed([](const SeenRequest& request) -> std::optional<std::string> {
         if (request.target == "/cluster") {
-            IdleClock::sleep_for(std::chrono::milliseconds(500));
+            std::this_thread::sleep_for(std::chrono::milliseconds(500));
             return python_answer(200, R"({"members": [{"name": "pg1", "role": "leader", "state":)"
                                       R"( "running", "api_url": "http://)" +
                                           host_of(request) + R"(/patroni"}]})");

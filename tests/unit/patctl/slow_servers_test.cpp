@@ -1,7 +1,6 @@
 // Commands with hung, slow and wrong servers.
 #include "base/base64.hpp"
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "unit/patctl/command_line.hpp"
 
@@ -40,7 +39,6 @@ protected:
 };
 
 TEST_F(SlowServers, WaitWorksBesideAHungMember) {
-    const IdleClock idle_clock;
     sim_.silence("pg2");
     for (const char* time : {"600ms", "1", "2"}) {
         const auto printed = ask({"wait", "--for", "primary", "--timeout", time});
@@ -52,7 +50,6 @@ TEST_F(SlowServers, WaitWorksBesideAHungMember) {
 }
 
 TEST_F(SlowServers, ATimeoutIsNotReportedAsCancelled) {
-    const IdleClock idle_clock;
     sim_.silence("pg2");
     for (const Words& words : {Words{"restart", "--rolling", "--dry-run"}, Words{"explain"},
                                Words{"switchover", "--candidate", "pg3", "--dry-run"}}) {
@@ -76,7 +73,6 @@ TEST_F(SlowServers, DsnWarnsOfAHungPatroni) {
 }
 
 TEST_F(SlowServers, DsnNamesTheDcs) {
-    const IdleClock idle_clock;
     auto printed = ask({"dsn", "--timeout", "1"}, silent_.text());
     EXPECT_EQ(printed.code, 5);
     EXPECT_THAT(printed.err, HasSubstr("timeout: http://" + silent_.text() +
@@ -96,7 +92,6 @@ TEST_F(SlowServers, ATimeoutSuggestsALongerOne) {
 }
 
 TEST_F(SlowServers, ALongerTimeoutAlsoAppliesToTheHandshakeWithEtcd) {
-    const IdleClock idle_clock;
     const auto printed = ask({"discover", "--timeout", "10"}, "https://" + silent_.text());
     EXPECT_THAT(printed.err, ::testing::ContainsRegex("no TLS handshake in [23][0-9]{3} ms"));
 }
@@ -122,12 +117,11 @@ TEST_F(SlowServers, TheEndpointThatAnsweredIsNamed) {
 }
 
 TEST_F(SlowServers, MembersWithoutARequestAreNotReported) {
-    const IdleClock idle_clock;
     ClientOptions options;
     // Simulates the time to decode a large response.
     options.trace = [](std::string_view line) {
         if (line.find("status 200") != std::string_view::npos) {
-            IdleClock::sleep_for(milliseconds(400));
+            std::this_thread::sleep_for(milliseconds(400));
         }
     };
     Client client(Seeds::from_url("etcd3://" + sim_.etcd().text() + "/").value(), options);
@@ -138,7 +132,6 @@ TEST_F(SlowServers, MembersWithoutARequestAreNotReported) {
 }
 
 TEST_F(SlowServers, CommandsOfPatronictlRespectTheTimeout) {
-    const IdleClock idle_clock;
     for (const char* command : {"list", "topology", "history", "version"}) {
         const auto begun = steady_clock::now();
         const auto printed = ask({command, "--timeout", "300ms"}, silent_.text());

@@ -1,6 +1,5 @@
 // The setting `connects`.
 #include "patroni-router/login_watch.hpp"
-#include "support/idle_clock.hpp"
 #include "unit/patroni-router/router_with_postgres.hpp"
 #include "unit/patroni-router/scripted_postgres.hpp"
 
@@ -156,7 +155,6 @@ TEST_F(RouterWithOneSlot, AClientKeepsItsPlaceAfterItsWait) {
 }
 
 TEST_F(RouterWithOneSlot, ACancelRequestAfterRefusedEncryptionNeedsNoSlot) {
-    const IdleClock idle;
     began_at_ = Clock::now();
     const BlockingSocket server = connect(first_, k_startup_message);
     connect(second_, k_ssl_request).send("N");
@@ -166,7 +164,6 @@ TEST_F(RouterWithOneSlot, ACancelRequestAfterRefusedEncryptionNeedsNoSlot) {
 }
 
 TEST_F(RouterWithOneSlot, AWaitingClientKeepsItsEncryption) {
-    const IdleClock idle;
     const BlockingSocket server = connect(first_, k_startup_message);
     const BlockingSocket probe = connect(second_, k_ssl_request);
     auto next = next_server(k_ssl_request);

@@ -2,7 +2,6 @@
 #include "base/base64.hpp"
 #include "codec/json.hpp"
 #include "patronictl/patronictl_program.hpp"
-#include "support/idle_clock.hpp"
 #include "support/own_file.hpp"
 #include "support/scripted_server.hpp"
 #include "unit/patctl/command_line.hpp"
@@ -228,7 +227,6 @@ TEST_F(ChangingCommands, AGroupBeyond32BitsIsNone) {
 }
 
 TEST_F(ChangingCommands, ALimitIsOneForTheWholeRun) {
-    const IdleClock idle_clock;
     using std::chrono::milliseconds;
     using std::chrono::steady_clock;
     add_cluster("/service/demo/", {"pg1", "pg2", "pg3"});
@@ -248,7 +246,6 @@ TEST_F(ChangingCommands, ALimitIsOneForTheWholeRun) {
 }
 
 TEST_F(ChangingCommands, AStoreThatIsSilentHasTheSameLimit) {
-    const IdleClock idle_clock;
     ScriptedServer silent([](const SeenRequest&) { return std::nullopt; });
     const auto begin = std::chrono::steady_clock::now();
     const auto ended = run("patronictl", {"-d", "etcd3://" + silent.text(), "list", "demo"}, {},

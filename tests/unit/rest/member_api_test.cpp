@@ -2,7 +2,6 @@
 
 #include "base/wall_now.hpp"
 #include "support/event_loop.hpp"
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 
 #include <gmock/gmock.h>
@@ -109,7 +108,6 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& test) { return std::string(test.param.what); });
 
 TEST(MemberStatusCall, TimesOut) {
-    const IdleClock idle_clock;
     const auto started = std::chrono::steady_clock::now();
     const auto status = status_of(std::nullopt, milliseconds(200));
     const auto took = std::chrono::steady_clock::now() - started;

@@ -29,7 +29,7 @@ void post(Simulator& sim, RawConnection& connection, std::string_view member, st
     connection.send("POST " + std::string(path) + " HTTP/1.1\r\nContent-Length: " +
                     std::to_string(body.size()) + "\r\n\r\n" + body);
     while (sim.traffic(member).requests == before) {
-        std::this_thread::yield();
+        std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
 }
 

@@ -1,6 +1,5 @@
 #include "published_ports.hpp"
 #include "support/failure_of.hpp"
-#include "support/idle_clock.hpp"
 
 #include <patroni/client.hpp>
 #include <patroni/maintenance.hpp>
@@ -25,7 +24,6 @@ TEST_F(AddressAdvice, IsInAStatus) {
 }
 
 TEST_F(AddressAdvice, IsInTheTimeoutOfASelection) {
-    const IdleClock clock;
     for (const Seeds& seeds : {etcd(), Seeds::api(url("pg2")).value()}) {
         EXPECT_THAT(failure_of([&] { Monitor(seeds).select({}, 2s); }).message,
                     HasSubstr("--address"));
@@ -41,7 +39,6 @@ TEST_F(AddressAdvice, IsInTheResultOfAChange) {
 }
 
 TEST(AddressAdviceForADeadLeader, IsNotGiven) {
-    const IdleClock clock;
     Simulator sim;
     sim.add_cluster({});
     sim.kill("pg1");

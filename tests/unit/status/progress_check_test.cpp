@@ -1,7 +1,6 @@
 // What counts as progress of a standby that lacks WAL.
 #include "status/progress_check.hpp"
 
-#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 
 #include <patroni/client.hpp>
@@ -52,7 +51,6 @@ std::optional<bool> is_stalled_with(const std::string& later) {
         return member_with(has_responded.exchange(true) ? later : standby_at(4000), "pg2");
     });
     Client client(Seeds::members(primary.text() + "," + standby.text()).value());
-    const IdleClock clock;
     return client.status(60s).clusters.at(0).find("pg2")->is_stalled;
 }
 
@@ -85,7 +83,6 @@ TEST(StallCheck, LeavesTheHandshakeOfAStandbyAllOfItsTime) {
     std::vector<topology::Observation> observations(1);
     boost::asio::io_context context;
     transport::HttpClient http(context);
-    const IdleClock clock;
     const auto deadline = std::chrono::steady_clock::now() + 500ms;
 
     SamplesByAddress samples;
@@ -114,7 +111,6 @@ bool is_healthy_ahead_of_primary(int second_position) {
         return old_member(R"("role": "replica", "xlog": {"replayed_location": 6000})");
     });
     Client client(Seeds::members(primary.text() + "," + replica.text()).value());
-    const IdleClock clock;
     return client.status(60s).clusters.at(0).verdict == Verdict::ok;
 }
 
@@ -146,7 +142,6 @@ bool is_healthy_with_small_limit(int step) {
         return member_with(standby_at(position.fetch_add(step)), "pg2");
     });
     Client client(Seeds::members(primary.text() + "," + replica.text()).value());
-    const IdleClock clock;
     return !client.status(60s).clusters.at(0).find("pg2")->has_reason(problem_kind::lagging);
 }
 

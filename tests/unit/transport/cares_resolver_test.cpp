@@ -1,9 +1,9 @@
 #include "transport/cares_resolver.hpp"
 
 #include "support/descriptors.hpp"
-#include "support/idle_clock.hpp"
 #include "unit/transport/client_test.hpp"
 #include "unit/transport/dns_server.hpp"
+#include "virtual_clock/real_time.hpp"
 
 #include <boost/asio/io_context.hpp>
 
@@ -33,6 +33,7 @@ protected:
         return answer ? answer->value().at(0).host : "no answer";
     }
 
+    patroni::testing::RealTime real_time_;  ///< c-ares has its own timers.
     std::size_t descriptors_before_ = patroni::testing::open_descriptors();
     std::optional<boost::asio::io_context> context_{std::in_place, 1};
     std::optional<CaresResolver> resolver_{std::in_place, *context_};
@@ -96,7 +97,6 @@ TEST_F(CaresResolverTest, LostPacketsAreSentAgain) {
 }
 
 TEST_F(CaresResolverTest, CancelEndsTheQueryAndTheLoop) {
-    const patroni::testing::IdleClock idle_clock;
     const DnsServer server([](const std::string&) { return std::string("silent"); });
     resolver_.emplace(*context_, server.address());
     bool called = false;
@@ -123,7 +123,6 @@ TEST_F(CaresResolverTest, CancelDoesNotAffectOtherQueries) {
 }
 
 TEST_F(CaresResolverTest, DestructionDropsTheCallback) {
-    const patroni::testing::IdleClock idle_clock;
     const DnsServer server([](const std::string&) { return std::string("silent"); });
     resolver_.emplace(*context_, server.address());
     operation_ = resolver_->find_services("pg1.example", [&](Result<ServiceRecords>) { FAIL(); });

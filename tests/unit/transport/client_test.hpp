@@ -1,6 +1,5 @@
 #pragma once
 
-#include "support/idle_clock.hpp"
 #include "transport/http_client.hpp"
 #include "unit/transport/loopback_server.hpp"
 
@@ -35,7 +34,6 @@ protected:
     /// A server that outlives the client, for kept connections.
     LoopbackServer& serve(LoopbackServer::Serve serve);
 
-    patroni::testing::IdleClock idle_clock_;
     std::size_t descriptors_before_;
     std::optional<boost::asio::io_context> context_;
     std::optional<HttpClient> client_;

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include <future>
+#include <thread>
 
 namespace patroni::transport::test {
 namespace {
@@ -111,7 +112,7 @@ TEST_F(HttpClientFailure, BodyIsTooSlow) {
         peer.send("HTTP/1.0 200 OK\r\n\r\n");
         for (int i = 0; i < 100; ++i) {
             peer.send("x");
-            patroni::testing::IdleClock::sleep_for(milliseconds(10));
+            std::this_thread::sleep_for(milliseconds(10));
         }
     });
     Call call = call_to(server.port(), milliseconds(5000));
@@ -128,7 +129,7 @@ TEST_F(HttpClientFailure, SlowBodyWithProgressIsComplete) {
         peer.send("HTTP/1.0 200 OK\r\n\r\n");
         for (int i = 0; i < 10; ++i) {
             peer.send(part);
-            patroni::testing::IdleClock::sleep_for(milliseconds(50));
+            std::this_thread::sleep_for(milliseconds(50));
         }
     });
     Call call = call_to(server.port(), milliseconds(5000));

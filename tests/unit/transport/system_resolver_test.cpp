@@ -1,7 +1,6 @@
 #include "transport/system_resolver.hpp"
 
 #include "support/hung_name_service.hpp"
-#include "support/idle_clock.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <gmock/gmock.h>
@@ -50,7 +49,6 @@ protected:
         return text;
     }
 
-    patroni::testing::IdleClock clock_;
     std::optional<patroni::testing::HungNameService> hung_{std::in_place};
     std::shared_ptr<std::atomic<std::size_t>> lookups_ =
         std::make_shared<std::atomic<std::size_t>>();
