@@ -31,6 +31,8 @@ func ErrorIsRetryable(err error) bool {
 
 // OutcomeIsUnknown reports whether the connection or the context ended before the server's response. A COMMIT, or a statement outside a
 // transaction, may then be committed or not. Repeat it only if it can run twice, like a read, or check its effect first.
+// It is also true for the errors that can follow the commit of a foreign server: the SQLSTATE classes 08, 53, 57, 58, XX and HV, and 25P03, 25P04
+// and 40003.
 //
 // An error does not show which statement failed. If it was inside a transaction and you have not sent COMMIT, you can repeat the transaction.
 // The result is also true if a pool returns only the context's error while it waits for a connection. The errors of RunTransaction have
@@ -76,8 +78,9 @@ func classify(err error, isLogin bool) errorClass {
 		if !isLogin && isStatementError(typed) {
 			return classOfStatementError(typed.SQLState())
 		}
-		class := classOfState(sqlStateOf(typed), lost)
-		if class == otherError && !isLogin && canFollowCommit(typed.SQLState()) {
+		state := sqlStateOf(typed)
+		class := classOfState(state, lost)
+		if class == otherError && !isLogin && canFollowCommit(state) {
 			return mayBeCommitted
 		}
 		return class
@@ -108,19 +111,16 @@ func classify(err error, isLogin bool) errorClass {
 
 // classOfStatementError is for a session that continues. Class 08 then concerns a foreign server, or the parameters of the statement.
 func classOfStatementError(state string) errorClass {
-	switch {
-	case transaction.IsUnresolved(state):
+	if canFollowCommit(state) {
 		return mayBeCommitted
-	case state == "08001", state == "08004":
-		return otherError
 	}
 	return classOfState(state, otherError)
 }
 
-// canFollowCommit is for an error that has ended the session: a shutdown, a timeout of the transaction, a full disk, an I/O error or an internal
-// error. After a PANIC, recovery may still replay the commit record.
+// canFollowCommit is for a lost connection, a cancellation, a shutdown, a timeout of the transaction, a full disk, an I/O error or an internal
+// error. After a PANIC, recovery may still replay the commit record. After an ERROR, a foreign server may have committed.
 func canFollowCommit(state string) bool {
-	prefixes := []string{"57P", "25P03", "25P04", "53", "58", "XX"}
+	prefixes := []string{"08", "53", "57", "58", "XX", "HV", "25P03", "25P04", "40003"}
 	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(state, prefix) })
 }
 

@@ -17,14 +17,14 @@ import (
 // drivertest has the errors of the real drivers.
 func TestErrorClasses(t *testing.T) {
 	for class, all := range map[errorClass][]error{
-		otherError: {nil, errors.New("conn closed"), sql.ErrNoRows, errClosed, sqlError("23505"), sqlError("28P01"), sqlError("57014"), &Error{Kind: ErrUnsupported, Delivery: NotSent}},
+		otherError: {nil, errors.New("conn closed"), sql.ErrNoRows, errClosed, sqlError("23505"), sqlError("28P01"), &Error{Kind: ErrUnsupported, Delivery: NotSent}},
 		notCommitted: {
 			&Error{Kind: ErrTimeout, Delivery: NotSent}, sqlError("40001"), sqlError("40P01"), sqlError("25006"), sqlError("57P03"),
 			&net.OpError{Op: "dial", Err: io.EOF}, loginError{context.DeadlineExceeded}, &Error{Kind: "connect_refused", Delivery: NotSent},
 		},
 		mayBeCommitted: {
 			CutError(Selection{}), driver.ErrBadConn, io.ErrUnexpectedEOF, context.DeadlineExceeded, context.Canceled, sqlError("57P01"),
-			sqlError("57P05"), sqlError("08006"), sqlError("40003"), &net.OpError{Op: "read", Err: io.EOF}, errors.Join(sqlError("40001"), io.EOF),
+			sqlError("57014"), sqlError("57P05"), sqlError("08006"), sqlError("40003"), &net.OpError{Op: "read", Err: io.EOF}, errors.Join(sqlError("40001"), io.EOF),
 		},
 	} {
 		for _, one := range all {
