@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"regexp"
 	"strings"
+	"sync"
 )
 
 const (
@@ -15,27 +16,25 @@ const (
 // serverError is an error message of the server, in pgx or lib/pq.
 type serverError interface{ SQLState() string }
 
-// pgbouncerRejections has the messages of rejected logins, with the SQLSTATE that PostgreSQL would send. PgBouncer has one SQLSTATE for nearly all
-// errors, and only English texts. Each pattern starts with the start of the message, so a name within a message cannot match.
-var pgbouncerRejections = map[string]*regexp.Regexp{
-	"28000":            regexp.MustCompile(`^((password|SASL|PAM|certificate|"trust") authentication failed|no such user|SSL required|role ".*" does not exist$)`),
-	"3D000":            regexp.MustCompile(`^(no such database: |database ".*" does not exist$)`),
-	"42704":            regexp.MustCompile(`^unsupported startup parameter`),
-	tooManyConnections: regexp.MustCompile(`^no more connections allowed`),
-}
-
-// sqlStateOf replaces the SQLSTATE if PgBouncer has rejected a login.
+// sqlStateOf replaces the SQLSTATE if PgBouncer has rejected a login. PgBouncer has one SQLSTATE for nearly all errors, and only English texts.
 func sqlStateOf(server serverError) string {
 	message := field(server, "Message")
 	if server.SQLState() == protocolViolation && message.Kind() == reflect.String && !isStatementError(server) {
-		for state, pattern := range pgbouncerRejections {
+		for i, pattern := range poolerLoginPatterns() {
 			if pattern.MatchString(message.String()) {
-				return state
+				return poolerLogins[i].sqlState
 			}
 		}
 	}
 	return server.SQLState()
 }
+
+var poolerLoginPatterns = sync.OnceValue(func() (patterns []*regexp.Regexp) {
+	for _, row := range poolerLogins {
+		patterns = append(patterns, regexp.MustCompile("(?s)^"+strings.ReplaceAll(regexp.QuoteMeta(row.pattern), `\*`, ".*")+"$"))
+	}
+	return patterns
+})
 
 // isFull reports whether a login has failed for lack of resources, usually because of max_connections.
 func isFull(err error) bool {
