@@ -45,6 +45,7 @@ type request struct {
 	Tags        map[string]string `json:"tags,omitempty"`
 	Names       []string          `json:"names,omitempty"`
 	OrPrimary   *bool             `json:"or_primary,omitempty"`
+	Pooler      bool              `json:"pooler,omitempty"`
 	Wait        *float64          `json:"wait,omitempty"` // Seconds.
 	Postgres    *server           `json:"postgres,omitempty"`
 	Generation  *uint64           `json:"generation,omitempty"`
@@ -61,7 +62,7 @@ type request struct {
 	backendPort *int
 }
 
-// server is the field postgres of a selection.
+// server is the field postgres or address of a selection.
 type server struct {
 	Address
 	IP string `json:"ip,omitempty"`
@@ -69,7 +70,7 @@ type server struct {
 
 // requestAbout names the pool and the server of a connection.
 func requestAbout(ask string, selection Selection) request {
-	r := request{Ask: ask, Target: Replica, Scope: selection.pool.scope, Postgres: &server{selection.pool.postgres, selection.IP}}
+	r := request{Ask: ask, Target: Replica, Scope: selection.pool.scope, Postgres: &server{selection.pool.postgres, selection.postgresIP}}
 	if selection.pool.isForWrites {
 		r.Target = Primary
 	}

@@ -25,7 +25,7 @@ const (
 	Any           Target = "any"            // Any running member.
 )
 
-// SelectOption is an option of Select: MaxLag, Tag, Names, NoPrimary, Scope, Group, MaxHang or BackendPort.
+// SelectOption is an option of Select: MaxLag, Tag, Names, NoPrimary, Scope, Group, MaxHang, Pooler or BackendPort.
 type SelectOption interface{ choose(*request) }
 
 type selectOption func(*request)
@@ -71,6 +71,12 @@ func Group(group int) SelectOption {
 	return selectOption(func(r *request) { r.Group = &group })
 }
 
+// Pooler connects to the pooler that a member publishes as its proxy_address. A member without one is reached directly, as are a single server
+// and the members of a fake cluster. Otherwise it works as BackendPort does.
+func Pooler() SelectOption {
+	return selectOption(func(r *request) { r.Pooler = true })
+}
+
 // BackendPort connects to this port on each member instead of PostgreSQL's, to reach a pooler such as PgBouncer. It is ErrConfig unless the port is
 // between 1 and 65535. The port also replaces that of a single server, or of a fake cluster.
 //
@@ -90,7 +96,7 @@ func (r request) checkBackendPort() error {
 // Selection is the address to connect to. Keep it with the connection, for Watcher.IsCurrent.
 type Selection struct {
 	Host       string
-	Port       int    // Of PostgreSQL, or the BackendPort.
+	Port       int    // Of PostgreSQL or its pooler.
 	Generation uint64 // Of connections to this member; 0 if the attempt failed.
 	Member     Member
 	Scope      string
@@ -104,11 +110,17 @@ type Selection struct {
 	maxHang time.Duration
 	cluster *lifetime
 
+	postgresIP     string // IP differs from it if the pooler has its own host.
+	hasBackendPort bool
+
 	checksIdentity bool // False with an older patctl, a fake cluster or a single server.
 }
 
-// HasPooler reports whether Port is a BackendPort that differs from the port of the member's PostgreSQL.
-func (s Selection) HasPooler() bool { return s.Port != s.pool.postgres.Port }
+// HasPooler reports whether Host and Port differ from the address of the member's PostgreSQL, because of Pooler or BackendPort.
+func (s Selection) HasPooler() bool { return Address{s.Host, s.Port} != s.pool.postgres }
+
+// NeedsPoolerMode reports whether the driver must expect a pooler. Unlike HasPooler, it is also true for a BackendPort that the source itself names.
+func (s Selection) NeedsPoolerMode() bool { return s.hasBackendPort || s.HasPooler() }
 
 // dialAddress returns the address for net.Dial.
 func (s Selection) dialAddress() string {
@@ -184,6 +196,7 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 		Scope      string `json:"scope"`
 		Group      *int   `json:"group"`
 		Postgres   server `json:"postgres"`
+		Address    server `json:"address"`
 		Generation uint64 `json:"generation"`
 		Member     Member `json:"member"`
 
@@ -195,13 +208,18 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 	if w.isOtherCluster(selected.Scope) {
 		return Selection{}, w.otherClusterError(selected.Scope)
 	}
-	port := selected.Postgres.Port
+	address := selected.Postgres
+	if r.Pooler {
+		if address = selected.Address; address.Host == "" {
+			return Selection{}, &Error{Kind: ErrProtocol, Message: "patctl does not support Pooler: install both from one release", Delivery: Answered}
+		}
+	}
 	if r.backendPort != nil {
-		port = *r.backendPort
+		address.Port = *r.backendPort
 	}
 	return Selection{
-		Host: selected.Postgres.Host, Port: port, Generation: selected.Generation, Member: selected.Member,
+		Host: address.Host, Port: address.Port, IP: address.IP, Generation: selected.Generation, Member: selected.Member,
 		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), r.Target == Primary, selected.Postgres.Address},
-		IP: selected.Postgres.IP, maxHang: r.maxHang, checksIdentity: selected.ChecksIdentity,
+		postgresIP: selected.Postgres.IP, hasBackendPort: r.backendPort != nil, maxHang: r.maxHang, checksIdentity: selected.ChecksIdentity,
 	}, nil
 }

@@ -5,7 +5,7 @@
 //	cluster.FailOver()
 //
 // The cluster has the name "demo", the primary pg1, and the asynchronous replicas pg2 and pg3. Select returns the first matching member by name.
-// Members have no tags and no Alias, and Prepare returns ErrUnsupported. A method returns when all Watchers from Cluster.Watch have seen the change, and have
+// Members have no tags, no pooler and no Alias, and Prepare returns ErrUnsupported. A method returns when all Watchers from Cluster.Watch have seen the change, and have
 // closed their stale connections. Call the methods from the goroutine of the test.
 package patronitest
 

@@ -157,7 +157,8 @@ func (c *Cluster) selectMember(ctx context.Context, to *client, q question) {
 				p.target = patroni.Primary
 			}
 			to.last[p]++
-			to.send("answer", fields{"id": q.ID, "answer": fields{"scope": scope, "postgres": m.Postgres, "generation": to.last[p], "member": m}})
+			selected := fields{"scope": scope, "postgres": m.Postgres, "address": m.Postgres, "generation": to.last[p], "member": m}
+			to.send("answer", fields{"id": q.ID, "answer": selected})
 			return
 		}
 		changed := c.changed
