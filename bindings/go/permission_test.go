@@ -39,9 +39,12 @@ func TestLinesThatRenewThePermission(t *testing.T) {
 	w := newWatcher(nil, nil, watchSettings{})
 	first, second := newProcess(1, 0), newProcess(2, 0)
 	writer := Selection{pool: poolKey{clusterKey: keyOf("demo", nil), isForWrites: true}}
-	alive := func(seconds float64) line { return line{Event: "alive", WritePermission: &seconds} }
+	alive := func(seconds float64) line { return line{Event: "alive", At: time.Now(), WritePermission: &seconds} }
+	dated := func(offset time.Duration, seconds float64) line {
+		return line{Event: "alive", At: time.Now().Add(offset).Round(0), WritePermission: &seconds}
+	}
 	w.handle(first, alive(0))
-	w.permission.onSelected(writer.pool.clusterKey)
+	writer.permit = w.permission.onSelected(writer.pool.clusterKey)
 	for _, step := range []struct {
 		what     string
 		from     *process
@@ -49,6 +52,9 @@ func TestLinesThatRenewThePermission(t *testing.T) {
 		hasEnded bool
 	}{
 		{"a renewal", first, alive(3600), false},
+		{"a line that has waited too long", first, dated(-2*time.Hour, 3600), true},
+		{"a line that has waited", first, dated(-time.Minute, 3600), false},
+		{"a line from the future", first, dated(time.Hour, 0), true},
 		{"a shorter time", first, alive(0), true},
 		{"a new process", second, alive(3600), true},
 		{"it knows no primary", second, line{Event: "current", Scope: "demo", Cluster: &Cluster{}}, true},
@@ -57,7 +63,7 @@ func TestLinesThatRenewThePermission(t *testing.T) {
 		{"an older patctl", second, line{Event: "alive"}, false},
 	} {
 		w.handle(step.from, step.received)
-		if w.permission.hasEnded(writer, time.Now()) != step.hasEnded {
+		if writer.permit.hasEnded(time.Now()) != step.hasEnded {
 			t.Error(step.what)
 		}
 	}

@@ -16,6 +16,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"libpatroni.internal/patroni/internal/socket"
 )
 
 const (
@@ -32,6 +34,7 @@ type process struct {
 	requests   chan request
 	ended      chan struct{} // Closed when there are no more responses.
 	isSilent   atomic.Bool   // There was no output since this was set.
+	inbox      *socket.Inbox // Its output. It is set before the first line.
 
 	credentials credentials     // If they are given, they are written before the first request.
 	observed    <-chan struct{} // See Watcher.observed.
@@ -129,7 +132,8 @@ func (p *process) exchange(
 		p.endIfHung(ctx, end)
 	}()
 
-	err = p.read(output, handle, end)
+	p.inbox = socket.NewInbox(output)
+	err = p.read(p.inbox, handle, end)
 	if cause := context.Cause(ctx); cause != nil {
 		err = cause
 	}

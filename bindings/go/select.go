@@ -109,6 +109,7 @@ type Selection struct {
 	pool    poolKey
 	maxHang time.Duration
 	cluster *lifetime
+	permit  *permit // nil for reads.
 
 	postgresIP     string // IP differs from it if the pooler has its own host.
 	hasBackendPort bool
@@ -178,7 +179,7 @@ func (w *Watcher) adopt(selection *Selection, forgottenBefore uint64) bool {
 	}
 	selection.cluster = w.lifetimeOf(selection.Scope)
 	if selection.pool.isForWrites {
-		w.permission.onSelected(selection.pool.clusterKey)
+		selection.permit = w.permission.onSelected(selection.pool.clusterKey)
 	}
 	return true
 }

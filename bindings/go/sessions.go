@@ -33,7 +33,7 @@ type session struct {
 func (w *Watcher) IsCurrent(selection Selection) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.permission.hasEnded(selection, time.Now()) {
+	if selection.permit.hasEnded(time.Now()) {
 		return false
 	}
 	return w.life.Err() == nil && selection.Generation > w.cleared[selection.pool].idle && selection.run >= w.run && !w.isLostInUse(selection)

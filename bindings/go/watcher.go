@@ -11,6 +11,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"libpatroni.internal/patroni/internal/socket"
 )
 
 const (
@@ -29,7 +31,8 @@ type Watcher struct {
 	end       context.CancelFunc
 	work      sync.WaitGroup // Its goroutines.
 	lastID    atomic.Uint64
-	probes    sync.Map // The *lastProbe of each probeKey.
+	probes    sync.Map                     // The *lastProbe of each probeKey.
+	inbox     atomic.Pointer[socket.Inbox] // That of process, for use without the lock.
 
 	observed    chan struct{} // Closed when the program first uses the cluster state or the events.
 	observeOnce sync.Once
@@ -344,12 +347,13 @@ func (w *Watcher) handle(from *process, received line) {
 	w.mu.Lock()
 	if w.process != from {
 		w.process, w.lastErr = from, nil
+		w.inbox.Store(from.inbox)
 		w.notifyChanged()
 	}
 	var event Event
 	switch received.Event {
 	case "alive":
-		w.permission.onAlive(from.number, received.WritePermission)
+		w.permission.onAlive(from.number, received.At, received.WritePermission)
 	case "clear":
 		w.clear(received)
 	default:
@@ -358,6 +362,11 @@ func (w *Watcher) handle(from *process, received line) {
 	lost := w.takeSessions(w.isLostInUse)
 	w.mu.Unlock()
 	w.cut(lost)
+	if event.Cluster != nil && event.Cluster.Writable != "" { // After the cuts, so that no connection to a former primary gets the permission.
+		w.mu.Lock()
+		w.permission.onWritable(keyOf(received.Scope, received.Group))
+		w.mu.Unlock()
+	}
 	w.logEvent(event)
 	if received.Event == "alive" {
 		w.logStoreWarning(received.Why)
@@ -379,9 +388,6 @@ func (w *Watcher) update(from *process, received line) Event {
 	now := w.clusters[key]
 	if now == nil {
 		now = &Cluster{Scope: received.Scope, Group: received.Group, Kind: "unknown"}
-	}
-	if now.Writable != "" {
-		w.permission.onWritable(key)
 	}
 	event := Event{Kind: received.Event, At: received.At, Member: received.Member, Why: received.Why, Cluster: now}
 	if received.Event == "forgotten" {
