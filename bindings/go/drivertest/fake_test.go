@@ -114,6 +114,7 @@ type server struct {
 	hangs    bool
 	sessions []net.Conn
 	exits    int                                 // The number of sessions that a statement has closed.
+	trials   int                                 // The logins that were followed by a logout at once.
 	refusals []pgproto3.ErrorResponse            // For the next logins.
 	failures map[string][]pgproto3.ErrorResponse // For the next statements with this first word. COMMIT succeeds after its failures.
 	started  []map[string]string                 // The parameters of each login.
@@ -158,11 +159,11 @@ func (s *server) hang(hangs bool) {
 	s.hangs = hangs
 }
 
-// logins returns the number of logins so far.
+// logins returns the number of logins so far, without the successful trial logins of pgxhook.
 func (s *server) logins() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return len(s.started)
+	return len(s.started) - s.trials
 }
 
 // end terminates sessions with this SQLSTATE, the oldest first, and returns their number.
@@ -194,6 +195,13 @@ func (s *server) fail(command string, count int, state, severity string) {
 	defer s.mu.Unlock()
 	s.failures = map[string][]pgproto3.ErrorResponse{"commit": nil}
 	s.failures[command] = slices.Repeat([]pgproto3.ErrorResponse{{Severity: severity, SeverityUnlocalized: severity, Code: state}}, count)
+}
+
+func (s *server) forgetTrial(session net.Conn) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.trials++
+	s.sessions = slices.DeleteFunc(s.sessions, func(one net.Conn) bool { return one == session })
 }
 
 func (s *server) nextRefusal() (refusal *pgproto3.ErrorResponse) {
@@ -242,14 +250,19 @@ func (s *server) talk(session net.Conn) {
 	backend.Send(&pgproto3.AuthenticationOk{})
 	backend.Send(&pgproto3.ParameterStatus{Name: "client_encoding", Value: "UTF8"})
 	backend.Send(&pgproto3.ParameterStatus{Name: "standard_conforming_strings", Value: "on"})
-	backend.Send(&pgproto3.BackendKeyData{ProcessID: 1, SecretKey: []byte{0, 0, 0, 1}})
+	key := new(pgproto3.BackendKeyData)
+	_ = key.Decode([]byte{0, 0, 0, 1, 0, 0, 0, 1}) // The type of its field depends on the version of pgx.
+	backend.Send(key)
 	backend.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'})
-	for status := byte('I'); backend.Flush() == nil; {
+	for status, isFirst := byte('I'), true; backend.Flush() == nil; isFirst = false {
 		message, err := backend.Receive()
 		if err != nil || s.isHung() {
 			return
 		}
 		if _, isEnd := message.(*pgproto3.Terminate); isEnd { // pgx waits up to 15 s for the server to close.
+			if isFirst {
+				s.forgetTrial(session)
+			}
 			session.Close()
 			return
 		}

@@ -104,7 +104,7 @@ func TestHooksBeforeAndAfterFollow(t *testing.T) {
 			if _, err := conn.Exec(t.Context(), ""); err != nil || tracer.queries.Load() != 1 || conn.Conn().Config().Tracer != tracer {
 				t.Error("the connection must have the program's tracer: ", err)
 			}
-			if primary.logins() != 4 || dials.Load() != 4 || hooks.Load() != 2 || primary.started[3]["user"] != "rotated" {
+			if primary.logins() != 4 || dials.Load() != 5 || hooks.Load() != 2 || primary.started[3]["user"] != "rotated" {
 				t.Errorf("%d dials, %d calls of AfterConnect, logins: %v", dials.Load(), hooks.Load(), primary.started)
 			}
 		})
@@ -133,7 +133,8 @@ func TestLaterHookSetsATracer(t *testing.T) {
 	} {
 		tracer, primary := new(recorder), serve(t)
 		watcher := watch(t, primary)
-		pool := poolWith(t, watcher, patroni.Primary, unchanged, func(config *pgxpool.Config) {
+		earlier := func(config *pgxpool.Config) { config.ConnConfig.Tracer = new(recorder) }
+		pool := poolWith(t, watcher, patroni.Primary, earlier, func(config *pgxpool.Config) {
 			chain(config, func(one *pgx.ConnConfig) { set(one, tracer) })
 		})
 		if _, err := pool.Exec(within(t, time.Minute), ""); err != nil || tracer.queries.Load() != 1 || primary.logins() != 1 {
@@ -143,6 +144,25 @@ func TestLaterHookSetsATracer(t *testing.T) {
 		if err := pool.Ping(within(t, time.Minute)); !errors.Is(err, patroni.ErrClosed) {
 			t.Error(name, ": a stale connection was handed out: ", err)
 		}
+	}
+}
+
+// pgxpool does not repeat a login, and a server that has accepted the last one gets no trial.
+func TestLoginFailsAfterTheWait(t *testing.T) {
+	primary := serve(t)
+	pool := adapters["pgxpool"](t, watch(t, primary), simpleDSN)
+	if err := pool.connect(within(t, time.Minute)); err != nil {
+		t.Fatal(err)
+	}
+	primary.refuse(3, "57P03", "the database system is shutting down")
+	expectClass(t, "Acquire", pool.connect(within(t, time.Minute)), true, false)
+	if err := pool.connect(within(t, time.Minute)); err != nil {
+		t.Error("the next call must wait: ", err)
+	}
+	primary.refuse(3, "08P01", "server login has been failing")
+	primary.fail("commit", 0, "", "")
+	if err := pool.run(within(t, time.Minute), 0, func(tx) error { return nil }); err != nil {
+		t.Error("RunTransaction must repeat the login: ", err)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"libpatroni.internal/patroni/internal/login"
+	"libpatroni.internal/patroni/internal/socket"
 )
 
 // backgroundRetries limits the repeated logins for MinConns. Pool.Close waits for them, and the pool's next health check tries again.
@@ -24,6 +25,17 @@ type callerKey struct{}
 
 func (t callerTracer) TraceAcquireStart(ctx context.Context, pool *pgxpool.Pool, data pgxpool.TraceAcquireStartData) context.Context {
 	return asCaller(t.Tracer.TraceAcquireStart(ctx, pool, data))
+}
+
+// TraceRelease delays the end of a call until its statement is cancelled.
+func (t callerTracer) TraceRelease(pool *pgxpool.Pool, data pgxpool.TraceReleaseData) {
+	t.Tracer.TraceRelease(pool, data)
+	if !data.Conn.IsClosed() {
+		return
+	}
+	if s := sessionOf(data.Conn); s != nil && s.isForWrites && s.cutError() == nil {
+		socket.AwaitCancel(data.Conn.PgConn().CleanupDone())
+	}
 }
 
 func asCaller(ctx context.Context) context.Context { return context.WithValue(ctx, callerKey{}, ctx) }

@@ -3,152 +3,145 @@ package pgxhook
 import (
 	"context"
 	"errors"
+	"io"
 	"net"
+	"strconv"
+	"sync"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgproto3"
+	"github.com/jackc/pgx/v5/pgxpool"
 
 	"libpatroni.internal/patroni"
 	"libpatroni.internal/patroni/internal/login"
 )
 
-const checkTime = 30 * time.Second // For the identity query. pgxpool has no deadline for a new connection.
+const (
+	checkTime   = 30 * time.Second // For the identity query. pgxpool has no deadline for a new connection.
+	goodbyeTime = time.Second      // For the end of a trial login.
+)
 
-// opening opens one connection of a pool, in two steps:
+// follower chooses the servers of one pool.
 //
-//  1. In BeforeConnect, prepare selects a member. Later hooks of the program see its address, and can change the config.
-//  2. When pgx starts to connect, connect logs in with the final config, as often as necessary. handover gives pgx the open connection.
-//
-// pgxpool never repeats a failed login, and the fallbacks of pgx cannot replace the second step. Their number and their names for TLS are fixed before
-// the first attempt, and errors.As finds the first of their errors instead of the last. A trial login cannot either: the server can stop after it.
-type opening struct {
-	watcher        *patroni.Watcher
-	target         patroni.Target
-	selector       *patroni.PoolSelector
-	end            time.Time // Of the wait.
-	isInBackground bool      // No call of Acquire is waiting.
+// pgxpool never repeats a failed login. So unless a server is known to accept logins, BeforeConnect waits until a trial login succeeds.
+type follower struct {
+	watcher  *patroni.Watcher
+	target   patroni.Target
+	selector *patroni.PoolSelector
+	config   *pgxpool.Config
 
-	first        patroni.Selection
-	hasOwnLogins bool // The second step has begun, so each attempt has its own session.
+	accepting sync.Map // The addresses whose last login has succeeded, and that have lost no connection since.
 }
 
-// prepare is the first step. ctx ends when the pool is closed.
-func (o *opening) prepare(ctx context.Context, config *pgx.ConnConfig) (err error) {
-	wait, cancel := withCaller(ctx, o.end)
+// trialKey is in the context of BeforeConnect for a trial login. Its value is the selection.
+type trialKey struct{}
+
+func addressOf(selection patroni.Selection) string {
+	return net.JoinHostPort(selection.Host, strconv.Itoa(selection.Port))
+}
+
+// choose waits for a member that accepts logins. ctx ends when the pool is closed.
+//
+// The wait ends with the caller of Acquire, but a running login continues. Otherwise, callers with short deadlines would never fill the pool.
+func (f *follower) choose(ctx context.Context, config *pgx.ConnConfig, isInBackground bool) (chosen patroni.Selection, err error) {
+	if selection, isTrial := ctx.Value(trialKey{}).(patroni.Selection); isTrial {
+		return selection, nil
+	}
+	wait, cancel := withCaller(ctx, endOfWait(ctx))
 	defer cancel()
-	if o.first, err = o.selector.Select(wait); err != nil {
+	if chosen, err = f.selector.Select(wait); err != nil {
+		return chosen, err
+	}
+	if isInBackground {
+		wait, cancel = context.WithTimeout(wait, backgroundRetries)
+		defer cancel()
+	}
+	err = f.selector.Connect(wait, chosen, func(selection patroni.Selection) error {
+		chosen = selection
+		if _, isAccepting := f.accepting.Load(addressOf(selection)); isAccepting {
+			return nil
+		}
+		return f.tryLogin(ctx, config.Copy(), selection)
+	})
+	return chosen, err
+}
+
+// tryLogin logs in as the pool does, and logs out. It calls the whole chain of BeforeConnect, because a later hook can set the password or a tunnel.
+func (f *follower) tryLogin(ctx context.Context, config *pgx.ConnConfig, selection patroni.Selection) error {
+	if err := f.config.BeforeConnect(context.WithValue(ctx, trialKey{}, selection), config); err != nil {
 		return err
 	}
-	if err := setAddress(config, o.first); err != nil {
+	config.AfterConnect = nil
+	conn, err := pgx.ConnectConfig(ctx, config) // The program's tracer sees the attempt.
+	if err != nil {
 		return err
 	}
-	o.watchLoginOfPgx(&config.Config)
-	config.Tracer = newHandover(config.Tracer, o.connect)
+	logOut(ctx, conn.PgConn())
 	return nil
 }
 
-// watchLoginOfPgx has an effect only if a later hook replaces the tracer. pgx then makes one attempt by itself, which also needs a session.
-func (o *opening) watchLoginOfPgx(config *pgconn.Config) {
-	own, watched := *config, *config
-	s := newSession(o.watcher, o.first, o.target)
-	s.install(&watched)
-	hooks := func() *pgconn.Config {
-		if o.hasOwnLogins {
-			return &own
-		}
-		return &watched
+// logOut waits until the server has ended the session, which could otherwise take the last free connection from the next login.
+func logOut(ctx context.Context, conn *pgconn.PgConn) {
+	raw, err := conn.Hijack()
+	if err != nil {
+		conn.Close(ctx)
+		return
 	}
-	config.LookupFunc = func(ctx context.Context, host string) ([]string, error) { return hooks().LookupFunc(ctx, host) }
-	config.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
-		return hooks().DialFunc(ctx, network, address)
-	}
-	config.OnPgError = func(conn *pgconn.PgConn, err *pgconn.PgError) bool {
-		return hooks().OnPgError == nil || hooks().OnPgError(conn, err)
-	}
-	config.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) (err error) {
-		if !o.hasOwnLogins {
-			err = o.confirm(ctx, s, conn)
-		}
-		if err != nil || own.AfterConnect == nil {
-			return err
-		}
-		return own.AfterConnect(ctx, conn)
+	defer raw.Conn.Close()
+	_ = raw.Conn.SetDeadline(time.Now().Add(goodbyeTime))
+	raw.Frontend.Send(&pgproto3.Terminate{})
+	if raw.Frontend.Flush() == nil {
+		_, _ = io.Copy(io.Discard, raw.Conn)
 	}
 }
 
-// connect is the second step. It gives the config the address and the hooks of the open connection.
-//
-// The wait ends with the caller of Acquire, but a running login continues. Otherwise, callers with short deadlines would never fill the pool.
-func (o *opening) connect(ctx context.Context, config *pgx.ConnConfig) (opened *pgconn.HijackedConn, err error) {
-	o.hasOwnLogins = true
-	logIn := func(selection patroni.Selection) (err error) {
-		attempt := config.Copy()
-		if selection.Host != o.first.Host || selection.Port != o.first.Port {
-			if err := setAddress(attempt, selection); err != nil {
+// configure prepares the config of one connection. ctx ends when the pool is closed.
+func (f *follower) configure(ctx context.Context, config *pgx.ConnConfig, selection patroni.Selection) error {
+	if err := setAddress(config, selection); err != nil {
+		return err
+	}
+	if selection.NeedsPoolerMode() {
+		setPoolerMode(config)
+	}
+	s := newSession(f, selection)
+	s.install(&config.Config)
+	validate := config.ValidateConnect
+	config.ValidateConnect = func(attempt context.Context, conn *pgconn.PgConn) error {
+		if validate != nil {
+			if err := validate(attempt, conn); err != nil {
 				return err
 			}
 		}
-		attempt.AfterConnect = nil // The program's hook must not run on a wrong server.
-		if opened, err = o.logIn(ctx, &attempt.Config, selection); err == nil {
-			attempt.AfterConnect = config.AfterConnect
-			*config = *attempt
-		}
-		return err
+		return s.confirm(ctx, conn) // Without ConnectTimeout, because the query can wait in the queue of a pooler.
 	}
-	if config.Host != o.first.Host || int(config.Port) != o.first.Port {
-		err = logIn(o.first) // A later hook has changed the address. Its choice for another member is unknown.
-		return opened, err
-	}
-	end := o.end
-	if o.isInBackground {
-		end = time.Now().Add(backgroundRetries)
-	}
-	wait, cancel := withCaller(ctx, end)
-	defer cancel()
-	err = o.selector.Connect(wait, o.first, logIn)
-	return opened, err
+	return nil
 }
 
-// logIn makes one attempt. It adds the hooks of the session to the config.
-func (o *opening) logIn(ctx context.Context, config *pgconn.Config, selection patroni.Selection) (*pgconn.HijackedConn, error) {
-	s := newSession(o.watcher, selection, o.target)
-	s.install(config)
-	conn, err := pgconn.ConnectConfig(ctx, config)
-	if err != nil {
-		return nil, err
-	}
-	if err := o.confirm(ctx, s, conn); err != nil {
-		return nil, err
-	}
-	return conn.Hijack()
-}
-
-// confirm follows the login. It closes a connection that is stale, or has reached another cluster.
-func (o *opening) confirm(ctx context.Context, s *session, conn *pgconn.PgConn) error {
+// confirm follows the login. It fails if the connection is stale, or has reached another cluster.
+func (s *session) confirm(ctx context.Context, conn *pgconn.PgConn) error {
 	s.opened(conn)
-	selection := s.selection
 	ctx, cancel := context.WithTimeout(ctx, checkTime)
 	defer cancel()
-	isCurrent := func() bool { return o.watcher.IsCurrent(selection) }
-	isStillCurrent, err := login.WhileCurrent(ctx, isCurrent, func(ctx context.Context) error { return o.check(ctx, selection, conn) })
+	isCurrent := func() bool { return s.watcher.IsCurrent(s.selection) }
+	isStillCurrent, err := login.WhileCurrent(ctx, isCurrent, func(ctx context.Context) error { return s.checkIdentity(ctx, conn) })
 	if !isStillCurrent {
-		err = &patroni.Error{Kind: patroni.ErrReset, Message: login.StaleMessage(selection.Member.Name), Delivery: patroni.NotSent}
+		err = &patroni.Error{Kind: patroni.ErrReset, Message: login.StaleMessage(s.selection.Member.Name), Delivery: patroni.NotSent}
 	}
 	if err != nil {
-		conn.Close(ctx)
+		s.rejection.Store(&err)
+		s.doubtServer()
+		return err
 	}
-	return err
+	s.accepting.Store(addressOf(s.selection), true)
+	return nil
 }
 
-// check confirms the cluster, and leaves no unread data in the connection.
-func (o *opening) check(ctx context.Context, selection patroni.Selection, conn *pgconn.PgConn) error {
-	err := o.selector.CheckIdentity(ctx, selection, func(query string) (string, error) { return queryValue(ctx, conn, query) })
-	if err == nil {
-		err = conn.SyncConn(ctx)
-	}
+func (s *session) checkIdentity(ctx context.Context, conn *pgconn.PgConn) error {
+	err := s.selector.CheckIdentity(ctx, s.selection, func(query string) (string, error) { return queryValue(ctx, conn, query) })
 	if patroni.OutcomeIsUnknown(err) { // The connection has ended, but the program has sent nothing.
-		message := "the new connection to " + selection.Member.Name + " has failed: " + err.Error()
+		message := "the new connection to " + s.selection.Member.Name + " has failed: " + err.Error()
 		return &patroni.Error{Kind: patroni.ErrReset, Message: message, Delivery: patroni.NotSent}
 	}
 	return err

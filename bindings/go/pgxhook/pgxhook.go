@@ -29,31 +29,38 @@ const (
 // Follow adds hooks to the config of a new pool, and keeps the existing ones. Host and port in the config are ignored; see patroni.BackendPort.
 // Stale connections are closed as by patroni.Connector.
 //
-// Acquire waits through a leader change as Connector does: until the context's deadline, or 30 s without one. A wrong password or database fails
-// immediately.
+// Acquire waits for a member that accepts logins: until the context's deadline, or 30 s without one. A wrong password or database fails immediately.
+// The first connection to a member, and the first after a failure, is preceded by a trial login, for which BeforeConnect is also called. If the
+// member stops just before a login, Acquire returns an error for which patroni.ErrorIsRetryable is true. RunTransaction then tries again.
 //
 // Follow sees that context through a Tracer, which wraps yours. If you replace it afterwards, Acquire waits at most 30 s, except in RunTransaction.
-// A BeforeConnect that you chain afterwards sees the first member's address. If it changes the address or the Tracer, the login is not repeated.
+// A BeforeConnect that you chain afterwards sees the member's address.
+//
+// Behind a pooler, QueryExecModeCacheDescribe replaces the default mode of pgx and QueryExecModeDescribeExec. To keep prepared statements, set
+// default_query_exec_mode=cache_statement in the connection string.
 func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) {
 	if config.ConnConfig.ConnectTimeout <= 0 {
 		config.ConnConfig.ConnectTimeout = connectTime
 	}
 	config.ConnConfig.Tracer = callerTracer{forwardTo(config.ConnConfig.Tracer), config.ConnConfig.Tracer}
-	selector := watcher.NewPoolSelector(target, options...)
+	f := &follower{watcher: watcher, target: target, selector: watcher.NewPoolSelector(target, options...), config: config}
 	beforeConnect := config.BeforeConnect
 	config.BeforeConnect = func(ctx context.Context, one *pgx.ConnConfig) error {
 		tracer, seesCallers := one.Tracer.(callerTracer)
 		if seesCallers {
 			one.Tracer = tracer.own
 		}
+		_, hasCaller := callerOf(ctx)
+		selection, err := f.choose(ctx, one, seesCallers && !hasCaller)
+		if err != nil {
+			return err
+		}
 		if beforeConnect != nil {
 			if err := beforeConnect(ctx, one); err != nil {
 				return err
 			}
 		}
-		_, hasCaller := callerOf(ctx)
-		o := &opening{watcher: watcher, target: target, selector: selector, end: endOfWait(ctx), isInBackground: seesCallers && !hasCaller}
-		return o.prepare(ctx, one)
+		return f.configure(ctx, one, selection)
 	}
 
 	shouldPing := config.ShouldPing
@@ -68,6 +75,11 @@ func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Tar
 	//lint:ignore SA1019 It is only used if the other hook is not set.
 	prepareConn, beforeAcquire := config.PrepareConn, config.BeforeAcquire
 	config.PrepareConn = func(ctx context.Context, conn *pgx.Conn) (bool, error) {
+		if s := sessionOf(conn); s != nil && !s.isOpen.Load() { // A later hook has replaced ValidateConnect.
+			if err := s.confirm(ctx, conn.PgConn()); err != nil {
+				return false, err
+			}
+		}
 		switch {
 		case !isUsable(conn):
 			return false, nil
@@ -77,6 +89,20 @@ func Follow(config *pgxpool.Config, watcher *patroni.Watcher, target patroni.Tar
 			return beforeAcquire(ctx, conn), nil
 		}
 		return true, nil
+	}
+}
+
+// setPoolerMode chooses a mode that sends each statement together with its arguments. Otherwise, a pooler can pass them to different sessions.
+// Unlike QueryExecModeExec, QueryExecModeCacheDescribe encodes arguments as the default mode does.
+func setPoolerMode(config *pgx.ConnConfig) {
+	mode := config.DefaultQueryExecMode
+	isDefault := mode == pgx.QueryExecModeCacheStatement && !dsn.Has(config.ConnString(), dsn.PgxMode)
+	switch {
+	case !isDefault && mode != pgx.QueryExecModeDescribeExec:
+	case config.DescriptionCacheCapacity > 0:
+		config.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe
+	default:
+		config.DefaultQueryExecMode = pgx.QueryExecModeExec
 	}
 }
 

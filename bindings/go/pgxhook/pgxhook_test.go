@@ -1,15 +1,12 @@
 package pgxhook
 
 import (
-	"context"
 	"errors"
 	"net"
 	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgproto3"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"libpatroni.internal/patroni"
@@ -18,7 +15,7 @@ import (
 func TestCutError(t *testing.T) {
 	ours, theirs := net.Pipe()
 	defer theirs.Close()
-	s := &link{Conn: ours, session: newSession(nil, patroni.Selection{Member: patroni.Member{Name: "pg1"}}, patroni.Primary)}
+	s := &link{Conn: ours, session: newSession(&follower{target: patroni.Primary}, patroni.Selection{Member: patroni.Member{Name: "pg1"}})}
 	s.cut(patroni.CutError(s.session.selection))
 	for _, use := range []func([]byte) (int, error){s.Read, s.Write} {
 		if _, err := use(make([]byte, 1)); !errors.Is(err, patroni.ErrReset) || !strings.Contains(err.Error(), "pg1") {
@@ -64,38 +61,20 @@ func TestSetAddress(t *testing.T) {
 	}
 }
 
-// This module has the oldest supported pgx. drivertest has a new one, and a real server.
-func TestHandOver(t *testing.T) {
-	ours, theirs := net.Pipe()
-	defer ours.Close()
-	go func() {
-		defer theirs.Close()
-		server := pgproto3.NewBackend(theirs, theirs)
-		if first, _ := server.Receive(); first != nil {
-			server.Send(&pgproto3.NotificationResponse{Payload: first.(*pgproto3.Query).String})
-			server.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'})
-			_ = server.Flush()
+func TestPoolerMode(t *testing.T) {
+	for settings, expected := range map[string]pgx.QueryExecMode{
+		"":                                      pgx.QueryExecModeCacheDescribe,
+		"default_query_exec_mode=describe_exec": pgx.QueryExecModeCacheDescribe,
+		"description_cache_capacity=0":          pgx.QueryExecModeExec,
+		"default_query_exec_mode=cache_statement": pgx.QueryExecModeCacheStatement,
+		"default_query_exec_mode=simple_protocol": pgx.QueryExecModeSimpleProtocol,
+	} {
+		config, err := pgx.ParseConfig("user=app " + settings)
+		if err != nil {
+			t.Fatal(err)
 		}
-	}()
-	config, err := pgx.ParseConfig("postgres://app@127.0.0.1:1/shop?sslmode=require")
-	if err != nil {
-		t.Fatal(err)
-	}
-	config.Tracer = newHandover(nil, func(context.Context, *pgx.ConnConfig) (*pgconn.HijackedConn, error) {
-		return &pgconn.HijackedConn{Conn: ours, TxStatus: 'I', ParameterStatuses: map[string]string{"TimeZone": "UTC"}}, nil
-	})
-	ctx := context.Background()
-	conn, err := pgx.ConnectConfig(ctx, config)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if conn.PgConn().ParameterStatus("TimeZone") != "UTC" || conn.Config().TLSConfig == nil || conn.Config().Tracer != nil {
-		t.Errorf("a parameter is missing, or the config was not restored: %+v", conn.Config())
-	}
-	if _, err := conn.Exec(ctx, "first message"); err != nil {
-		t.Fatal(err)
-	}
-	if echo, err := conn.WaitForNotification(ctx); err != nil || echo.Payload != "first message" {
-		t.Error(echo, err)
+		if setPoolerMode(config); config.DefaultQueryExecMode != expected {
+			t.Errorf("%q: %v", settings, config.DefaultQueryExecMode)
+		}
 	}
 }

@@ -27,18 +27,20 @@ const (
 
 // session is one connection of the pool, from the first attempt to connect.
 type session struct {
-	watcher     *patroni.Watcher
+	*follower
 	selection   patroni.Selection
 	slowLogin   time.Duration
 	isOpen      atomic.Bool // The login has succeeded.
 	isForWrites bool
-	isRetired   atomic.Bool // Only this connection is stale.
-	link        *link       // Set before isOpen. nil if the program's own hooks hide it.
+	isRetired   atomic.Bool           // Only this connection is stale.
+	rejection   atomic.Pointer[error] // Why the connection was not confirmed.
+	link        *link                 // Set before isOpen. nil if the program's own hooks hide it.
+	conn        *pgconn.PgConn        // Set before isOpen.
 }
 
-func newSession(watcher *patroni.Watcher, selection patroni.Selection, target patroni.Target) *session {
-	s := &session{watcher: watcher, selection: selection, slowLogin: connectTime, isForWrites: target == patroni.Primary}
-	if target != patroni.Primary {
+func newSession(f *follower, selection patroni.Selection) *session {
+	s := &session{follower: f, selection: selection, slowLogin: connectTime, isForWrites: f.target == patroni.Primary}
+	if !s.isForWrites {
 		s.slowLogin = slowLogin
 		if roundTrip := selection.Member.RoundTrip; roundTrip != nil {
 			s.slowLogin += loginRoundTrips * time.Duration(*roundTrip) * time.Microsecond
@@ -47,15 +49,41 @@ func newSession(watcher *patroni.Watcher, selection patroni.Selection, target pa
 	return s
 }
 
+// sessionOf returns nil for a connection of a pool without Follow.
 func sessionOf(conn *pgx.Conn) *session {
-	s, _ := conn.PgConn().CustomData()[key].(*session)
-	return s
+	if s, isOpen := conn.PgConn().CustomData()[key].(*session); isOpen {
+		return s
+	}
+	if l := linkOf(conn.PgConn().Conn()); l != nil {
+		return l.session
+	}
+	return nil
 }
 
 // isUsable reports whether a connection can be handed out. Connections from before Follow are always usable.
 func isUsable(conn *pgx.Conn) bool {
 	s := sessionOf(conn)
-	return s == nil || !s.isRetired.Load() && s.watcher.IsCurrent(s.selection) && !patroni.HasEnded(conn.PgConn().Conn())
+	if s == nil || !s.isRetired.Load() && s.watcher.IsCurrent(s.selection) && !patroni.HasEnded(conn.PgConn().Conn()) {
+		return true
+	}
+	s.doubtServer()
+	return false
+}
+
+// doubtServer makes the next connection to this server begin with a trial login.
+func (s *session) doubtServer() { s.accepting.Delete(addressOf(s.selection)) }
+
+// mayCommit checks the permission first, because a cut can be among the lines that are waiting.
+func (s *session) mayCommit() bool {
+	return s.watcher.MayWrite(s.selection) && s.cutError() == nil
+}
+
+// cutError returns nil unless the connection was closed while in use.
+func (s *session) cutError() error {
+	if s.link == nil || s.link.cutError.Load() == nil {
+		return nil
+	}
+	return *s.link.cutError.Load()
 }
 
 // install sets the hooks in the config of this connection.
@@ -66,12 +94,18 @@ func (s *session) install(config *pgconn.Config) {
 	}
 	config.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
 		connect := func(ctx context.Context) (net.Conn, error) { return dial(ctx, network, address) }
+		if rejection := s.rejection.Load(); rejection != nil { // pgx would log in to the same server again, without TLS.
+			return nil, *rejection
+		}
 		if s.isOpen.Load() {
 			return s.dialToCancel(ctx, connect)
 		}
 		return s.dial(ctx, connect)
 	}
 	config.OnPgError = func(conn *pgconn.PgConn, err *pgconn.PgError) bool {
+		if err.SeverityUnlocalized != "ERROR" {
+			s.doubtServer()
+		}
 		if err.Code == readonly.State {
 			s.reportReadOnly(conn, err)
 		} else {
@@ -86,6 +120,7 @@ func (s *session) opened(conn *pgconn.PgConn) {
 	if s.link = linkOf(conn.Conn()); s.link != nil {
 		s.link.slow.Stop()
 	}
+	s.conn = conn
 	s.isOpen.Store(true)
 	conn.CustomData()[key] = s
 }
@@ -117,8 +152,12 @@ func (s *session) dial(ctx context.Context, connect func(context.Context) (net.C
 // dialToCancel is called when a statement is cancelled, and for each failed connection. pgxpool replaces the connection only after pgx has sent
 // this request.
 func (s *session) dialToCancel(ctx context.Context, connect func(context.Context) (net.Conn, error)) (net.Conn, error) {
-	if s.link != nil && s.link.cutError.Load() != nil {
-		return nil, *s.link.cutError.Load()
+	if ctx.Value(detachedKey{}) != nil {
+		return socket.DialToCancel(ctx, connect, func(error) {})
+	}
+	if err := s.cutError(); err != nil {
+		go s.cancelDetached()
+		return nil, err
 	}
 	return socket.DialToCancel(ctx, connect, func(err error) {
 		s.reportFailedLogin(err)
@@ -126,6 +165,14 @@ func (s *session) dialToCancel(ctx context.Context, connect func(context.Context
 			s.link.Conn.Close()
 		}
 	})
+}
+
+// detachedKey is in the context of cancelDetached.
+type detachedKey struct{}
+
+// cancelDetached cancels the statement of a connection that was cut. The host may be down, so the pool must not wait for that.
+func (s *session) cancelDetached() {
+	_ = s.conn.CancelRequest(context.WithValue(context.Background(), detachedKey{}, true))
 }
 
 func (s *session) report(err error) {
@@ -149,6 +196,7 @@ func (s *session) reportReadOnly(conn *pgconn.PgConn, err error) {
 }
 
 func (s *session) reportFailedLogin(err error) {
+	s.doubtServer()
 	failed := s.selection
 	failed.Generation = 0
 	s.watcher.ReportError(failed, err)
@@ -184,6 +232,7 @@ func (l *link) NetConn() net.Conn { return l.Conn }
 
 func (l *link) cut(reason error) {
 	l.cutError.Store(&reason)
+	l.session.doubtServer()
 	l.Conn.Close()
 }
 
@@ -200,7 +249,11 @@ func (l *link) Read(buffer []byte) (int, error) {
 	return size, l.check(err)
 }
 
+// Write checks the permission, because any statement can commit.
 func (l *link) Write(text []byte) (int, error) {
+	if s := l.session; l.cutError.Load() == nil && !s.watcher.MayWrite(s.selection) {
+		l.cut(patroni.CutError(s.selection))
+	}
 	l.guard.Begin()
 	size, err := l.Conn.Write(text)
 	l.guard.End()
@@ -216,6 +269,7 @@ func (l *link) check(err error) error {
 	}
 	isLogin := !l.session.isOpen.Load()
 	if isLogin && !errors.Is(l.login.Err(), context.Canceled) || !isLogin && !l.isGivenUp.Load() {
+		l.session.doubtServer()
 		l.session.report(err)
 	}
 	return err

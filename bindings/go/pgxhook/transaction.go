@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"libpatroni.internal/patroni"
@@ -26,6 +27,7 @@ func RunTransaction(ctx context.Context, pool *pgxpool.Pool, options Transaction
 	}
 	loop := transaction.Loop[pgx.Tx]{
 		Acquire: acquire, MaxAttempts: options.MaxAttempts, ErrorIsRetryable: patroni.ErrorIsRetryable, OutcomeIsUnknown: patroni.OutcomeIsUnknown,
+		IsFailedLogin: func(err error) bool { return errors.As(err, new(*pgconn.ConnectError)) },
 	}
 	return loop.Run(ctx, work)
 }
@@ -49,7 +51,18 @@ func (s *poolSession) State() (status byte, isClosed bool) {
 	return conn.TxStatus(), conn.IsClosed() || patroni.HasEnded(conn.Conn())
 }
 
-func (s *poolSession) Commit(ctx context.Context) error   { return endError(s.tx.Commit(ctx)) }
+func (s *poolSession) Commit(ctx context.Context) error {
+	own := sessionOf(s.conn.Conn())
+	if own == nil || own.mayCommit() {
+		return endError(s.tx.Commit(ctx))
+	}
+	if err := s.Rollback(ctx); errors.Is(err, transaction.ErrEnded) {
+		return err
+	}
+	message := transaction.RefusalMessage(own.selection.Member.Name)
+	return transaction.Refused(&patroni.Error{Kind: patroni.ErrReset, Message: message, Delivery: patroni.NotSent})
+}
+
 func (s *poolSession) Rollback(ctx context.Context) error { return endError(s.tx.Rollback(ctx)) }
 
 func endError(err error) error {

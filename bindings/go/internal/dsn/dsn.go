@@ -1,4 +1,4 @@
-// Package dsn changes the address in data source names.
+// Package dsn reads and changes settings in data source names.
 package dsn
 
 import (
@@ -12,19 +12,58 @@ import (
 	"strings"
 )
 
+// PgxMode is the setting for how pgx sends statements.
+const PgxMode = "default_query_exec_mode"
+
 var (
 	scheme     = regexp.MustCompile(`^\s*[\w+.-]+://`)
-	urlSetting = regexp.MustCompile(`[?&]\s*(\w+)\s*=`)
-	setting    = regexp.MustCompile(`(\w+)\s*=\s*(?:'(?:\\.|[^'\\])*'|(?:\\.|[^\s\\])*)`)
+	urlSetting = regexp.MustCompile(`[?&]\s*(\w+)\s*=([^&]*)`)
+	setting    = regexp.MustCompile(`(\w+)\s*=\s*('(?:\\.|[^'\\])*'|(?:\\.|[^\s\\])*)`)
 )
 
-// Has reports whether a data source name has a setting. A value such as a password does not match.
-func Has(dsn, name string) bool {
+// find returns where the value of each occurrence of a setting starts and ends. A value such as a password does not match.
+func find(dsn, name string) (values [][]int) {
 	pattern := setting
 	if scheme.MatchString(dsn) {
 		pattern = urlSetting
 	}
-	return slices.ContainsFunc(pattern.FindAllStringSubmatch(dsn, -1), func(match []string) bool { return match[1] == name })
+	for _, match := range pattern.FindAllStringSubmatchIndex(dsn, -1) {
+		if dsn[match[2]:match[3]] == name {
+			values = append(values, match[4:6])
+		}
+	}
+	return values
+}
+
+// Has reports whether a data source name has a setting.
+func Has(dsn, name string) bool { return len(find(dsn, name)) > 0 }
+
+// Value returns the last value of a setting that is a single word, or "".
+func Value(dsn, name string) (value string) {
+	for _, place := range find(dsn, name) {
+		value = strings.Trim(dsn[place[0]:place[1]], "'")
+	}
+	return value
+}
+
+// With adds or replaces a setting whose value is a single word.
+func With(dsn, name, value string) string {
+	places := find(dsn, name)
+	slices.Reverse(places)
+	for _, place := range places {
+		dsn = dsn[:place[0]] + value + dsn[place[1]:]
+	}
+	switch {
+	case len(places) > 0:
+		return dsn
+	case !scheme.MatchString(dsn):
+		return name + "=" + value + " " + dsn
+	case !strings.Contains(dsn, "?"):
+		dsn += "?"
+	case !strings.HasSuffix(dsn, "?") && !strings.HasSuffix(dsn, "&"):
+		dsn += "&"
+	}
+	return dsn + name + "=" + value
 }
 
 // WithAddress sets host and port in a data source name, which is a URL or a list of key=value. Its errors never repeat the name.

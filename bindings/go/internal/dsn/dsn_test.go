@@ -43,3 +43,17 @@ func TestMayVerifyHost(t *testing.T) {
 		t.Error("the environment is ignored")
 	}
 }
+
+func TestWith(t *testing.T) {
+	for before, after := range map[string]string{
+		"postgres://app@/shop":              "postgres://app@/shop?mode=new",
+		"postgres://app@/shop?a=b":          "postgres://app@/shop?a=b&mode=new",
+		"postgres://app@/shop?mode=old&a=b": "postgres://app@/shop?mode=new&a=b",
+		"password='x mode=old'":             "mode=new password='x mode=old'",
+		"mode = 'old' user=app mode=older":  "mode = new user=app mode=new",
+	} {
+		if got := With(before, "mode", "new"); got != after || Value(got, "mode") != "new" {
+			t.Errorf("%s: %s", before, got)
+		}
+	}
+}

@@ -26,6 +26,17 @@ func DialToCancel(ctx context.Context, dial func(context.Context) (net.Conn, err
 	return &cancelRequest{connection, failed}, nil
 }
 
+// AwaitCancel waits for CleanupDone of a connection that pgx has closed. pgx cancels the statement in the background. If the program exited
+// before that, the statement would continue, and could commit much later.
+func AwaitCancel(done <-chan struct{}) {
+	limit := time.NewTimer(CancelTime)
+	defer limit.Stop()
+	select {
+	case <-done:
+	case <-limit.C:
+	}
+}
+
 type cancelRequest struct {
 	net.Conn
 	failed func(error)

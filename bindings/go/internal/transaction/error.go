@@ -27,6 +27,14 @@ func repeatable(cause error) *Error {
 	return &Error{Outcome: Retryable, cause: cause, isWorthRepeating: true}
 }
 
+// Refused is for a transaction that was rolled back instead of committed, because its connection may no longer write.
+func Refused(cause error) error { return repeatable(cause) }
+
+// RefusalMessage is for the cause of Refused.
+func RefusalMessage(member string) string {
+	return "COMMIT was not sent, because " + member + " may no longer be the primary. Repeat the transaction"
+}
+
 func (e *Error) Unwrap() error { return e.cause }
 
 func (e *Error) Error() string {

@@ -34,7 +34,7 @@ type Session[Tx any] interface {
 	Begin(context.Context) (Tx, error)
 	// State sends nothing. status is the last one that the server has reported, or 0 if the driver hides it.
 	State() (status byte, isClosed bool)
-	// Commit and Rollback return ErrEnded if the program has called one of them itself.
+	// Commit and Rollback return ErrEnded if the program has called one of them itself. Commit returns the result of Refused if it has rolled back instead.
 	Commit(context.Context) error
 	Rollback(context.Context) error
 	IsInRecovery(context.Context) (bool, error)
@@ -56,6 +56,8 @@ type Loop[Tx any] struct {
 
 	// The functions of package patroni, which imports this one.
 	ErrorIsRetryable, OutcomeIsUnknown func(error) bool
+
+	IsFailedLogin func(error) bool // For a pool that does not repeat a login itself, or nil.
 }
 
 // Run repeats work until it is committed, or must not be repeated.
@@ -93,7 +95,7 @@ func sleep(ctx context.Context, most time.Duration) bool {
 func (l Loop[Tx]) attempt(ctx context.Context, work func(Tx) error) *Error {
 	session, err := l.Acquire(ctx)
 	if err != nil { // The pool has already waited, unless the server has rejected the login.
-		return l.notBegun(err, isNoLogin(stateOf(err)))
+		return l.notBegun(err, isNoLogin(stateOf(err)) || l.IsFailedLogin != nil && l.IsFailedLogin(err))
 	}
 	defer session.Release()
 	tx, err := session.Begin(ctx)
@@ -145,7 +147,7 @@ func (l Loop[Tx]) abandon(ctx context.Context, session Session[Tx], err error) *
 		return unknown(err)
 	case ctx.Err() != nil:
 		return &Error{Outcome: Retryable, cause: err}
-	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded): // pgx closes the connection when a statement's context ends.
+	case isCancelled(err): // The drivers close the connection when a statement's context ends.
 		return failed(err)
 	case rollbackErr != nil && canBeLoss:
 		return repeatable(err)
@@ -162,7 +164,10 @@ func rollBack[Tx any](ctx context.Context, session Session[Tx]) error {
 // commit counts an error as a rejection only if it is the server's response.
 func (l Loop[Tx]) commit(ctx context.Context, session Session[Tx]) *Error {
 	err := session.Commit(ctx)
+	var refusal *Error
 	switch state := stateOf(err); {
+	case errors.As(err, &refusal):
+		return refusal
 	case err == nil && ctx.Err() != nil: // If the driver cancels the wait for a synchronous standby, PostgreSQL reports success.
 		return unknown(ctx.Err())
 	case err == nil:
@@ -188,6 +193,11 @@ func rejected[Tx any](ctx context.Context, session Session[Tx], err error) *Erro
 
 // IsUnresolved is true if the server itself does not know the outcome: statement_completion_unknown or transaction_resolution_unknown.
 func IsUnresolved(state string) bool { return state == "40003" || state == "08007" }
+
+// isCancelled is also true for query_canceled, which lib/pq returns instead of the context's error.
+func isCancelled(err error) bool {
+	return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) || stateOf(err) == "57014"
+}
 
 func isNoLogin(state string) bool { return state == "53300" || state == "57P03" }
 
