@@ -10,6 +10,7 @@ import (
 
 	"libpatroni.internal/patroni/internal/readonly"
 	"libpatroni.internal/patroni/internal/socket"
+	"libpatroni.internal/patroni/internal/transaction"
 )
 
 // conn wraps a connection of the driver and detects when it is stale. It has every optional interface. If the driver lacks one, conn behaves as
@@ -20,11 +21,14 @@ type conn struct {
 	selection Selection
 	life      context.Context // Ends when the connection must be closed, even while it is in use. Its cause is the error for the caller.
 	guard     *HangGuard
+	cut       func(reason error)
 	forget    func()
 	dialer    *dialer
 	socket    net.Conn    // nil if the driver hides it.
 	pgx       pgxConn     // nil for another driver.
 	isRetired atomic.Bool // Only this connection is stale.
+
+	skipsPrepare func(query string) bool // See poolerMode.
 }
 
 func newConn(watcher *Watcher, selection Selection) *conn {
@@ -32,11 +36,11 @@ func newConn(watcher *Watcher, selection Selection) *conn {
 	dialer := newDialer(selection)
 	cut := func(reason error) {
 		end(reason)
-		dialer.close()
+		dialer.cut()
 	}
 	stop := watcher.OnCut(selection, func() { cut(CutError(selection)) })
 	guard := watcher.NewHangGuard(selection, nil, cut)
-	return &conn{watcher: watcher, selection: selection, life: life, guard: guard, dialer: dialer, forget: func() {
+	return &conn{watcher: watcher, selection: selection, life: life, guard: guard, dialer: dialer, cut: cut, forget: func() {
 		stop()
 		end(net.ErrClosed)
 	}}
@@ -125,22 +129,41 @@ func (c *conn) report(err error) {
 
 // isReusable is false for a stale connection, and within a transaction, which the next caller would continue.
 func (c *conn) isReusable() bool {
-	return c.life.Err() == nil && !c.isRetired.Load() && !c.isInTransaction() && c.watcher.IsCurrent(c.selection)
+	return c.life.Err() == nil && !c.isRetired.Load() && !c.isInTransaction() && !c.isClosedByPgx() && c.watcher.IsCurrent(c.selection)
 }
 
-// beginStatement is begin for a statement that can write. lib/pq, and pgx 5.9 to 5.12, return driver.ErrBadConn even after they have
-// sent the statement. database/sql would then run the statement a second time.
-func (c *conn) beginStatement(caller context.Context) (context.Context, func(error) error) {
-	ctx, done := c.begin(caller)
+// mayCommit checks the permission first, because a cut can be among the lines that are waiting.
+func (c *conn) mayCommit() bool {
+	return c.watcher.MayWrite(c.selection) && c.life.Err() == nil
+}
+
+// beginStatement is begin for a statement that can write, and so can commit. lib/pq, and pgx 5.9 to 5.12, return driver.ErrBadConn even after
+// they have sent the statement. database/sql would then run the statement a second time.
+func (c *conn) beginStatement(caller context.Context) (context.Context, func(error) error, error) {
 	if !c.selection.pool.isForWrites {
-		return ctx, done
+		ctx, done := c.begin(caller)
+		return ctx, done, nil
 	}
+	if !c.mayCommit() {
+		c.cut(CutError(c.selection))
+		return nil, nil, context.Cause(c.life)
+	}
+	ctx, done := c.begin(caller)
 	return ctx, func(err error) error {
 		if err = done(err); errors.Is(err, driver.ErrBadConn) {
 			return &Error{Kind: ErrReset, Message: "the connection to " + c.selection.Member.Name + " ended during a statement", Delivery: MayHaveBeenSent}
 		}
-		return err
+		return unlessCancelled(caller, err)
+	}, nil
+}
+
+// unlessCancelled replaces a success after the end of the context. lib/pq then sends a cancel request, and waits for the response. If the commit was
+// waiting for a synchronous standby, PostgreSQL confirms it, although a failover would lose it.
+func unlessCancelled(caller context.Context, err error) error {
+	if err == nil {
+		return caller.Err()
 	}
+	return err
 }
 
 // IsValid is called when the connection comes back to the pool.
@@ -167,6 +190,9 @@ func (c *conn) ResetSession(ctx context.Context) error {
 }
 
 func (c *conn) Close() error {
+	if c.isClosedByPgx() && c.selection.pool.isForWrites && c.life.Err() == nil {
+		socket.AwaitCancel(c.pgx.CleanupDone())
+	}
 	c.forget()
 	return c.Conn.Close()
 }
@@ -195,7 +221,10 @@ func (c *conn) ExecContext(ctx context.Context, query string, args []driver.Name
 	if !isExecer {
 		return nil, driver.ErrSkip
 	}
-	ctx, done := c.beginStatement(ctx)
+	ctx, done, err := c.beginStatement(ctx)
+	if err != nil {
+		return nil, err
+	}
 	result, err := inner.ExecContext(ctx, query, args)
 	return result, done(err)
 }
@@ -205,7 +234,10 @@ func (c *conn) QueryContext(ctx context.Context, query string, args []driver.Nam
 	if !isQueryer {
 		return nil, driver.ErrSkip
 	}
-	ctx, done := c.beginStatement(ctx)
+	ctx, done, err := c.beginStatement(ctx)
+	if err != nil {
+		return nil, err
+	}
 	return newRows(done)(inner.QueryContext(ctx, query, args))
 }
 
@@ -214,6 +246,9 @@ func (c *conn) Prepare(query string) (driver.Stmt, error) {
 }
 
 func (c *conn) PrepareContext(ctx context.Context, query string) (driver.Stmt, error) {
+	if c.skipsPrepare != nil && c.skipsPrepare(query) {
+		return unprepared{c, query}, nil
+	}
 	ctx, done := c.begin(ctx)
 	var prepared driver.Stmt
 	var err error
@@ -231,12 +266,12 @@ func (c *conn) PrepareContext(ctx context.Context, query string) (driver.Stmt, e
 func (c *conn) Begin() (driver.Tx, error) { return c.BeginTx(context.Background(), driver.TxOptions{}) }
 
 // BeginTx keeps its context until the end of the transaction, because drivers use it until then.
-func (c *conn) BeginTx(ctx context.Context, options driver.TxOptions) (driver.Tx, error) {
+func (c *conn) BeginTx(caller context.Context, options driver.TxOptions) (driver.Tx, error) {
 	inner, isBeginner := c.Conn.(driver.ConnBeginTx)
 	if !isBeginner && (options.ReadOnly || options.Isolation != driver.IsolationLevel(sql.LevelDefault)) {
 		return nil, errors.New("patroni: the driver does not support these transaction options")
 	}
-	ctx, done := c.begin(ctx)
+	ctx, done := c.begin(caller)
 	var begun driver.Tx
 	var err error
 	if isBeginner {
@@ -249,19 +284,36 @@ func (c *conn) BeginTx(ctx context.Context, options driver.TxOptions) (driver.Tx
 		return nil, done(err)
 	}
 	c.guard.End() // An idle transaction does not wait for the server.
-	return &tx{begun, c.guard, done}, nil
+	return &tx{begun, c, caller, done}, nil
 }
 
 type tx struct {
 	driver.Tx
-	guard *HangGuard
-	done  func(error) error
+	conn   *conn
+	caller context.Context
+	done   func(error) error
 }
 
-func (t *tx) Commit() error   { return t.end(t.Tx.Commit) }
+func (t *tx) Commit() error {
+	c := t.conn
+	if !c.selection.pool.isForWrites {
+		return t.end(t.Tx.Commit)
+	}
+	if c.mayCommit() {
+		return unlessCancelled(t.caller, t.end(t.Tx.Commit))
+	}
+	hasEndedItself := transactionStatus(c.Conn, c.pgx) == transaction.StatusIdle
+	c.cut(CutError(c.selection)) // The server rolls back, and nothing waits for a hung host.
+	_ = t.Rollback()
+	if hasEndedItself {
+		return context.Cause(c.life)
+	}
+	return transaction.Refused(&Error{Kind: ErrReset, Message: transaction.RefusalMessage(c.selection.Member.Name), Delivery: NotSent})
+}
+
 func (t *tx) Rollback() error { return t.end(t.Tx.Rollback) }
 
 func (t *tx) end(statement func() error) error {
-	t.guard.Begin()
+	t.conn.guard.Begin()
 	return t.done(statement())
 }

@@ -36,6 +36,7 @@ type Connector struct {
 	open     func(dsn string) (driver.Connector, error)
 	driver   driver.Driver
 	dsn      string
+	pooled   poolerMode
 	target   Target
 	selector *PoolSelector
 
@@ -46,26 +47,23 @@ type Connector struct {
 // NewConnector returns a connector for sql.OpenDB. open is pq.NewConnector of lib/pq, new(stdlib.Driver).OpenConnector of pgx, or any function
 // that makes a connector of a driver from a data source name. Host and port in dsn are ignored; see BackendPort.
 //
-// With BackendPort and lib/pq, it returns ErrConfig unless dsn sets binary_parameters. Only a pooler in session mode is safe with "no".
+// Behind a pooler, lib/pq gets binary_parameters=yes, and pgx gets default_query_exec_mode=cache_describe, which also replaces describe_exec.
+// A prepared statement then sends its text with each call. To keep prepared statements, set binary_parameters=no or
+// default_query_exec_mode=cache_statement in dsn. The first is safe only if the pooler is in session mode. Other drivers keep their mode.
 func NewConnector[C driver.Connector](
 	watcher *Watcher, open func(dsn string) (C, error), dsn string, target Target, options ...SelectOption,
 ) (*Connector, error) {
-	r := requestWith("select", options)
-	if err := r.checkBackendPort(); err != nil {
+	if err := requestWith("select", options).checkBackendPort(); err != nil {
 		return nil, err
 	}
 	c := &Connector{watcher: watcher, dsn: dsn, target: target, waiting: map[*context.CancelFunc]struct{}{}}
 	c.open = func(dsn string) (driver.Connector, error) { return open(dsn) }
-	first, err := c.connectorFor("localhost", 5432)
+	first, err := c.connectorFor(dsn, "localhost", 5432)
 	if err != nil {
 		return nil, err
 	}
-	if r.backendPort != nil && mixesStatementsInPooler(first, dsn) {
-		message := "behind a pooler in transaction or statement mode, lib/pq can run your arguments with the statement of another client. " +
-			"Add binary_parameters=yes to the data source name, or binary_parameters=no if the pooler is in session mode"
-		return nil, &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
-	}
 	c.driver = first.Driver()
+	c.pooled = poolerModeOf(c.driver, dsn)
 	c.selector = watcher.NewPoolSelector(target, options...)
 	return c, nil
 }
@@ -129,7 +127,7 @@ func (c *Connector) logIn(ctx context.Context, selection Selection) (*conn, erro
 	connection, err := c.dial(ctx, selection)
 	if isUnresolvedPod(selection, err) { // The member is not at fault, and other pools can reach it.
 		return nil, fmt.Errorf("patroni: this driver cannot check the certificate for %s at the IP address of its pod. "+
-			"With pgx, pass a function that calls stdlib.GetConnector to NewConnector: %w", selection.Host, err)
+			"With pgx, set LookupFunc to patroni.LookupHost, and use stdlib.GetConnector: %w", selection.Host, err)
 	}
 	if err != nil {
 		if ctx.Err() == nil || time.Since(start) >= minLoginTime(selection) {
@@ -159,8 +157,8 @@ func isUnresolvedPod(selection Selection, err error) bool {
 	return selection.IP != "" && errors.As(err, &lookup)
 }
 
-func (c *Connector) connectorFor(host string, port int) (driver.Connector, error) {
-	address, err := dsn.WithAddress(c.dsn, host, port)
+func (c *Connector) connectorFor(name, host string, port int) (driver.Connector, error) {
+	address, err := dsn.WithAddress(name, host, port)
 	if err != nil {
 		return nil, &Error{Kind: ErrConfig, Message: err.Error(), Delivery: NotSent}
 	}
@@ -169,24 +167,41 @@ func (c *Connector) connectorFor(host string, port int) (driver.Connector, error
 
 // connectorTo returns a connector that reaches the IP address of the selection, if the driver can do that and still check the certificate.
 func (c *Connector) connectorTo(selection Selection, dialer *dialer) (driver.Connector, error) {
-	connector, err := c.connectorFor(selection.Host, selection.Port)
+	name := c.dsn
+	if selection.NeedsPoolerMode() {
+		name = c.pooled.dsn
+	}
+	connector, err := c.connectorFor(name, selection.Host, selection.Port)
+	if err == nil && selection.NeedsPoolerMode() {
+		err = checkPoolerMode(connector)
+	}
 	if err != nil {
 		return nil, err
 	}
-	if dialer.install(connector) || selection.IP == "" {
+	if dialer.install(connector) || selection.IP == "" || dsn.MayVerifyHost(name) {
 		return connector, nil
 	}
-	if changed := withLookup(connector, selection.IP); changed != nil {
-		return changed, nil
+	return c.connectorFor(name, selection.IP, selection.Port)
+}
+
+// selectionKey is in the context of a login.
+type selectionKey struct{}
+
+// LookupHost is a LookupFunc for the config of pgx. During a login of a Connector, it returns the IP address of the member's pod, so that pgx can
+// check the certificate for a name that only the pod's namespace resolves. For any other host, it asks the default resolver.
+func LookupHost(ctx context.Context, host string) ([]string, error) {
+	if selection, _ := ctx.Value(selectionKey{}).(Selection); selection.IP != "" && selection.Host == host {
+		return []string{selection.IP}, nil
 	}
-	if dsn.MayVerifyHost(c.dsn) {
-		return connector, nil
-	}
-	return c.connectorFor(selection.IP, selection.Port)
+	return net.DefaultResolver.LookupHost(ctx, host)
 }
 
 func (c *Connector) dial(ctx context.Context, selection Selection) (*conn, error) {
+	ctx = context.WithValue(ctx, selectionKey{}, selection)
 	made := newConn(c.watcher, selection)
+	if selection.NeedsPoolerMode() {
+		made.skipsPrepare = c.pooled.skipsPrepare
+	}
 	connector, err := c.connectorTo(selection, made.dialer)
 	if err != nil {
 		made.forget()

@@ -3,23 +3,28 @@ package patroni
 import (
 	"context"
 	"database/sql/driver"
-	"fmt"
 	"net"
 	"reflect"
 	"sync"
 	"time"
 
-	"libpatroni.internal/patroni/internal/dsn"
 	"libpatroni.internal/patroni/internal/socket"
 	"libpatroni.internal/patroni/internal/transaction"
 )
 
-// This package imports no driver, and database/sql does not provide the socket of a connection. So the methods of pgx and lib/pq are called by name.
+// This package imports no driver, and database/sql does not provide the socket of a connection. So documented methods of pgx and lib/pq are
+// called by name. Nothing is written by reflection. Two private fields of lib/pq are read, because it has no other way to show them:
+//
+//   - txnStatus. Without it, a transaction that one caller has left open would swallow the writes of the next one.
+//   - dialer. Without it, ours would replace that of the program.
+//
+// If one is missing, lib/pq counts as an unknown driver, and drivertest fails.
 
 // pgxConn has the methods of *pgconn.PgConn that this package uses.
 type pgxConn interface {
 	Conn() net.Conn
 	IsClosed() bool
+	CleanupDone() chan struct{}
 	TxStatus() byte
 	ParameterStatus(name string) string
 }
@@ -35,34 +40,17 @@ func pgxOf(connection driver.Conn) pgxConn {
 	return nil
 }
 
-// firstValueOfPgx calls connection.Exec(ctx, query).ReadAll(). Through database/sql, pgx would prepare the query.
-func firstValueOfPgx(ctx context.Context, connection pgxConn, query string) (string, error) {
-	reader := reflect.ValueOf(connection).MethodByName("Exec").Call([]reflect.Value{reflect.ValueOf(ctx), reflect.ValueOf(query)})[0]
-	returned := reader.MethodByName("ReadAll").Call(nil)
-	results := returned[0]
-	if err, _ := returned[1].Interface().(error); err != nil || results.Len() == 0 {
-		return "", err
+// field returns a field of a struct, or the zero Value.
+func field(value any, name string) reflect.Value {
+	found := reflect.Indirect(reflect.ValueOf(value))
+	if found.Kind() != reflect.Struct {
+		return reflect.Value{}
 	}
-	rows, _ := field(results.Index(0).Interface(), "Rows").Interface().([][][]byte)
-	if len(rows) == 0 || len(rows[0]) == 0 {
-		return "", nil
+	declared, exists := found.Type().FieldByName(name)
+	if !exists {
+		return reflect.Value{}
 	}
-	return string(rows[0][0]), nil
-}
-
-// field returns a field of nested structs, or the zero Value. lib/pq has no methods for the state of its session.
-func field(value any, names ...string) reflect.Value {
-	found := reflect.ValueOf(value)
-	for _, name := range names {
-		if found = reflect.Indirect(found); found.Kind() != reflect.Struct {
-			return reflect.Value{}
-		}
-		declared, exists := found.Type().FieldByName(name)
-		if !exists {
-			return reflect.Value{}
-		}
-		found, _ = found.FieldByIndexErr(declared.Index)
-	}
+	found, _ = found.FieldByIndexErr(declared.Index)
 	return found
 }
 
@@ -83,6 +71,9 @@ func (c *conn) isInTransaction() bool {
 	return status == transaction.StatusOpen || status == transaction.StatusFailed
 }
 
+// isClosedByPgx is true after a context has ended during a statement. database/sql would keep that connection until its next use.
+func (c *conn) isClosedByPgx() bool { return c.pgx != nil && c.pgx.IsClosed() }
+
 // isOpen is true if both the driver and its socket show that the session continues. It is false for a driver that hides its socket.
 func (c *conn) isOpen() bool {
 	if c.socket == nil || HasEnded(c.socket) {
@@ -100,23 +91,7 @@ func (c *conn) parameter(name string) string {
 	if c.pgx != nil {
 		return c.pgx.ParameterStatus(name)
 	}
-	inPq := map[string]string{"in_hot_standby": "inHotStandby", "default_transaction_read_only": "defaultTransactionReadOnly"}[name]
-	isKnown, isOn := field(c.Conn, "parameterStatus", inPq, "Valid"), field(c.Conn, "parameterStatus", inPq, "Bool")
-	switch {
-	case isKnown.Kind() != reflect.Bool || isOn.Kind() != reflect.Bool || !isKnown.Bool():
-		return ""
-	case isOn.Bool():
-		return "on"
-	}
-	return "off"
-}
-
-// mixesStatementsInPooler is true for lib/pq, unless the program has chosen binary_parameters. By default, that driver prepares an unnamed statement
-// in one round trip, and runs it in the next. pgx names each statement by a hash of its text, so it can fail, but cannot run another one.
-func mixesStatementsInPooler(connector driver.Connector, name string) bool {
-	isPq := fmt.Sprintf("%T", connector.Driver()) == "*pq.Driver"
-	isBinary := field(connector, "cfg", "BinaryParameters") // Also from pq.NewConnectorConfig.
-	return isPq && !dsn.Has(name, "binary_parameters") && (isBinary.Kind() != reflect.Bool || !isBinary.Bool())
+	return ""
 }
 
 // isStatementError is true if the server has sent the error with the severity ERROR. The session then continues, whatever the SQLSTATE is.
@@ -168,19 +143,6 @@ func (d *dialer) install(connector driver.Connector) bool {
 	return true
 }
 
-// withLookup returns a copy of a connector from stdlib.GetConnector of pgx that finds the host at this IP address, or nil for any other connector.
-func withLookup(connector driver.Connector, ip string) driver.Connector {
-	changed := reflect.New(reflect.TypeOf(connector))
-	changed.Elem().Set(reflect.ValueOf(connector))
-	lookUp := reflect.ValueOf(func(context.Context, string) ([]string, error) { return []string{ip}, nil })
-	place := field(changed.Interface(), "LookupFunc")
-	if !place.CanSet() || !lookUp.Type().AssignableTo(place.Type()) {
-		return nil
-	}
-	place.Set(lookUp)
-	return changed.Elem().Interface().(driver.Connector)
-}
-
 func (d *dialer) Dial(network, address string) (net.Conn, error) {
 	return d.DialContext(context.Background(), network, address)
 }
@@ -219,6 +181,20 @@ func (d *dialer) opened() net.Conn {
 	defer d.mu.Unlock()
 	d.isOpen = true
 	return d.socket
+}
+
+// cutDelay is the time for lib/pq to notice that its context has ended. If its read failed first, it would not cancel the statement.
+const cutDelay = 100 * time.Millisecond
+
+// cut lets the driver send nothing more, and closes the connection soon.
+func (d *dialer) cut() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.isOver = true
+	if d.socket != nil {
+		_ = d.socket.(*net.TCPConn).CloseWrite()
+		time.AfterFunc(cutDelay, d.close)
+	}
 }
 
 // close closes the connection, even while the driver is waiting for the server.

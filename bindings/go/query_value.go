@@ -37,16 +37,20 @@ func (c *conn) hasSurvived(err error) bool {
 	return !OutcomeIsUnknown(err)
 }
 
-// firstValue uses the simple protocol, which works in every mode of PgBouncer. lib/pq does so for each query without arguments.
 func (c *conn) firstValue(ctx context.Context, query string) (string, error) {
-	if c.pgx != nil {
-		return firstValueOfPgx(ctx, c.pgx, query)
+	rows, err := driver.Rows(nil), driver.ErrSkip
+	if inner, isQueryer := c.Conn.(driver.QueryerContext); isQueryer {
+		rows, err = inner.QueryContext(ctx, query, nil)
 	}
-	inner, isQueryer := c.Conn.(driver.QueryerContext)
-	if !isQueryer {
-		return "", nil
+	if errors.Is(err, driver.ErrSkip) { // The driver runs only prepared statements.
+		var prepared driver.Stmt
+		if prepared, err = c.Conn.Prepare(query); err != nil {
+			return "", err
+		}
+		defer prepared.Close()
+		//lint:ignore SA1019 Such a driver may have no other function.
+		rows, err = prepared.Query(nil)
 	}
-	rows, err := inner.QueryContext(ctx, query, nil)
 	if err != nil {
 		return "", err
 	}

@@ -22,7 +22,10 @@ func (s *stmt) CheckNamedValue(value *driver.NamedValue) error {
 }
 
 func (s *stmt) ExecContext(ctx context.Context, args []driver.NamedValue) (driver.Result, error) {
-	ctx, done := s.conn.beginStatement(ctx)
+	ctx, done, err := s.conn.beginStatement(ctx)
+	if err != nil {
+		return nil, err
+	}
 	if inner, hasContext := s.Stmt.(driver.StmtExecContext); hasContext {
 		result, err := inner.ExecContext(ctx, args)
 		return result, done(err)
@@ -33,7 +36,10 @@ func (s *stmt) ExecContext(ctx context.Context, args []driver.NamedValue) (drive
 }
 
 func (s *stmt) QueryContext(ctx context.Context, args []driver.NamedValue) (driver.Rows, error) {
-	ctx, done := s.conn.beginStatement(ctx)
+	ctx, done, err := s.conn.beginStatement(ctx)
+	if err != nil {
+		return nil, err
+	}
 	if inner, hasContext := s.Stmt.(driver.StmtQueryContext); hasContext {
 		return newRows(done)(inner.QueryContext(ctx, args))
 	}

@@ -21,6 +21,8 @@ type TransactionOptions struct {
 // It repeats the transaction after a serialization failure or a deadlock, and if the connection or the primary is lost before the commit. So work
 // must have no effect outside of the transaction, and must neither commit nor roll back. Pass ctx to its statements, and wrap their errors with %w.
 //
+// Just before COMMIT, it checks Watcher.MayWrite, so a program that was frozen does not commit on a former primary.
+//
 // It never repeats a commit whose outcome is unknown. OutcomeIsUnknown is true for that error, for SQLSTATE 40003 and 08007 from any statement, and
 // if work has ended the transaction itself. After any other error, nothing was committed, and ErrorIsRetryable reports whether a later call can
 // succeed. Use errors.Is and errors.As for the cause.

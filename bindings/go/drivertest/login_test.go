@@ -2,7 +2,9 @@ package drivertest
 
 import (
 	"context"
+	"database/sql/driver"
 	"errors"
+	"net"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -10,6 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
+	"github.com/jackc/pgx/v5/stdlib"
 	"github.com/jackc/pgx/v5/tracelog"
 	"github.com/lib/pq"
 
@@ -92,17 +95,31 @@ func TestWrongBackendPort(t *testing.T) {
 	}
 }
 
-func TestPqBehindAPoolerNeedsBinaryParameters(t *testing.T) {
-	watcher, port := watch(t, serve(t)), patroni.BackendPort(6432)
-	for dsn, isRefused := range map[string]bool{
-		fakeDSN: true, "password='binary_parameters=yes'": true, fakeDSN + "&binary_parameters=yes": false, "user=app binary_parameters=no": false,
+func TestModeBehindAPooler(t *testing.T) {
+	primary := serve(t)
+	watcher, port := watch(t, primary), patroni.BackendPort(primary.listener.Addr().(*net.TCPAddr).Port)
+	for _, one := range []struct{ given, expected string }{
+		{fakeDSN, "binary_parameters=yes"},
+		{fakeDSN + "&binary_parameters=no", "binary_parameters=no"},
 	} {
-		_, err := patroni.NewConnector(watcher, pq.NewConnector, dsn, patroni.Primary, port)
-		if isRefused != (err != nil) || isRefused && (!errors.Is(err, patroni.ErrConfig) || !strings.Contains(err.Error(), "binary_parameters=yes")) {
-			t.Error(dsn, ": ", err)
+		var last string
+		open := func(dsn string) (*pq.Connector, error) {
+			last = dsn
+			return pq.NewConnector(dsn)
+		}
+		if err := connect(t, watcher, open, one.given, patroni.Primary, port)(within(t, time.Minute), ""); err != nil || !strings.HasSuffix(last, one.expected) {
+			t.Error(last, err)
+		}
+		if err := connect(t, watcher, open, fakeDSN, patroni.Primary)(within(t, time.Minute), ""); err != nil || strings.Contains(last, "binary") {
+			t.Error("there is no pooler: ", last, err)
 		}
 	}
-	if _, err := patroni.NewConnector(watcher, openPgx, fakeDSN, patroni.Primary, port); err != nil {
-		t.Error("pgx needs no setting: ", err)
+	inConfig := func(dsn string) (driver.Connector, error) {
+		config := must(pgx.ParseConfig(dsn))
+		config.DefaultQueryExecMode = pgx.QueryExecModeDescribeExec
+		return stdlib.GetConnector(*config), nil
+	}
+	if err := connect(t, watcher, inConfig, fakeDSN, patroni.Primary, port)(within(t, time.Minute), ""); !errors.Is(err, patroni.ErrConfig) {
+		t.Error("the unsafe mode must be refused: ", err)
 	}
 }

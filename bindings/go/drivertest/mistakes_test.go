@@ -135,7 +135,7 @@ func TestMistakesOfTheCaller(t *testing.T) {
 	}
 	for name, open := range lenders {
 		t.Run(name+"/statements", func(t *testing.T) { testFailedStatements(t, l, open(t, l.watcher, dsn, patroni.Primary)) })
-		t.Run(name+"/read-only", func(t *testing.T) { testReadOnly(t, l, open(t, l.watcher, dsn, patroni.Primary)) })
+		t.Run(name+"/read-only", func(t *testing.T) { testReadOnly(t, l, name, open(t, l.watcher, dsn, patroni.Primary)) })
 		t.Run(name+"/transaction", func(t *testing.T) {
 			testOpenTransaction(t, open(t, l.watcher, dsn, patroni.Primary), open(t, l.watcher, dsn, patroni.Primary))
 		})
@@ -160,7 +160,7 @@ func testFailedStatements(t *testing.T, l *lab, lend lender) {
 		if !errors.As(err, &server) || server.SQLState() != expected {
 			t.Errorf("%s: %v", statement, err)
 		}
-		expectClass(t, statement, err, false, false)
+		expectClass(t, statement, err, false, true) // In autocommit, a foreign server may have committed.
 		if l.settle(); !maps.Equal(before, lend.backends()) {
 			t.Errorf("%s has closed connections", statement)
 		}
@@ -170,7 +170,9 @@ func testFailedStatements(t *testing.T, l *lab, lend lender) {
 	if err := one.exec("SELECT $1::text", unreadable{}); !errors.Is(err, io.ErrUnexpectedEOF) {
 		t.Error(err)
 	}
-	expectClass(t, "too few parameters", one.exec("SELECT $1::int, $2::int", 1), false, false)
+	if err := one.exec("SELECT $1::int, $2::int", 1); err == nil || patroni.ErrorIsRetryable(err) {
+		t.Error("too few parameters: ", err)
+	}
 	one.release()
 	if l.settle(); !maps.Equal(before, lend.backends()) {
 		t.Error("a wrong argument has closed connections")
@@ -178,19 +180,28 @@ func testFailedStatements(t *testing.T, l *lab, lend lender) {
 	expectClass(t, "a terminated session", lend.run("SELECT pg_terminate_backend(pg_backend_pid())"), false, true)
 }
 
-func testReadOnly(t *testing.T, l *lab, lend lender) {
+func testReadOnly(t *testing.T, l *lab, name string, lend lender) {
 	before := lend.backends()
+	closed := func() int {
+		l.settle()
+		earlier := before
+		before = lend.backends()
+		maps.DeleteFunc(earlier, func(pid int, _ bool) bool { return before[pid] })
+		return len(earlier)
+	}
 	if lend.run("DO $$BEGIN SET TRANSACTION READ ONLY; INSERT INTO written VALUES (0); END$$") == nil {
 		t.Error("the statement must fail")
 	}
-	if l.settle(); !maps.Equal(before, lend.backends()) {
-		t.Error("a read-only transaction has closed connections")
+	expected := 0
+	if name == "pq" { // It does not show the parameters of its session, which may be read-only as a whole.
+		expected = 1
+	}
+	if count := closed(); count != expected {
+		t.Errorf("a read-only transaction has closed %d connections", count)
 	}
 	expectClass(t, "a read-only session", lend.run("SET default_transaction_read_only = on", "INSERT INTO written VALUES (0)"), true, false)
-	l.settle()
-	after := lend.backends()
-	if maps.DeleteFunc(after, func(pid int, _ bool) bool { return before[pid] }); len(after) != 1 {
-		t.Errorf("a read-only session has closed %d connections", len(after))
+	if count := closed(); count != 1 {
+		t.Errorf("a read-only session has closed %d connections", count)
 	}
 }
 

@@ -28,6 +28,7 @@ func TestPodIsReachedAtItsAddress(t *testing.T) {
 
 func TestPgxKeepsTheNameOfThePodForTheCertificate(t *testing.T) {
 	t.Setenv("FAKE_POD", podName)
+	t.Setenv("PGSSLMODE", "verify-full") // The connection string overrides it, but the Connector must expect a check of the name.
 	var last string
 	open := func(dsn string) (driver.Connector, error) {
 		last = dsn
@@ -35,6 +36,7 @@ func TestPgxKeepsTheNameOfThePodForTheCertificate(t *testing.T) {
 		if err != nil {
 			return nil, err
 		}
+		config.LookupFunc = patroni.LookupHost
 		return stdlib.GetConnector(*config), nil
 	}
 	if err := connect(t, watch(t, serve(t)), open, simpleDSN, patroni.Primary)(within(t, 10*time.Second), ""); err != nil {

@@ -33,6 +33,7 @@ type tx struct {
 type adapter struct {
 	run     func(ctx context.Context, attempts uint, work func(tx) error) error
 	exec    execute
+	insert  func(ctx context.Context, query string, number int64) error // With an argument. database/sql prepares it for odd numbers.
 	inUse   func() int
 	connect func(context.Context) error // Opens a connection, and closes it.
 }
@@ -48,7 +49,10 @@ var adapters = map[string]func(*testing.T, *patroni.Watcher, string, ...patroni.
 					return work(tx{exec, func() error { return inner.Commit(ctx) }})
 				})
 			},
-			exec:  func(ctx context.Context, query string) error { return errorOf(pool.Exec(ctx, query)) },
+			exec: func(ctx context.Context, query string) error { return errorOf(pool.Exec(ctx, query)) },
+			insert: func(ctx context.Context, query string, number int64) error {
+				return errorOf(pool.Exec(ctx, query, number))
+			},
 			inUse: func() int { return int(pool.Stat().AcquiredConns()) },
 			connect: func(ctx context.Context) error {
 				conn, err := pool.Acquire(ctx)
@@ -64,9 +68,6 @@ var adapters = map[string]func(*testing.T, *patroni.Watcher, string, ...patroni.
 	},
 	"pq": func(t *testing.T, watcher *patroni.Watcher, dsn string, options ...patroni.SelectOption) adapter {
 		dsn, _, _ = strings.Cut(dsn, "&default_query_exec_mode")
-		if len(options) > 0 { // BackendPort.
-			dsn += "&binary_parameters=yes"
-		}
 		return sqlAdapter(t, must(patroni.NewConnector(watcher, pq.NewConnector, dsn, patroni.Primary, options...)))
 	},
 }
@@ -82,7 +83,18 @@ func sqlAdapter(t *testing.T, connector driver.Connector) adapter {
 				return work(tx{func(ctx context.Context, query string) error { return errorOf(inner.ExecContext(ctx, query)) }, inner.Commit})
 			})
 		},
-		exec:  func(ctx context.Context, query string) error { return errorOf(db.ExecContext(ctx, query)) },
+		exec: func(ctx context.Context, query string) error { return errorOf(db.ExecContext(ctx, query)) },
+		insert: func(ctx context.Context, query string, number int64) error {
+			if number%2 == 0 {
+				return errorOf(db.ExecContext(ctx, query, number))
+			}
+			prepared, err := db.PrepareContext(ctx, query)
+			if err != nil {
+				return err
+			}
+			defer prepared.Close()
+			return errorOf(prepared.ExecContext(ctx, number))
+		},
 		inUse: func() int { return db.Stats().InUse },
 		connect: func(ctx context.Context) error {
 			conn, err := connector.Connect(ctx)
@@ -137,8 +149,11 @@ func TestTransactionWithEachSQLState(t *testing.T) {
 			expect("COMMIT: "+row, 0, atCommit)
 
 			beforeCommit := "committed after 2"
-			if severity == "ERROR" && (meaning == "failed" || meaning == "unknown") {
-				beforeCommit = meaning + " after 1"
+			switch {
+			case state == "08007", state == "40003": // The server itself does not know the outcome.
+				beforeCommit = "unknown after 1"
+			case severity == "ERROR" && (meaning == "failed" || meaning == "unknown"):
+				beforeCommit = "failed after 1"
 			}
 			primary.fail("insert", 1, state, severity)
 			expect("INSERT: "+row, 0, beforeCommit)
@@ -193,6 +208,15 @@ func testTransactionHazards(t *testing.T, pool, observer adapter) {
 		}, "failed after 1", 0, nil},
 		{"own Commit", func(_ context.Context, tx tx) error { return tx.commit() }, "unknown after 1", 1, nil},
 		{"own Commit, then cancelled", func(_ context.Context, tx tx) error { defer cancel(); return tx.commit() }, "unknown after 1", 1, nil},
+		{"own Commit, then a conflict", func(_ context.Context, tx tx) error {
+			return errors.Join(tx.commit(), &pq.Error{Severity: "ERROR", Code: "40001"})
+		}, "unknown after 1", 1, nil},
+		{"own COMMIT, then a conflict", func(ctx context.Context, tx tx) error {
+			return errors.Join(tx.exec(ctx, "COMMIT"), tx.exec(ctx, "DO $$BEGIN RAISE SQLSTATE '40001'; END$$"))
+		}, "unknown after 1", 1, nil},
+		{"own Commit is lost", func(ctx context.Context, tx tx) error {
+			return errors.Join(tx.exec(ctx, "INSERT INTO fatal VALUES (1)"), tx.commit())
+		}, "unknown after 1", 0, nil},
 		{"own COMMIT, then a loss", func(ctx context.Context, tx tx) error {
 			return errors.Join(tx.exec(ctx, "COMMIT"), tx.exec(ctx, terminate))
 		}, "unknown after 1", 1, nil},
@@ -236,10 +260,17 @@ func waitUntil(t *testing.T, what string, isTrue func() bool) {
 	}
 }
 
+// A row in the table fatal ends the session during COMMIT.
+const hazardsSetup = `
+CREATE TABLE hazards (n int);
+CREATE TABLE fatal (n int);
+CREATE FUNCTION terminate() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN PERFORM pg_terminate_backend(pg_backend_pid()), pg_sleep(60); END$$;
+CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON fatal INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION terminate()`
+
 func TestTransactionHazards(t *testing.T) {
 	l := startLab(t, "single")
 	observer := adapters["pq"](t, l.watcher, dsn)
-	if err := observer.exec(t.Context(), "CREATE TABLE hazards (n int)"); err != nil {
+	if err := observer.exec(t.Context(), hazardsSetup); err != nil {
 		t.Fatal(err)
 	}
 	for name, open := range adapters {
