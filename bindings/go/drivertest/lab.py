@@ -49,6 +49,9 @@ auth_type = scram-sha-256
 auth_file = {users}
 pool_mode = transaction
 server_login_retry = 0.2
+default_pool_size = 3
+; lib/pq 1.10 always sends it.
+ignore_startup_parameters = extra_float_digits
 """
 
 
@@ -62,6 +65,7 @@ def start_pgbouncers(members: cluster.Cluster) -> int:
     for number, member in enumerate(members.members, start=2):
         host = f"127.0.0.{number}"
         member.postgres_address = f"{host}:{member.postgres_port}"
+        member.extra = f"  proxy_address: {host}:{port}\n"  # Continues the section postgresql.
         settings = PGBOUNCER.format(host=host, postgres_port=member.postgres_port, port=port, users=users)
         processes.start([program, folder.write(f"{member.name}.ini", settings)], folder.path / f"{member.name}-pgbouncer.log")
     return port
