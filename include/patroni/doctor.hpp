@@ -36,9 +36,9 @@ struct DoctorOptions {
 /// Finds out what is wrong with a cluster, as `patctl doctor` does. It only reads, apart from the
 /// optional test write.
 ///
-/// It logs in to PostgreSQL with libpq's variables, such as PGUSER, or as the superuser of
-/// Patroni's configuration. A failure of a server is part of the report. Throws Failure (config) if
-/// the seeds or the file are invalid.
+/// It logs in to PostgreSQL with libpq's variables, such as PGUSER. The cluster of `config_file`
+/// also gets the superuser of that file. A failure of a server is part of the report. Throws
+/// Failure (config) if the seeds or the file are invalid.
 DoctorReport run_doctor(const Seeds& seeds, const DoctorOptions& options = {});
 
 }  // namespace patroni

@@ -1,5 +1,6 @@
 #include "doctor/cluster_reader.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/own_name.hpp"
 #include "base/proxy.hpp"
 #include "base/start_task.hpp"
@@ -62,6 +63,12 @@ Gap gap_of_login(const Error& error, bool is_pod) {
                         : "The login must work without a prompt. If it is slow, raise --timeout"};
 }
 
+/// Whoever runs another cluster could read the password. The groups of Citus share their logins.
+postgres::Parameters superuser_of(const std::string& scope, const MemberConfig& file) {
+    const bool is_own = !scope.empty() && file.text("scope") == ClusterName::parse(scope).scope;
+    return is_own ? configured_login(file, "superuser") : postgres::Parameters();
+}
+
 class ClusterReader {
 public:
     ClusterReader(const ClusterStatus& status, Value dynamic, const Request& request, Deadline end)
@@ -71,7 +78,7 @@ public:
         }
         if (has_libpq_user(request.environment)) {
             login_.emplace();  // libpq reads the variables.
-        } else if (auto login = configured_login(own_, "superuser"); !login.empty()) {
+        } else if (auto login = superuser_of(status.scope, own_); !login.empty()) {
             login_ = std::move(login);
         } else if (const SqlOptions& sql = request.options.client.sql; sql.is_enabled()) {
             // libpq ignores empty values.
@@ -250,10 +257,9 @@ ClusterResult read_cluster(const ClusterStatus& status, const Read<Cluster>& pub
             {.scope = status.scope,
              .member = {},
              .reason = "PostgreSQL itself, because there are no credentials",
-             .remedy =
-                 cluster.hosts.empty()
-                     ? "Add --ssh, set PGUSER and PGPASSWORD, or pass Patroni's own file with -c"
-                     : "Set PGUSER and PGPASSWORD"});
+             .remedy = cluster.hosts.empty() ? "Add --ssh, set PGUSER and PGPASSWORD, or pass a "
+                                               "member's Patroni file with -c"
+                                             : "Set PGUSER and PGPASSWORD"});
     }
     return result;
 }

@@ -190,6 +190,19 @@ TEST_F(Doctor, ReportsTheProblemsOfStatus) {
     }
 }
 
+TEST_F(Doctor, GivesTheSuperuserOfAFileOnlyToItsOwnCluster) {
+    Simulator sim;
+    sim.add_cluster({});
+    sim.add_cluster({.scope = "robin", .members = {"r1"}});
+    const std::string file = write(
+        "patroni.yml", "scope: batman\netcd3: {hosts: '" + sim.etcd().text() +
+                           "'}\npostgresql: {authentication: {superuser: {password: own}}}\n");
+    const auto has_no_login = HasSubstr("because there are no credentials");
+    EXPECT_THAT(patctl({"doctor", "-c", file, "-f", "json", "robin"}).out, has_no_login);
+    EXPECT_THAT(patctl({"doctor", "-c", file, "-f", "json"}).out,
+                AllOf(HasSubstr("pg1"), Not(has_no_login)));
+}
+
 TEST(DoctorsAdvice, DoesNotBlameAFirewallForAHungPatroni) {
     auto member = silent("pg1", 1, ErrorKind::timeout);
     member.error->delivery = Delivery::not_sent;
