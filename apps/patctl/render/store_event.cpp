@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
+#include "codec/stored_passwords.hpp"
 #include "patctl/render/key_changes.hpp"
 #include "patctl/render/words.hpp"
 
@@ -68,7 +69,8 @@ std::string event_columns() {
     return tsv_line({"at", "event", "scope", "revision", "what"});
 }
 
-std::string event_line(const StoreEvent& event, patroni::WallTime at, Format format, bool all) {
+std::string event_line(const StoreEvent& stored, patroni::WallTime at, Format format, bool all) {
+    const StoreEvent event = patroni::codec::without_passwords(stored);
     if (format == Format::json || format == Format::yaml) {
         return patroni::codec::to_json(patroni::codec::watch_document(event, at)) + "\n";
     }
@@ -88,11 +90,12 @@ std::string event_line(const StoreEvent& event, patroni::WallTime at, Format for
 }
 
 std::string dump_text(const std::string& prefix, const std::string& store,
-                      const std::map<std::string, patroni::StoredKey>& keys, Format format) {
+                      const std::map<std::string, patroni::StoredKey>& stored, Format format) {
+    const auto keys = patroni::codec::without_passwords(stored);
     if (format == Format::tsv) {
         std::string text = tsv_line({"key", "revision", "value"});
-        for (const auto& [key, stored] : keys) {
-            text += tsv_line({key, std::to_string(stored.revision), stored.value});
+        for (const auto& [name, key] : keys) {
+            text += tsv_line({name, std::to_string(key.revision), key.value});
         }
         return text;
     }
