@@ -67,12 +67,8 @@ Result<std::string> ClusterAccess::only_cluster() {
     if (!found) {
         return std::move(found).error();
     }
-    std::set<std::string> scopes;
-    for (const auto& [name, cluster] : found->clusters) {
-        scopes.insert(patroni::ClusterName::parse(name).scope);
-    }
-    return scopes.empty() ? misuse("the cluster name (SCOPE) is missing")
-                          : patroni::topology::only_scope(scopes);
+    return found->clusters.empty() ? misuse("the cluster name (SCOPE) is missing")
+                                   : patroni::topology::only_scope(found->clusters);
 }
 
 Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {

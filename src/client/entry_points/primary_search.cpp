@@ -62,6 +62,9 @@ Result<WritablePrimary> primary_of(const StatusReport& report, std::string_view 
                        joined(cluster.members, "; ", describe),
             .delivery = Delivery::answered};
     }
+    if (auto doubt = scope.empty() ? topology::doubt_of_only_scope(cluster) : std::nullopt) {
+        return *std::move(doubt);
+    }
     WritablePrimary found{
         .scope = cluster.scope,
         .member = primary->name,

@@ -44,13 +44,14 @@ WatchedCluster& ClusterTable::entry(const Name& name) {
     auto found = clusters_.find(name);
     if (found == clusters_.end()) {
         found = clusters_.emplace(name, make_(name)).first;
+        set_leftover(name, false);
     }
     found->second->live.set_clock(wall_now(), steady_now());
     return *found->second;
 }
 
 WatchedCluster* ClusterTable::find(const std::string& scope, std::optional<int> group) const {
-    const auto* found = find_in(clusters_, scope.empty() ? default_scope_ : scope, group);
+    const auto* found = find_in(clusters_, or_implied(scope), group);
     return found != nullptr ? found->second.get() : nullptr;
 }
 
@@ -62,9 +63,27 @@ std::set<std::string> ClusterTable::scopes() const {
     return scopes;
 }
 
+const std::string& ClusterTable::or_implied(const std::string& scope) const {
+    if (!scope.empty()) {
+        return scope;
+    }
+    const bool has_one = !live_.empty() && live_.begin()->first == live_.rbegin()->first;
+    return default_scope_.empty() && has_one ? live_.begin()->first : default_scope_;
+}
+
+void ClusterTable::set_leftover(const Name& name, bool is_leftover) {
+    const std::lock_guard lock(mutex_);
+    if (is_leftover) {
+        live_.erase(name);
+    } else {
+        live_.insert(name);
+    }
+}
+
 void ClusterTable::remove(const Name& name) {
     clusters_.erase(name);
     const std::lock_guard lock(mutex_);
+    live_.erase(name);
     newest_.erase(name);
 }
 
@@ -80,6 +99,7 @@ void ClusterTable::forget(const std::string& scope) {
 void ClusterTable::clear() {
     clusters_.clear();
     const std::lock_guard lock(mutex_);
+    live_.clear();
     newest_.clear();
 }
 
@@ -92,7 +112,7 @@ void ClusterTable::for_each(const Visitor& visit) {
 }
 
 void ClusterTable::for_each_of(const std::string& scope, const Visitor& visit) {
-    const auto* first = find_in(clusters_, scope.empty() ? default_scope_ : scope, std::nullopt);
+    const auto* first = find_in(clusters_, or_implied(scope), std::nullopt);
     if (first == nullptr) {
         return;
     }
@@ -116,7 +136,7 @@ std::string ClusterTable::resolve(const std::string& scope) const {
     if (!scope.empty()) {
         return scope;
     }
-    const auto* usual = find_in(clusters_, default_scope_, std::nullopt);
+    const auto* usual = find_in(clusters_, or_implied(""), std::nullopt);
     return usual != nullptr ? usual->first.first : default_scope_;
 }
 
@@ -138,7 +158,7 @@ Interest ClusterTable::interest_in(const Topology& cluster) const {
         return found != interests_.end() ? found->second : Interest();
     };
     Interest interest = stated_for(cluster.scope);
-    const auto* usual = find_in(clusters_, default_scope_, std::nullopt);
+    const auto* usual = find_in(clusters_, or_implied(""), std::nullopt);
     if (usual != nullptr && usual->first.first == cluster.scope) {
         interest = interest | stated_for("") | Interest{.is_selected = true};
     }
@@ -158,13 +178,13 @@ void ClusterTable::publish(const topology::LiveCluster& cluster) {
 }
 
 Duration ClusterTable::write_permission(const std::string& scope, std::optional<int> group) const {
-    const auto* found = find_in(newest_, scope.empty() ? default_scope_ : scope, group);
+    const auto* found = find_in(newest_, or_implied(scope), group);
     return (found != nullptr ? found->second.permission : WritePermission()).from_now();
 }
 
 bool ClusterTable::may_write(const std::string& scope, std::optional<int> group) const {
     const std::lock_guard lock(mutex_);
-    const auto* found = find_in(newest_, scope.empty() ? default_scope_ : scope, group);
+    const auto* found = find_in(newest_, or_implied(scope), group);
     return found != nullptr && last_renewal_ && found->second.permission.is_valid(*last_renewal_);
 }
 
@@ -176,7 +196,7 @@ void ClusterTable::renew_write_permissions() {
 std::shared_ptr<const Topology> ClusterTable::topology(const std::string& scope,
                                                        std::optional<int> group) const {
     const std::lock_guard lock(mutex_);
-    const auto* found = find_in(newest_, scope.empty() ? default_scope_ : scope, group);
+    const auto* found = find_in(newest_, or_implied(scope), group);
     return found != nullptr ? found->second.cluster : nullptr;
 }
 

@@ -24,7 +24,8 @@ std::string text_of(const Name& name);
 Name name_of(const std::string& text, const Seeds& source);
 
 /// The clusters of a Monitor, and what its program uses of them. An empty scope means the default
-/// cluster: the only one, or the one that a selection without a scope has used.
+/// cluster: the one that a selection without a scope has used, or else the only one. Leftover keys
+/// count only if there is no other cluster.
 class ClusterTable {
 public:
     using Factory = std::function<std::unique_ptr<WatchedCluster>(const Name&)>;
@@ -38,6 +39,7 @@ public:
     /// Without a group it returns the Citus coordinator. nullptr: none matches, or several do.
     WatchedCluster* find(const std::string& scope, std::optional<int> group) const;
     std::set<std::string> scopes() const;
+    void set_leftover(const Name& name, bool is_leftover);
     void remove(const Name& name);
     /// Removes the clusters of this scope, with their choices and interests.
     void forget(const std::string& scope);
@@ -82,6 +84,8 @@ private:
         WritePermission permission;
     };
 
+    /// Replaces an empty scope with the default one, or with the only one that is not leftover.
+    const std::string& or_implied(const std::string& scope) const;
     void visit_each(const std::vector<Name>& names, const Visitor& visit);
 
     Factory make_;
@@ -92,6 +96,7 @@ private:
 
     mutable std::mutex mutex_;  ///< For the fields below. Only the loop writes them.
     std::string default_scope_;
+    std::set<Name> live_;  ///< All clusters that are not leftover.
     std::map<Name, Published> newest_;
     std::optional<Renewal> last_renewal_;
 };

@@ -124,6 +124,7 @@ public:
     void set_rest_api_log(Log log) { rest_api_log_ = std::move(log); }
     /// Returns nullptr if the cluster is not known yet.
     Result<monitoring::WatchedCluster*> find_cluster(const Selector& selector);
+    std::optional<Error> doubt_of_scope(const Selector& selector) const;
 
 private:
     using Time = monitoring::Time;

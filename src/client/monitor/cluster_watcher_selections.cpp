@@ -144,7 +144,7 @@ std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pendin
         source_check_->on_awaited(selector.scope);
         return std::nullopt;
     }
-    if (!(*cluster)->is_ready_for(selector)) {
+    if (!(*cluster)->is_ready_for(selector) || doubt_of_scope(selector)) {
         return std::nullopt;
     }
     const auto topology = (*cluster)->live.topology();
@@ -252,6 +252,11 @@ Result<ClusterWatcher::WatchedCluster*> ClusterWatcher::find_cluster(const Selec
     return nullptr;
 }
 
+std::optional<Error> ClusterWatcher::doubt_of_scope(const Selector& selector) const {
+    const bool is_chosen = !selector.scope.empty() || !clusters_.default_scope().empty();
+    return is_chosen ? std::nullopt : members_->doubt_of_only_scope();
+}
+
 bool ClusterWatcher::has_found_cluster() {
     bool has_found = false;
     clusters_.for_each([&](const Name&, const WatchedCluster& cluster) {
@@ -341,6 +346,9 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
     const std::optional<Error>& source_error = store_ ? store_error_ : members_->error();
     if (!is_known && source_error) {
         return *source_error;
+    }
+    if (auto doubt = is_known ? doubt_of_scope(selector) : std::nullopt) {
+        return *std::move(doubt);
     }
     Error error{.kind = ErrorKind::timeout};
     if (is_known) {

@@ -269,6 +269,7 @@ void MemberWatcher::on_report(const ObservedClusters& report) {
         seeds_.scope = only_scope_with(seeds_.system_identifier, report);
     }
     error_.reset();
+    doubt_.reset();
     std::map<Name, topology::Namesakes> by_name;
     for (const ObservedCluster& observed : report.clusters) {
         const Name name = name_of(observed.scope, seeds_);
@@ -278,6 +279,9 @@ void MemberWatcher::on_report(const ObservedClusters& report) {
             error_ = observed.members.empty() ? std::nullopt : observed.members.front().error;
         } else if (is_followed(observed)) {
             by_name[name].push_back(&observed);
+            if (seeds_.scope.empty() && !doubt_) {
+                doubt_ = topology::doubt_of_only_scope(observed);
+            }
         }
     }
     // A selection without a scope must see all clusters before it takes one for the only one.

@@ -52,6 +52,8 @@ public:
     std::string problem() const { return list_ ? list_->problem() : ""; }
     /// Why the requested cluster is missing. Empty if it may still appear.
     const std::string& missing_reason() const noexcept { return missing_reason_; }
+    /// Why a selection without a scope must wait.
+    const std::optional<Error>& doubt_of_only_scope() const noexcept { return doubt_; }
     std::set<Origin> addresses() const { return list_ ? list_->addresses() : std::set<Origin>(); }
 
 private:
@@ -88,6 +90,7 @@ private:
     std::set<Name> leaderless_;               ///< Among the selected clusters.
     std::set<std::string> unlisted_members_;  ///< Of the requested cluster, in its last overview.
     std::optional<Error> error_;
+    std::optional<Error> doubt_;
     std::string missing_reason_;
 };
 

@@ -2,6 +2,7 @@
 
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
+#include "observe/life_sign.hpp"
 #include "observe/member_health.hpp"
 #include "observe/member_identity.hpp"
 
@@ -97,6 +98,20 @@ bool may_be_in_other_cluster(const MemberHealth& member) {
            !member.observed_at && !memory.responded_at && memory.cluster_source == FactSource::none;
 }
 
+Error hidden_cluster_error(ErrorKind kind, const std::string& scope, const std::string& container) {
+    return {.kind = kind,
+            .message = container +
+                       " has not responded, so the source may have another cluster than " +
+                       in_quotes(scope) + ". Give the scope of the cluster"};
+}
+
+/// True if its members are only remembered, or if it has none.
+bool has_no_listed_member(const ClusterRef& cluster) {
+    return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
+        return member.discovered.seen_at && !member.observed_at;
+    });
+}
+
 Result<const ClusterStatus*> find_cluster(const std::vector<ClusterStatus>& clusters,
                                           std::string_view name) {
     std::vector<const ClusterStatus*> selected;
@@ -110,6 +125,9 @@ Result<const ClusterStatus*> find_cluster(const std::vector<ClusterStatus>& clus
                      .message = "there is no cluster " + escape_untrusted(name)};
     }
     prefer_others(selected, has_only_missing_containers);
+    if (name.empty()) {
+        prefer_others(selected, has_no_listed_member);
+    }
     std::set<std::string> scopes;
     for (const ClusterStatus* cluster : selected) {
         scopes.insert(cluster->scope);
@@ -137,6 +155,31 @@ Result<std::string> only_scope(const std::set<std::string>& scopes) {
     return scopes.empty() ? std::string() : *scopes.begin();
 }
 
+Result<std::string> only_scope(const std::map<std::string, Cluster>& clusters) {
+    std::set<std::string> live;
+    std::set<std::string> leftover;
+    for (const auto& [name, cluster] : clusters) {
+        (is_leftover(cluster) ? leftover : live).insert(ClusterName::parse(name).scope);
+    }
+    return only_scope(live.empty() ? leftover : live);
+}
+
+bool is_leftover(const Cluster& cluster) {
+    return cluster.members.empty() && !cluster.leader;
+}
+
+std::optional<Error> doubt_of_only_scope(const ClusterRef& cluster) {
+    for (const MemberHealth& member : cluster.members) {
+        const LifeSign sign = member.error ? life_sign(*member.error) : LifeSign::hung;
+        if (may_be_in_other_cluster(member) &&
+            (sign == LifeSign::hung || sign == LifeSign::running)) {
+            return hidden_cluster_error(ErrorKind::timeout, cluster.scope,
+                                        "the container " + in_quotes(member.name));
+        }
+    }
+    return std::nullopt;
+}
+
 bool has_no_response(const ClusterRef& cluster) {
     return std::ranges::none_of(
         cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
@@ -159,11 +202,7 @@ Result<ClusterStatus> select_cluster_to_change(const StatusReport& report,
     }
     if (std::ranges::any_of(cluster->members, may_be_in_other_cluster) ||
         std::ranges::count(report.problems, "unplaced_container", &Problem::kind) > 0) {
-        return Error{.kind = ErrorKind::config,
-                     .message =
-                         "a container has not responded, so the source may have another "
-                         "cluster than " +
-                         in_quotes(cluster->scope) + ". Give the scope of the cluster"};
+        return hidden_cluster_error(ErrorKind::config, cluster->scope, "a container");
     }
     return cluster;
 }

@@ -5,6 +5,7 @@
 #include <patroni/result.hpp>
 #include <patroni/status.hpp>
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -26,13 +27,23 @@ bool has_no_response(const ClusterRef& cluster);
 /// Returns the scope of a call that names none. `scopes` are those of the whole source. The result
 /// is empty if there is no cluster, and an Error of kind `config` if there are several.
 Result<std::string> only_scope(const std::set<std::string>& scopes);
+/// The same for the clusters of a DCS, by their names.
+Result<std::string> only_scope(const std::map<std::string, Cluster>& clusters);
+
+/// True for the keys that a removed cluster has left. They count only if there is no other cluster.
+bool is_leftover(const Cluster& cluster);
+
+/// Returns an error if a call without a scope must not take this cluster for the only one, because
+/// a running container has not shown its cluster. An unreachable one is no reason to wait, because
+/// registrator keeps the keys of a dead host.
+std::optional<Error> doubt_of_only_scope(const ClusterRef& cluster);
 
 /// Returns the cluster that a user has named; see `selects_cluster`. The Error is `not_found`
 /// without such a cluster, and `config` with several.
 Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
                                      const std::string& name);
 
-/// The same, but without a name it also fails while a slow container may be in a second cluster.
+/// The same, but without a name it also fails while a silent container may be in a second cluster.
 Result<ClusterStatus> select_cluster_to_change(const StatusReport& report, const std::string& name);
 
 /// Returns the cluster itself, or one of its Citus groups. Without keys in the DCS, it is empty.

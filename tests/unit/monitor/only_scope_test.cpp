@@ -1,0 +1,74 @@
+// Which cluster a call without a scope takes.
+#include "support/failure_of.hpp"
+#include "unit/patctl/command_line.hpp"
+
+#include <patroni/monitor.hpp>
+#include <patroni/simulator.hpp>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace patroni::testing {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::HasSubstr;
+
+class OnlyScope : public ::testing::Test {
+protected:
+    /// The keys of the cluster are not where a client of registrator looks for them.
+    void register_cluster(SimulatedCluster cluster) {
+        cluster.name_space = "private";
+        sim_.add_cluster(cluster);
+        sim_.register_in_etcd("postgres", cluster.scope);
+    }
+
+    Seeds registrator() const {
+        return Seeds::registrator("etcd://" + sim_.etcd().text() + "/postgres-8008").value();
+    }
+
+    Simulator sim_;
+};
+
+TEST_F(OnlyScope, IsNotTheFasterOfTwoClusters) {
+    register_cluster({});
+    register_cluster({.scope = "robin", .members = {"r1"}});
+    sim_.silence("r1");
+    Monitor monitor(registrator());
+    EXPECT_THAT(failure_of([&] { monitor.select({}, 3s); }).message,
+                HasSubstr("may have another cluster than \"batman\". Give the scope"));
+    EXPECT_EQ(monitor.select({.scope = "batman"}, 5s).member.api->address, sim_.api("pg1"));
+}
+
+TEST_F(OnlyScope, NeedsNoResponseOfAListedMember) {
+    register_cluster({});
+    sim_.silence("pg3");
+    EXPECT_EQ(Monitor(registrator()).select({}, 10s).member.api->address, sim_.api("pg1"));
+}
+
+TEST_F(OnlyScope, IsTakenWhenTheSilentContainerResponds) {
+    register_cluster({.patroni_version = "0.90"});  // It does not list its members.
+    sim_.silence("pg3");
+    Monitor monitor(registrator());
+    failure_of([&] { monitor.select({}, 3s); });
+    sim_.silence("pg3", false);
+    EXPECT_EQ(monitor.select({}, 20s).member.api->address, sim_.api("pg1"));
+}
+
+TEST_F(OnlyScope, IgnoresLeftoverKeys) {
+    sim_.add_cluster({});
+    for (const std::string scope : {"alfred", "robin"}) {
+        sim_.put(SimulatedStore::etcd3, "/service/" + scope + "/initialize", "7");
+        sim_.put(SimulatedStore::etcd3, "/service/" + scope + "/config", "{}");
+    }
+    const std::string etcd = sim_.etcd().text();
+    const Seeds seeds = Seeds::etcd3(etcd).value();
+    EXPECT_EQ(Monitor(seeds).select({}, 5s).member.name, "pg1");
+    for (const char* command : {"dsn", "wait", "explain"}) {
+        const Printed printed = patctl({command, "--etcd3", etcd});
+        EXPECT_EQ(printed.code, 0) << command << ": " << printed.err;
+    }
+}
+
+}  // namespace
+}  // namespace patroni::testing
