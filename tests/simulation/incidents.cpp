@@ -7,12 +7,26 @@
 #include <algorithm>
 
 namespace patroni::many_clients {
+namespace {
+
+std::optional<TlsCause> certificate_fault(Incident::Kind kind, bool is_active) {
+    using enum Incident::Kind;
+    if (!is_active) {
+        return std::nullopt;
+    }
+    const bool is_expired = kind == expired_certificate || kind == expired_dcs_certificate;
+    return is_expired ? TlsCause::expired : TlsCause::untrusted;
+}
+
+}  // namespace
 
 void Servers::set(const Incident& incident, bool is_active) {
     using enum Incident::Kind;
     catch_up();
     timeline_.note((is_active ? "BEGIN " : "END ") + describe(incident));
-    if (incident.is_dcs_outage()) {
+    if (incident.kind == expired_dcs_certificate || incident.kind == changed_dcs_certificate) {
+        set_dcs_certificate(certificate_fault(incident.kind, is_active));
+    } else if (incident.is_dcs_outage()) {
         set_dcs_outage(incident, is_active);
     } else if (is_active &&
                (incident.kind == switchover || incident.kind == scheduled_switchover)) {
@@ -85,6 +99,10 @@ void Servers::set_on_member(MemberState& member, Incident::Kind kind, bool is_ac
             return;
         case rejecting_firewall:
             host.api_firewall = is_active ? Packets::reject : Packets::pass;
+            return;
+        case expired_certificate:
+        case changed_certificate:
+            host.patroni.port.certificate_fault = certificate_fault(kind, is_active);
             return;
         case backup_connection:
             member.has_backup_connection = is_active;
@@ -210,6 +228,14 @@ void Servers::set_dcs_outage(const Incident& incident, bool is_active) {
     for (HttpProcess& node : etcd_nodes_) {
         node.set_hung(is_active && is_hung);
         node.set_killed(is_active && is_stopped);
+    }
+}
+
+void Servers::set_dcs_certificate(std::optional<TlsCause> fault) {
+    for (HttpProcess& node : etcd_nodes_) {
+        node.port.certificate_fault = fault;
+        node.set_killed(true);
+        node.set_killed(false);
     }
 }
 

@@ -23,7 +23,9 @@ public:
             dice_.pick({&Self::stop_patroni, &Self::stop_patroni, &Self::lose_dcs, &Self::lose_dcs,
                         &Self::lose_dcs, &Self::lose_dcs_and_patroni, &Self::lose_postgres,
                         &Self::switch_over, &Self::disturb});
-        if (has_readers() && !is_ancient() && shape_dice_.one_in(6)) {
+        if (is_about_certificates()) {
+            lose_trust();
+        } else if (has_readers() && !is_ancient() && shape_dice_.one_in(6)) {
             choose_story_of_standby_cluster();
         } else if (!is_ancient() && shape_dice_.one_in(12)) {
             promote_by_hand();
@@ -56,6 +58,10 @@ private:
     bool has_2000_clients() const { return scenario_.seed % 333 == 0; }
     bool is_about_replicas() const { return scenario_.seed % 4 == 1 && !has_2000_clients(); }
     bool has_readers() const { return is_about_replicas() || scenario_.seed % 4 == 0; }
+    bool is_about_certificates() const {
+        const bool is_its_turn = scenario_.seed % 20 == 6 || scenario_.seed % 40 == 8;
+        return is_its_turn && !is_large() && scenario_.source != Source::registrator;
+    }
     bool is_ancient() const { return scenario_.cluster.patroni_version == "0.90"; }
     bool is_standby_cluster() const { return scenario_.shape.upstream != Upstream::none; }
     bool has_incident(Incident::Kind kind) const {
@@ -313,6 +319,26 @@ private:
         }
         add(dice_.pick({stopped_dcs, hung_dcs}), target, 0s, start + (target == all ? 8s : length));
         add(stop, primary, start, length);
+    }
+
+    /// The certificates are right again only after a failover would have ended.
+    void lose_trust() {
+        const Duration stop_at = dice_.between(25s, 50s);
+        const Duration stop_length = scenario_.cluster.ttl + 15s;
+        const Duration length = stop_at + stop_length + dice_.between(0s, 30s);
+        const bool loses_dcs = scenario_.source == Source::etcd && !dice_.one_in(3);
+        if (loses_dcs) {
+            scenario_.has_etcd_tls = true;
+            add(dice_.pick({expired_dcs_certificate, changed_dcs_certificate}), all, 0s, length);
+        }
+        if (!loses_dcs || dice_.one_in(2)) {
+            scenario_.has_tls = true;
+            add(dice_.pick({expired_certificate, changed_certificate}),
+                dice_.pick({all, all, primary, replicas}), dice_.between(0s, 20s), length);
+        }
+        if (!dice_.one_in(3)) {
+            add(dice_.pick({killed_patroni, hung_patroni}), primary, stop_at, stop_length);
+        }
     }
 
     void lose_postgres() {

@@ -118,6 +118,11 @@ std::map<std::string, Scenario> named_scenarios() {
             .shape.has_restore_command = true;
         add("outage-" + name, source, 10, {stopped_dcs, all, 0s, 55s});
 
+        if (source != Source::registrator) {
+            add("untrusted-" + name, source, 10, {changed_certificate, all, 0s, 2min})
+                .incidents.push_back({killed_patroni, primary, 40s, 55s});
+        }
+
         Scenario& lost_write =
             add_own_write_readers("lost-write-" + name, source, {silent_stream, replicas, 0s, 3s});
         lost_write.incidents.push_back({dead_host, primary, 2500ms, 55s});
@@ -188,19 +193,35 @@ Scenario named_scenario(const std::string& name, std::uint32_t seed, std::option
 }
 
 std::string describe(const Incident& incident) {
-    constexpr std::array k_kinds{"killed Patroni",    "hung Patroni",
-                                 "dead host",         "crashed PostgreSQL",
-                                 "slow member",       "very slow member",
-                                 "dropping firewall", "rejecting firewall",
-                                 "switchover",        "scheduled switchover",
-                                 "backup connection", "new member",
-                                 "restart",           "resume",
-                                 "promotion by hand", "restore",
-                                 "failed rewind",     "closed stream",
-                                 "silent stream",     "paused replay",
-                                 "blocked replay",    "slow replay",
-                                 "stopped DCS",       "hung DCS",
-                                 "DCS without quorum"};
+    constexpr std::array k_kinds{"killed Patroni",
+                                 "hung Patroni",
+                                 "dead host",
+                                 "crashed PostgreSQL",
+                                 "slow member",
+                                 "very slow member",
+                                 "dropping firewall",
+                                 "rejecting firewall",
+                                 "switchover",
+                                 "scheduled switchover",
+                                 "backup connection",
+                                 "new member",
+                                 "restart",
+                                 "resume",
+                                 "promotion by hand",
+                                 "restore",
+                                 "failed rewind",
+                                 "closed stream",
+                                 "silent stream",
+                                 "paused replay",
+                                 "blocked replay",
+                                 "slow replay",
+                                 "expired certificate",
+                                 "changed certificate",
+                                 "stopped DCS",
+                                 "hung DCS",
+                                 "DCS without quorum",
+                                 "expired certificate of the DCS",
+                                 "changed certificate of the DCS"};
     constexpr std::array k_targets{"all",           "primary",  "replica",
                                    "other replica", "replicas", "clients"};
     return std::string(k_kinds.at(static_cast<std::size_t>(incident.kind))) + " (" +

@@ -60,11 +60,15 @@ struct Incident {
         closed_stream,
         silent_stream,  ///< Both sides report streaming until `wal_receiver_timeout`.
         paused_replay,
-        blocked_replay,  ///< By a query, which Patroni does not show.
-        slow_replay,     ///< At half the speed of the primary.
+        blocked_replay,       ///< By a query, which Patroni does not show.
+        slow_replay,          ///< At half the speed of the primary.
+        expired_certificate,  ///< Of the REST API. Only the clients verify certificates.
+        changed_certificate,  ///< It is from a CA that the clients do not trust.
         stopped_dcs,
         hung_dcs,
         dcs_without_quorum,
+        expired_dcs_certificate,  ///< The open connections of the clients end too.
+        changed_dcs_certificate,
     };
     /// The roles are those at the start. `clients` means every second one, and is only for the DCS.
     enum class Target { all, primary, replica, other_replica, replicas, clients };
@@ -92,6 +96,7 @@ struct Scenario {
     Shape shape;
     bool has_failsafe_mode = true;
     bool has_tls = true;  ///< For the REST API.
+    bool has_etcd_tls = false;
     bool has_etcd_login = false;
     Wal wal = Wal::idle;
     Duration latency = 250us;

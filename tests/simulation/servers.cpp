@@ -95,7 +95,7 @@ Servers::Servers(testing::VirtualWorld& world, const Scenario& scenario, Timelin
     for (const char* host : {"etcd1", "etcd2", "etcd3"}) {
         add_etcd_node(host);
     }
-    etcd_.client_url("http://etcd1:2379");
+    etcd_.client_url(scenario.has_etcd_tls ? "https://etcd1:2379" : "http://etcd1:2379");
     if (scenario.has_etcd_login) {
         etcd_.auth().require("app", "secret", "/");
         etcd_.password_checks().set_duration(
@@ -131,15 +131,19 @@ void Servers::add_etcd_node(const std::string& host) {
     port.firewall = [this](int client) {
         return is_behind_firewall(client) ? etcd_firewall_ : MemberHost::Packets::pass;
     };
-    etcd_nodes_.emplace_back(port, HttpProcess::Limits{.request_cost = k_etcd_request_cost},
-                             [this](const auto& request, const auto& responder) {
-                                 catch_up();
-                                 etcd_.answer(request, responder);
-                             });
+    const HttpProcess::Limits limits{
+        .handshake_cost = scenario_.has_etcd_tls ? k_etcd_request_cost : Duration(0),
+        .request_cost = k_etcd_request_cost};
+    etcd_nodes_.emplace_back(port, limits, [this](const auto& request, const auto& responder) {
+        catch_up();
+        etcd_.answer(request, responder);
+    });
 }
 
 Seeds Servers::seeds() const {
-    const std::string etcd = "etcd1:2379,etcd2:2379,etcd3:2379";
+    const std::string etcd = scenario_.has_etcd_tls
+                                 ? "https://etcd1:2379,https://etcd2:2379,https://etcd3:2379"
+                                 : "etcd1:2379,etcd2:2379,etcd3:2379";
     const char* urls =
         scenario_.has_tls ? "https://pg1:8008,https://pg2:8008,https://pg3:8008" : "pg1,pg2,pg3";
     switch (scenario_.source) {
@@ -181,8 +185,9 @@ bool Servers::etcd_responds_within(Duration limit, int client) const {
 }
 
 bool Servers::is_etcd_usable(int client) const {
-    return cluster_.store_decides &&
-           etcd_nodes_.front().port.firewall(client) == MemberHost::Packets::pass;
+    const testing::VirtualPort& port = etcd_nodes_.front().port;
+    return cluster_.store_decides && !port.certificate_fault &&
+           port.firewall(client) == MemberHost::Packets::pass;
 }
 
 MemberHost::Packets Servers::api_packets(const MemberState& member, int client) const {
@@ -194,10 +199,14 @@ bool Servers::responds_within(Duration limit, const MemberState& member, int cli
            hosts_.at(member.name).patroni.would_respond_within(limit);
 }
 
+bool Servers::is_trusted(const MemberState& member) const {
+    return !hosts_.at(member.name).patroni.port.certificate_fault;
+}
+
 bool Servers::is_observable(const MemberState& member) const {
     const MemberHost& host = hosts_.at(member.name);
     return member.alive && member.has_key && !member.hangs && !host.patroni.is_slow() &&
-           host.api_firewall == MemberHost::Packets::pass;
+           host.api_firewall == MemberHost::Packets::pass && is_trusted(member);
 }
 
 bool Servers::keeps_pace(const MemberState& replica) const {

@@ -46,6 +46,8 @@ public:
     MemberHost::Packets api_packets(const MemberState& member, int client) const;
     /// True if a request of the client to the member's REST API would get a response in time.
     bool responds_within(Duration limit, const MemberState& member, int client) const;
+    /// False if the clients refuse the certificate of its REST API.
+    bool is_trusted(const MemberState& member) const;
     /// True if the member has a key, and no incident keeps clients from querying its Patroni.
     bool is_observable(const MemberState& member) const;
     bool keeps_pace(const MemberState& replica) const;
@@ -75,6 +77,7 @@ private:
     bool is_target(const MemberState& member, Incident::Target target) const;
     void set_on_member(MemberState& member, Incident::Kind kind, bool is_active);
     void set_dcs_outage(const Incident& incident, bool is_active);
+    void set_dcs_certificate(std::optional<TlsCause> fault);
     void restart_patroni(MemberState& member);
     void set_on_replication(MemberState& member, Incident::Kind kind, bool is_active);
     void rebuild_with_followers(MemberState& member);

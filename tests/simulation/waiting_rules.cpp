@@ -22,16 +22,24 @@ void WaitingRules::update(Duration now) {
     }
     for (const MemberState& member : servers_.cluster().members) {
         seems_stopped_[member.name].update(seems_stopped(member), now);
+        if (accepts_writes(member) && seems_stopped(member)) {
+            has_unverified_successor_ = true;
+        }
+    }
+    if (std::ranges::all_of(servers_.cluster().members,
+                            [this](const auto& member) { return servers_.is_trusted(member); })) {
+        has_unverified_successor_ = false;
     }
 }
 
 bool WaitingRules::may_hold_writes(const MemberState& primary) const {
     return is_lock_lost(primary) || is_switchover_due() || is_split(primary) ||
-           may_have_expired(primary);
+           may_have_expired(primary) || awaits_verification();
 }
 
 bool WaitingRules::responds(const MemberState& member) const {
-    return servers_.responds_within(k_check_timeout, member, client_);
+    return servers_.is_trusted(member) &&
+           servers_.responds_within(k_check_timeout, member, client_);
 }
 
 /// R1 and R2.
@@ -65,7 +73,8 @@ bool WaitingRules::is_split(const MemberState& primary) const {
 
 /// Writes continue if a firewall drops the packets to the REST API.
 bool WaitingRules::seems_stopped(const MemberState& member) const {
-    return servers_.api_packets(member, client_) != MemberHost::Packets::drop && !responds(member);
+    return servers_.api_packets(member, client_) != MemberHost::Packets::drop &&
+           !servers_.responds_within(k_check_timeout, member, client_);
 }
 
 /// R13, for the longest time under "What the rule costs".
@@ -79,6 +88,11 @@ bool WaitingRules::may_have_expired(const MemberState& primary) const {
            !stopped.is_true_since(now_ - cluster.ttl - 2 * cluster.loop_wait);
 }
 
+/// R13 again. A member whose role cannot be read may be the new primary.
+bool WaitingRules::awaits_verification() const {
+    return has_unverified_successor_ && !servers_.has_working_watch(client_);
+}
+
 bool WaitingRules::may_refuse_reads(const MemberState& member,
                                     std::optional<std::uint64_t> max_lag_bytes) const {
     if (!member.running() || has_diverged(servers_.cluster(), member)) {
@@ -87,7 +101,8 @@ bool WaitingRules::may_refuse_reads(const MemberState& member,
     if (member.primary) {
         return may_hold_writes(member);
     }
-    return max_lag_bytes && end_of_wal_ > member.replayed + *max_lag_bytes;
+    return max_lag_bytes &&
+           (end_of_wal_ > member.replayed + *max_lag_bytes || !servers_.is_trusted(member));
 }
 
 bool WaitingRules::can_learn_addresses() const {

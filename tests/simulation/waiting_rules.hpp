@@ -36,6 +36,7 @@ private:
     bool is_split(const MemberState& primary) const;
     bool seems_stopped(const MemberState& member) const;
     bool may_have_expired(const MemberState& primary) const;
+    bool awaits_verification() const;
 
     const Scenario& scenario_;
     const Servers& servers_;
@@ -43,6 +44,8 @@ private:
     Duration now_{0};
     std::uint64_t end_of_wal_ = 0;  ///< Of the last leader.
     std::map<std::string, Condition> seems_stopped_;
+    /// A Patroni has stopped, and since then a member has had an untrusted certificate.
+    bool has_unverified_successor_ = false;
 };
 
 }  // namespace patroni::many_clients

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <patroni/error.hpp>
+
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -8,6 +10,7 @@
 #include <list>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <system_error>
 
@@ -32,6 +35,7 @@ public:
     std::error_code error;
 
     int client() const { return client_; }
+    const VirtualPort& port() const { return port_; }
     bool is_closed() const { return is_closed_; }
 
     void send(std::string bytes);
@@ -95,6 +99,8 @@ public:
     std::size_t backlog = 6;
     /// Decides about each packet from or to a client. Empty: all pass.
     std::function<Packets(int client)> firewall;
+    /// Why the library refuses the certificate of this server in new connections.
+    std::optional<TlsCause> certificate_fault;
 
     /// The port owns each socket until it is closed. Its `on_change` is called right after
     /// `accept`.

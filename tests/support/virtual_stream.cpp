@@ -1,5 +1,7 @@
 #include "support/virtual_stream.hpp"
 
+#include "transport/tls_error.hpp"
+
 #include <utility>
 
 namespace patroni::testing {
@@ -30,10 +32,19 @@ public:
         if (!std::exchange(has_sent_hello_, true)) {
             socket_->send_hello();
         }
+        if (socket_->has_hello && socket_->port().certificate_fault) {
+            return {Io::failed, 0, {1, transport::tls_category()}};
+        }
         if (socket_->has_hello) {
             return {Io::done, 0, {}};
         }
         return socket_->received.empty() ? without_data() : IoResult{Io::eof, 0, {}};
+    }
+
+    Error tls_failure() const override {
+        return {.kind = ErrorKind::tls,
+                .message = "the server's certificate is not trusted",
+                .tls_cause = socket_->port().certificate_fault.value_or(TlsCause::other)};
     }
 
     IoResult read_some(char* data, std::size_t size) override {
