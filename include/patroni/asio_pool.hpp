@@ -58,16 +58,21 @@ struct AsioPoolCallOptions {
 /// timeout ends it with Failure (timeout). The effect depends on the state of the call:
 /// - A call that is queued, or is waiting for a connection, ends immediately with the delivery
 ///   `not_sent`. Its work does not run.
-/// - During the work, the socket is shut down. The call ends with `not_sent` when the work returns.
-/// - During the commit, the socket is shut down, and the delivery is `may_have_been_sent`.
-/// - A call whose commit is confirmed succeeds.
+/// - During the work, the statement is cancelled, and the socket is shut down. The call ends with
+///   `not_sent` when the work returns.
+/// - During the commit, the same happens, but the delivery is `may_have_been_sent`.
+/// - A call whose commit was confirmed before succeeds.
 ///
 /// Use `timeout` instead of a timer with the operator `||`, which discards the delivery.
 ///
 /// ### Lifetime
-/// All functions are thread-safe. The monitor may be destroyed before the pool, but the contexts of
-/// the executors must outlive it. After `fork`, a call in the child ends with Failure (config), and
-/// the child may destroy its copy.
+/// All functions are thread-safe. The pool, its monitor and the contexts of the executors can be
+/// destroyed in any order. The destructor of a context cancels the calls that use it, waits for
+/// their work, and destroys its handlers. If it is the context of the pool, it cancels all calls,
+/// including future ones.
+///
+/// After `fork`, a call in the child ends with Failure (config), and the child may destroy its
+/// copy.
 ///
 /// ### GCC 11 and 12
 /// They destroy the captures of a lambda twice if it is created within a `co_await` expression. So
@@ -81,24 +86,27 @@ public:
     using Transaction = typename Pool<Driver>::Transaction;
 
     /// `executor` calls the handlers that have no executor of their own. Throws like Pool.
-    AsioPool(executor_type executor, Monitor& monitor, Driver driver, PoolOptions options = {})
-        : executor_(std::move(executor)), pool_(monitor, std::move(driver), std::move(options)) {}
+    AsioPool(const executor_type& executor, Monitor& monitor, Driver driver,
+             PoolOptions options = {})
+        : pool_(monitor, std::move(driver), std::move(options)), link_(link_to(executor)) {}
     /// Uses an AsioMonitor, and keeps its AsioLoop running.
     template <std::same_as<AsioMonitor> Source>
-    AsioPool(executor_type executor, Source& monitor, Driver driver, PoolOptions options = {})
+    AsioPool(const executor_type& executor, Source& monitor, Driver driver,
+             PoolOptions options = {})
         : loop_(monitor.hosted_.thread()),
-          executor_(std::move(executor)),
-          pool_(monitor.hosted_.shared().monitor, std::move(driver), std::move(options)) {}
+          pool_(monitor.hosted_.shared().monitor, std::move(driver), std::move(options)),
+          link_(link_to(executor)) {}
     /// Cancels all calls, and posts their handlers. It blocks until running work has returned, and
     /// while the driver's `connect` is running. So the work must not wait for the executor.
     ~AsioPool() {
         close();
-        workers_->stop();
+        link_->workers.stop();
     }
     AsioPool(const AsioPool&) = delete;
     AsioPool& operator=(const AsioPool&) = delete;
 
-    executor_type get_executor() const noexcept { return executor_; }
+    /// It is empty after its context was destroyed.
+    executor_type get_executor() const noexcept { return link_->get_executor(); }
 
     /// `Pool::transaction`, with a copy of `work`. An rvalue is moved.
     template <std::invocable<Transaction&> Work, class Token>
@@ -137,11 +145,19 @@ public:
     /// Like `Pool::close`: queued, waiting and future calls end with Failure (cancelled). Running
     /// transactions continue, and this function does not wait for them.
     void close() {
-        workers_->close();
+        link_->workers.close();
         pool_.close();
     }
 
 private:
+    std::shared_ptr<asio_detail::PoolLink> link_to(const executor_type& executor) {
+        auto link = std::make_shared<asio_detail::PoolLink>(*pool_.core_, executor);
+        if (executor) {
+            asio_detail::PoolService::attach(executor, link);
+        }
+        return link;
+    }
+
     template <class Run, class Work, class Token>
     auto launch(Run run, Work&& work, AsioPoolCallOptions options, Token&& token) {
         static_assert(!asio_detail::is_unsafe_temporary<Work>(),
@@ -155,15 +171,13 @@ private:
         using T = std::invoke_result_t<decltype(call)&, const PoolCallOptions&, PoolCore::Time>;
         using Signature = typename asio_detail::PoolCompletion<T>::Signature;
         return boost::asio::async_initiate<Token, Signature>(
-            asio_detail::PoolInitiation<T>(workers_, executor_), token, std::move(call),
+            asio_detail::PoolInitiation<T>(link_), token, std::move(call),
             PoolCallOptions{.timeout = options.timeout, .after = options.after});
     }
 
     std::shared_ptr<asio_detail::Thread> loop_;  ///< It is empty with a plain Monitor.
-    executor_type executor_;
     Pool<Driver> pool_;
-    /// A deferred operation or a cancellation slot can outlive the pool, so they share this.
-    std::shared_ptr<PoolWorkers> workers_ = std::make_shared<PoolWorkers>(*pool_.core_);
+    std::shared_ptr<asio_detail::PoolLink> link_;
 };
 
 }  // namespace patroni

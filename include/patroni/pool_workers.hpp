@@ -17,17 +17,29 @@ namespace [[gnu::visibility("default")]] patroni {
 /// Thread-safe.
 class PoolWorkers {
 public:
+    class Job;
+    /// A job frees itself, because it has the allocator of its handler.
+    struct Destroy {
+        void operator()(Job* job) const noexcept { job->destroy(); }
+    };
+    using OwnedJob = std::unique_ptr<Job, Destroy>;
+
     class Job {
     public:
-        virtual ~Job() = default;
         /// Calls the pool. It runs at most once, on a thread of the workers.
         virtual void run(const PoolCallOptions& options, PoolCore::Time wait_deadline) = 0;
         /// Is called once, on any thread, after `run` or instead of it. `self` is this object.
-        virtual void complete(std::unique_ptr<Job> self) = 0;
+        virtual void complete(OwnedJob self) = 0;
+        virtual void destroy() noexcept = 0;
 
         /// The exception of `run`, or the reason why it was not called.
         std::exception_ptr error;
+
+    protected:
+        ~Job() = default;
     };
+    /// Identifies the execution context that `Job::complete` uses.
+    using Context = const void*;
     /// Identifies a job, even before its start and after its end.
     using Ticket = std::uint64_t;
 
@@ -40,12 +52,16 @@ public:
 
     Ticket next_ticket() noexcept;
     /// `options.stop` is ignored. A job that is refused completes before this function returns.
-    void start(Ticket ticket, const PoolCallOptions& options, std::unique_ptr<Job> job);
+    void start(Ticket ticket, const PoolCallOptions& options, Context context, OwnedJob job);
     void cancel(Ticket ticket);
+    /// Cancels the jobs of this context, and waits until they are completed.
+    void end_jobs_of(Context context);
+    /// Like `close`, and then `end_jobs_of` for each context.
+    void end_all_jobs();
 
     /// Ends the queued jobs, and refuses new ones.
     void close();
-    /// Also cancels the running jobs, and waits for the threads.
+    /// Like `end_all_jobs`, and waits for the threads.
     void stop();
 
 private:

@@ -38,10 +38,10 @@ public:
     const OwningProcess& owner() const noexcept { return owner_; }
     Ticket next_ticket() noexcept { return ++last_ticket_; }
 
-    void start(Ticket ticket, const PoolCallOptions& options, std::unique_ptr<Job> job) {
+    void start(Ticket ticket, const PoolCallOptions& options, Context context, OwnedJob job) {
         try {
             refuse_if_inherited(owner_);
-            enqueue(ticket, options, job);
+            enqueue(ticket, options, context, job);
             return;
         } catch (const Failure&) {
             job->error = std::current_exception();
@@ -52,40 +52,63 @@ public:
     void cancel(Ticket ticket) {
         std::unique_lock lock(mutex_);
         if (const auto running = running_.find(ticket); running != running_.end()) {
-            std::stop_source source = running->second;
+            std::stop_source source = running->second.stop;
             lock.unlock();
             source.request_stop();
         } else if (queued_.contains(ticket)) {
-            Call call = dequeue(ticket);
-            lock.unlock();
-            fail(std::move(call.job), pool_call_cancelled());
+            fail_queued(ticket, pool_call_cancelled());
+            complete_finished(lock);
         }
+    }
+
+    void end_jobs_of(Context context) {
+        std::unique_lock lock(mutex_);
+        std::vector<Ticket> tickets;
+        for (const auto& [ticket, call] : queued_) {
+            if (call.context == context) {
+                tickets.push_back(ticket);
+            }
+        }
+        for (const auto& [ticket, running] : running_) {
+            if (running.context == context) {
+                tickets.push_back(ticket);
+            }
+        }
+        lock.unlock();
+        for (const Ticket ticket : tickets) {
+            cancel(ticket);
+        }
+        lock.lock();
+        completed_.wait(lock, [&] { return !uncompleted_.contains(context); });
+    }
+
+    void end_all_jobs() {
+        close();
+        std::unique_lock lock(mutex_);
+        auto all_running = running_;
+        lock.unlock();
+        for (auto& [ticket, running] : all_running) {
+            running.stop.request_stop();
+        }
+        lock.lock();
+        completed_.wait(lock, [this] { return uncompleted_.empty(); });
     }
 
     void close() {
         std::unique_lock lock(mutex_);
         is_closed_ = true;
-        std::vector<Call> calls;
         while (!queued_.empty()) {
-            calls.push_back(dequeue(queued_.begin()->first));
+            fail_queued(queued_.begin()->first, pool_was_closed());
         }
         complete_finished(lock);
-        lock.unlock();
         changed_.notify_all();
-        for (Call& call : calls) {
-            fail(std::move(call.job), pool_was_closed());
-        }
     }
 
     void stop() {
-        close();
+        end_all_jobs();
         std::unique_lock lock(mutex_);
-        auto running = running_;
         auto threads = std::exchange(threads_, {});
         lock.unlock();
-        for (auto& [ticket, source] : running) {
-            source.request_stop();
-        }
         for (std::thread& thread : threads) {
             thread.join();
         }
@@ -95,14 +118,19 @@ public:
 private:
     using Time = PoolCore::Time;
     struct Call {
-        std::unique_ptr<Job> job;
+        OwnedJob job;
+        Context context;
         PoolCallOptions options;
         Time queued_at;
         Time wait_deadline;
     };
+    struct Running {
+        Context context;
+        std::stop_source stop = {};
+    };
 
     /// Takes `job` unless it throws Failure.
-    void enqueue(Ticket ticket, const PoolCallOptions& options, std::unique_ptr<Job>& job) {
+    void enqueue(Ticket ticket, const PoolCallOptions& options, Context context, OwnedJob& job) {
         std::unique_lock lock(mutex_);
         if (is_closed_) {
             throw Failure(pool_was_closed());
@@ -113,7 +141,8 @@ private:
         }
         const Time deadline = deadline_after(or_default(options.timeout, core_.options().timeout));
         const Time now = core_.begin_queued_wait();
-        queued_.emplace(ticket, Call{std::move(job), options, now, deadline});
+        queued_.emplace(ticket, Call{std::move(job), context, options, now, deadline});
+        ++uncompleted_[context];
         deadlines_.emplace(deadline, ticket);
         timer_->wake_at(deadline);
         lock.unlock();
@@ -140,6 +169,12 @@ private:
         return call;
     }
 
+    /// The caller holds the mutex, and calls `complete_finished` afterwards.
+    void fail_queued(Ticket ticket, Error error) {
+        const Call& call = finished_.emplace_back(dequeue(ticket));
+        call.job->error = std::make_exception_ptr(Failure(std::move(error)));
+    }
+
     void serve() {
         std::unique_lock lock(mutex_);
         for (;;) {
@@ -149,12 +184,13 @@ private:
             }
             const Ticket ticket = queued_.begin()->first;
             Call call = dequeue(ticket);
-            call.options.stop = running_[ticket].get_token();
+            const Running& running = running_.emplace(ticket, Running{call.context}).first->second;
+            call.options.stop = running.stop.get_token();
             lock.unlock();
             run(call);
             lock.lock();
             running_.erase(ticket);
-            finished_.push_back(std::move(call.job));
+            finished_.push_back(std::move(call));
             if (queued_.size() < k_long_queue_per_thread * threads_.size() || is_closed_) {
                 complete_finished(lock);
             } else if (finished_.size() == 1) {
@@ -165,12 +201,18 @@ private:
 
     /// Releases the mutex in the meantime.
     void complete_finished(std::unique_lock<std::mutex>& lock) {
-        auto jobs = std::exchange(finished_, {});
+        auto calls = std::exchange(finished_, {});
         lock.unlock();
-        for (std::unique_ptr<Job>& job : jobs) {
-            complete(std::move(job));
+        for (Call& call : calls) {
+            complete(std::move(call.job));
         }
         lock.lock();
+        for (const Call& call : calls) {
+            if (--uncompleted_[call.context] == 0) {
+                uncompleted_.erase(call.context);
+                completed_.notify_all();
+            }
+        }
     }
 
     void run(const Call& call) const {
@@ -193,20 +235,13 @@ private:
             if (deadline > steady_now()) {
                 return deadline;
             }
-            Call call = dequeue(ticket);
-            lock.unlock();
-            fail(std::move(call.job), core_.queue_timeout());
-            lock.lock();
+            fail_queued(ticket, core_.queue_timeout());
+            complete_finished(lock);
         }
         return std::nullopt;
     }
 
-    static void fail(std::unique_ptr<Job> job, Error error) {
-        job->error = std::make_exception_ptr(Failure(std::move(error)));
-        complete(std::move(job));
-    }
-
-    static void complete(std::unique_ptr<Job> job) {
+    static void complete(OwnedJob job) {
         Job& completed = *job;
         completed.complete(std::move(job));
     }
@@ -218,8 +253,10 @@ private:
     std::condition_variable changed_;
     std::map<Ticket, Call> queued_;                ///< It is empty after `close`.
     std::set<std::pair<Time, Ticket>> deadlines_;  ///< One for each queued call.
-    std::map<Ticket, std::stop_source> running_;
-    std::vector<std::unique_ptr<Job>> finished_;  ///< They have run, but are not completed yet.
+    std::map<Ticket, Running> running_;
+    std::vector<Call> finished_;  ///< They have their results, but are not completed yet.
+    std::map<Context, std::size_t> uncompleted_;  ///< Counts jobs until `complete` has returned.
+    std::condition_variable completed_;
     std::vector<std::thread> threads_;
     bool is_closed_ = false;
     std::optional<PoolTimer> timer_;  ///< It is empty after `stop`.
@@ -236,13 +273,26 @@ PoolWorkers::Ticket PoolWorkers::next_ticket() noexcept {
     return impl_->next_ticket();
 }
 
-void PoolWorkers::start(Ticket ticket, const PoolCallOptions& options, std::unique_ptr<Job> job) {
-    impl_->start(ticket, options, std::move(job));
+void PoolWorkers::start(Ticket ticket, const PoolCallOptions& options, Context context,
+                        OwnedJob job) {
+    impl_->start(ticket, options, context, std::move(job));
 }
 
 void PoolWorkers::cancel(Ticket ticket) {
     if (!impl_->owner().is_inherited()) {
         impl_->cancel(ticket);
+    }
+}
+
+void PoolWorkers::end_jobs_of(Context context) {
+    if (!impl_->owner().is_inherited()) {
+        impl_->end_jobs_of(context);
+    }
+}
+
+void PoolWorkers::end_all_jobs() {
+    if (!impl_->owner().is_inherited()) {
+        impl_->end_all_jobs();
     }
 }
 

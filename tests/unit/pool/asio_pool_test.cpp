@@ -3,12 +3,16 @@
 
 #include <patroni/asio.hpp>
 
+#include <boost/asio/bind_allocator.hpp>
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/bind_executor.hpp>
 #include <boost/asio/cancellation_signal.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/deferred.hpp>
+#include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/io_context_strand.hpp>
+#include <boost/asio/strand.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/use_future.hpp>
 
@@ -68,6 +72,32 @@ struct AsioCall {
     asio::cancellation_signal signal;
     int completions = 0;
     std::exception_ptr exception;
+};
+
+struct MemoryUse {
+    std::atomic<int> allocated = 0;
+    std::atomic<int> freed = 0;
+};
+
+template <class T>
+struct CountingAllocator {
+    using value_type = T;
+
+    explicit CountingAllocator(MemoryUse& use_in) : use(&use_in) {}
+    template <class Other>
+    explicit(false) CountingAllocator(const CountingAllocator<Other>& other) : use(other.use) {}
+
+    T* allocate(std::size_t count) {
+        ++use->allocated;
+        return std::allocator<T>().allocate(count);
+    }
+    void deallocate(T* memory, std::size_t count) {
+        ++use->freed;
+        std::allocator<T>().deallocate(memory, count);
+    }
+    bool operator==(const CountingAllocator&) const = default;
+
+    MemoryUse* use;
 };
 
 class AsioPoolTest : public PoolTest {
@@ -177,6 +207,82 @@ TEST_F(AsioPoolTest, CallsAHandlerThroughItsOwnExecutor) {
     EXPECT_TRUE(call.has_succeeded());
 }
 
+TEST_F(AsioPoolTest, KeepsItsOwnContextRunningForAHandlerWithAnotherExecutor) {
+    asio::io_context other;
+    asio::io_context::strand strand(other);
+    auto pool = make_asio_pool();
+    AsioCall call;
+    pool.async_transaction([&](Transaction&) { release_.wait(); },
+                           asio::bind_executor(strand, call.token()));
+    io_.poll();
+    EXPECT_FALSE(io_.stopped());
+    release_.count_down();
+    run();
+    other.run();
+    EXPECT_TRUE(call.has_succeeded());
+}
+
+TEST_F(AsioPoolTest, UsesTheAllocatorOfTheHandlerAndFreesBeforeItsCall) {
+    auto pool = make_asio_pool();
+    MemoryUse use;
+    int unfreed = -1;
+    const auto handler = [&](const std::exception_ptr&) { unfreed = use.allocated - use.freed; };
+    pool.async_transaction([&](Transaction&) { EXPECT_EQ(use.allocated - use.freed, 1); },
+                           asio::bind_allocator(CountingAllocator<char>(use), handler));
+    run();
+    EXPECT_EQ(unfreed, 0);
+}
+
+TEST_F(AsioPoolTest, OutlivesItsContextWhichEndsAllCalls) {
+    auto own = std::make_unique<asio::io_context>();
+    AsioPool pool(asio::make_strand(*own), *monitor_, FakeDriver{&database_},
+                  {.max_connections = 1, .timeout = 1h});
+    auto local = std::make_shared<int>();
+    const std::weak_ptr<int> watched = local;
+    const auto coroutine = [&](std::shared_ptr<int>) -> asio::awaitable<void> {
+        const auto work = [&](Transaction& transaction) {
+            EXPECT_THROW(transaction.hang(), SqlError);
+            EXPECT_FALSE(watched.expired()) << "the work may use the locals of its coroutine";
+        };
+        co_await pool.async_transaction(work, asio::use_awaitable);
+        ADD_FAILURE() << "the coroutine was resumed";
+    };
+    asio::co_spawn(*own, coroutine(std::move(local)), asio::detached);
+    own->poll();
+    AsioCall queued;
+    pool.async_transaction(never, asio::bind_executor(io_, queued.token()));
+    wait_until([&] { return database_.begun == 1; });
+
+    own.reset();
+    EXPECT_TRUE(watched.expired());
+    EXPECT_FALSE(pool.get_executor());
+    AsioCall dropped;
+    AsioCall late;
+    pool.async_transaction(never, dropped.token());
+    pool.async_transaction(never, asio::bind_executor(io_, late.token()));
+    run();
+    EXPECT_EQ(dropped.completions, 0);
+    EXPECT_EQ(queued.failure(), "cancelled not_sent");
+    EXPECT_EQ(late.failure(), "cancelled not_sent");
+}
+
+TEST_F(AsioPoolTest, TheContextOfAHandlerEndsOnlyItsOwnCalls) {
+    auto other = std::make_unique<asio::io_context>();
+    auto pool = make_asio_pool({.max_connections = 1, .timeout = 1h});
+    auto captured = std::make_shared<int>();
+    const auto handler = [captured](const std::exception_ptr&) { ADD_FAILURE(); };
+    pool.async_transaction([](Transaction& started) { started.hang(); },
+                           asio::bind_executor(*other, handler));
+    pool.async_transaction(never, asio::bind_executor(asio::make_strand(*other), handler));
+    AsioCall own;
+    pool.async_transaction(nothing, own.token());
+    wait_until([&] { return database_.begun == 1; });
+    other.reset();
+    EXPECT_EQ(captured.use_count(), 2);
+    run();
+    EXPECT_TRUE(own.has_succeeded());
+}
+
 TEST_F(AsioPoolTest, ServesManyCallsOnFewThreads) {
     auto pool = make_asio_pool({.max_connections = 3, .timeout = 1h});
     std::mutex mutex;
@@ -275,7 +381,7 @@ TEST_F(AsioPoolTest, ACallKeepsTheDeadlineThatItHadInTheQueue) {
     PoolCore core(
         *monitor_, {.selector = {.names = {"pg9"}}, .timeout = 10h},
         [](const HostPort&) { return PoolCore::Slot(); },
-        [](const std::exception&) { return std::nullopt; });
+        [](const std::exception&) { return std::nullopt; }, {});
     for (const auto timeout : {0h, 10h}) {
         const auto call = [&] {
             core.run_transaction({}, {.timeout = timeout}, nullptr,
