@@ -47,8 +47,8 @@ public:
     using Transaction = decltype(std::declval<const Driver&>().begin(std::declval<Connection&>()));
 
     /// A connection that is in use. The destructor returns it to the pool. An open transaction is
-    /// never committed: the pool closes the connection or rolls back. If an exception destroys the
-    /// lease, the connection is closed.
+    /// never committed: the pool closes the connection or rolls back. A running statement is
+    /// cancelled. If an exception destroys the lease, the connection is closed.
     class Lease {
     public:
         Lease(Lease&& other) noexcept
@@ -62,7 +62,7 @@ public:
 
         Connection& operator*() const noexcept { return connection_of(*slot_); }
         Connection* operator->() const noexcept { return std::addressof(**this); }
-        /// The server of this connection.
+        /// The PostgreSQL server of this connection, even behind a pooler.
         const HostPort& endpoint() const noexcept { return slot_->endpoint; }
         /// Reports the SQLSTATE of a failed statement, or "" if it has none. The pool then closes
         /// the connections that the error affects.
@@ -94,12 +94,12 @@ public:
     Pool(const Pool&) = delete;
     Pool& operator=(const Pool&) = delete;
 
-    /// Calls `work(transaction)`, commits, and returns the result of `work`. If the connection or
-    /// the primary is lost before the commit, it repeats all of it on another connection. So `work`
-    /// must not commit, and must have no effect outside of the transaction.
+    /// Calls `work(transaction)`, commits, and returns the result of `work`. It repeats all of that
+    /// after a serialization failure or a deadlock, and if the connection or the primary is lost
+    /// before the commit. So `work` must have no effect outside of the transaction.
     ///
-    /// It never repeats a commit whose result is unknown. It then throws Failure with the delivery
-    /// `may_have_been_sent`. After any other exception, nothing was committed:
+    /// If the result of the commit is unknown, or `work` has committed by itself, it throws Failure
+    /// with the delivery `may_have_been_sent`. After any other exception, nothing was committed:
     /// - Failure with the delivery `not_sent`, as for `acquire`, or after `max_attempts`;
     /// - the exception of the driver for an error of a statement, or that of `work`.
     template <std::invocable<Transaction&> Work>
@@ -145,7 +145,13 @@ private:
     static PoolCore::Slot connect(const Driver& driver, const HostPort& endpoint) {
         // Not make_shared, because a connection need not be movable.
         const std::shared_ptr<Connection> connection(new Connection(driver.connect(endpoint)));
-        return {connection, driver.socket(*connection), endpoint};
+        PoolCore::Slot slot{connection, driver.socket(*connection), endpoint};
+        if constexpr (PoolDriverWithCancel<Driver>) {
+            slot.cancel = driver.canceller(*connection);
+        } else if constexpr (requires(Connection& it) { PQgetCancel(it.get()); }) {
+            slot.cancel = detail::libpq_canceller(connection->get());
+        }
+        return slot;
     }
 
     /// They share the driver, because a lease can keep the core alive.
@@ -202,11 +208,20 @@ private:
              std::optional<PoolCore::Time> wait_deadline) {
         using Data = std::remove_cvref_t<std::invoke_result_t<Work&, Transaction&>>;
         if constexpr (std::is_void_v<Data>) {
-            const auto attempt = [&](const PoolCore::Slot& slot, bool& is_committing) {
+            const auto attempt = [&](const PoolCore::Slot& slot, PoolCore::Stage& stage) {
                 Transaction started = driver_->begin(connection_of(slot));
-                work(started);
-                core_->prepare_commit(slot, position);
-                is_committing = true;
+                try {
+                    work(started);
+                    core_->prepare_commit(slot, position);
+                } catch (const std::exception&) {
+                    if constexpr (PoolTransactionWithOwnCommit<Transaction>) {
+                        if (started.may_have_committed()) {
+                            stage = PoolCore::Stage::committed_by_work;
+                        }
+                    }
+                    throw;
+                }
+                stage = PoolCore::Stage::committing;
                 started.commit();
             };
             core_->run_transaction(std::cref(attempt), options, position, wait_deadline);

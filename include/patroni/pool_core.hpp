@@ -28,12 +28,19 @@ public:
         std::shared_ptr<void> connection;
         int socket = -1;
         HostPort endpoint = {};
+        std::function<void()> cancel = {};  ///< See PoolDriverWithCancel. It can be empty.
     };
     using Time = std::chrono::steady_clock::time_point;
     using Connect = std::function<Slot(const HostPort&)>;
     using ReadSqlstate = std::function<std::optional<std::string>(const std::exception&)>;
-    /// It calls `prepare_commit`, sets its second argument to true, and commits.
-    using Attempt = std::function<void(const Slot&, bool& is_committing)>;
+    /// How far an attempt has got.
+    enum class Stage {
+        working,            ///< No COMMIT was sent.
+        committed_by_work,  ///< The user's function may have committed.
+        committing,         ///< The pool may have sent COMMIT.
+    };
+    /// It runs the user's function, calls `prepare_commit`, and commits.
+    using Attempt = std::function<void(const Slot&, Stage&)>;
     /// Further functions of the driver. Each can be empty.
     struct SessionFunctions {
         std::function<int(const Slot&)> socket = {};
@@ -42,7 +49,6 @@ public:
         std::function<std::string(const Slot&, const char*)> query_value = {};
     };
 
-    PoolCore(Monitor& monitor, PoolOptions options, Connect connect, ReadSqlstate sqlstate);
     PoolCore(Monitor& monitor, PoolOptions options, Connect connect, ReadSqlstate sqlstate,
              SessionFunctions session);
     ~PoolCore();
@@ -53,8 +59,7 @@ public:
     void report_error(const Slot& slot, std::string_view sqlstate);
     void release(const Slot& slot, bool is_reusable) noexcept;
     /// Stores the position of the commit unless `position` is nullptr.
-    void run_transaction(const Attempt& attempt, const PoolCallOptions& options = {},
-                         CommitPosition* position = nullptr);
+    ///
     /// A call from PoolWorkers has waited already, so it brings the end of its first wait. If it
     /// has a timeout, that is also the end of the whole call.
     void run_transaction(const Attempt& attempt, const PoolCallOptions& options,

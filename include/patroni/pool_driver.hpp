@@ -2,8 +2,12 @@
 
 #include <patroni/url.hpp>
 
+#include <array>
 #include <concepts>
 #include <exception>
+#include <functional>
+#include <memory>
+#include <new>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,7 +26,7 @@ namespace [[gnu::visibility("default")]] patroni {
 ///   returns nullopt for any other exception, such as one of your program. All exceptions of the
 ///   driver must derive from `std::exception`.
 ///
-/// PoolDriverWithState and PoolDriverWithQuery describe two optional functions.
+/// The other concepts in this file describe optional functions.
 template <class Driver>
 concept PoolDriver = requires(const Driver& driver, typename Driver::Connection& connection,
                               const HostPort& endpoint, const std::exception& exception) {
@@ -57,7 +61,43 @@ concept PoolDriverWithQuery =
         { driver.query_value(connection, statement) } -> std::same_as<std::string>;
     };
 
+/// `canceller` is called once for each new connection, and sends nothing. It returns a function
+/// that sends a cancel request for that connection, and waits until the server has received it.
+/// The pool calls that function on threads of its own, even at the same time. It must own all that
+/// it uses, because it can outlive the connection and the pool.
+template <class Driver>
+concept PoolDriverWithCancel =
+    PoolDriverWithState<Driver> &&
+    requires(const Driver& driver, typename Driver::Connection& connection) {
+        { driver.canceller(connection) } -> std::convertible_to<std::function<void()>>;
+    };
+
+/// For the result of `begin`. `may_have_committed` is true if the user's function has committed or
+/// tried to, as far as the client library shows that. The pool then never repeats the function.
+/// It calls this only when it gives up the transaction, so this may roll back.
+template <class Transaction>
+concept PoolTransactionWithOwnCommit = requires(Transaction& transaction) {
+    { transaction.may_have_committed() } -> std::same_as<bool>;
+};
+
 namespace detail {
+
+/// For a PGconn. The argument finds libpq's functions without their header.
+std::function<void()> libpq_canceller(auto* connection) {
+    auto* created = PQgetCancel(connection);
+    if (created == nullptr) {
+        throw std::bad_alloc();
+    }
+    const std::shared_ptr<void> owner(created, [](auto* request) { PQfreeCancel(request); });
+    return [owner, created] {
+        std::array<char, 256> error{};
+        PQcancel(created, error.data(), static_cast<int>(error.size()));
+    };
+}
+
+/// PgBouncer has one SQLSTATE for nearly all errors. If `message` rejects a login, this returns the
+/// SQLSTATE that PostgreSQL would send.
+std::optional<std::string> sqlstate_of_pooler_login(std::string_view message);
 
 /// Within `connect`, returns the key of that connection for `log_notice`. It is nullptr unless a
 /// Pool has called `connect`.

@@ -28,6 +28,9 @@ struct PoolOptions {
 };
 
 /// The limits of one call of a Pool. For `acquire`, they end when it returns.
+///
+/// After a timeout or a stop request, the pool cancels the running statement, and closes the
+/// connection. If the server does not respond to that, the call ends half a second later.
 struct PoolCallOptions {
     /// This limits the whole call, with its statements and all attempts. Zero: only
     /// `PoolOptions::timeout` applies.
@@ -36,7 +39,8 @@ struct PoolCallOptions {
     std::stop_token stop = {};
     /// The call gets a replica that has replayed this transaction, or else the primary. It throws
     /// DiscardedWrite if a failover has discarded the transaction, and another Failure (conflict)
-    /// if that is possible but not certain. The default is no transaction.
+    /// if that is possible but not certain, or if the transaction belongs to another cluster. The
+    /// default is no transaction.
     CommitPosition after = {};
 };
 

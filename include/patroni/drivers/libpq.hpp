@@ -8,6 +8,7 @@
 #include <patroni/pool.hpp>
 
 #include <exception>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -75,7 +76,12 @@ struct Libpq {
         /// The pool calls this. Do not call it yourself.
         void commit() {
             libpq_detail::check_before_commit(connection_);
+            has_sent_commit_ = true;
             execute("COMMIT");
+        }
+        /// See PoolTransactionWithOwnCommit.
+        bool may_have_committed() const noexcept {
+            return has_sent_commit_ || PQtransactionStatus(connection_) == PQTRANS_IDLE;
         }
         /// For other functions of libpq. The pool repeats a transaction only after a LibpqError.
         PGconn* connection() const noexcept { return connection_; }
@@ -84,6 +90,7 @@ struct Libpq {
 
     private:
         PGconn* connection_;
+        bool has_sent_commit_ = false;
     };
 
     /// Throws Failure (config) if libpq cannot read `options`.
@@ -106,6 +113,10 @@ struct Libpq {
     /// See PoolDriverWithState.
     static PoolSessionState state(const Connection& connection) {
         return libpq_detail::state(connection.get());
+    }
+    /// See PoolDriverWithCancel.
+    static std::function<void()> canceller(const Connection& connection) {
+        return detail::libpq_canceller(connection.get());
     }
     /// See PoolDriverWithQuery.
     static std::string query_value(Connection& connection, const char* statement) {

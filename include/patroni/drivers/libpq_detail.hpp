@@ -154,43 +154,24 @@ inline void print_no_notices(PGconn* connection) {
 /// libpq puts this after the severity of a server's message, in every language: "FATAL:  ".
 constexpr std::string_view k_after_severity = ":  ";
 
-/// Returns the last SQLSTATE in a verbose message, as in "FATAL:  28P01: password ...", or "". The
-/// rest of such a line can quote any name.
-inline std::string last_sqlstate(std::string_view message) {
+/// Returns the last SQLSTATE in the verbose message of a failed login, as in "FATAL:  28P01:
+/// password ...", or "". The rest of such a line can quote any name.
+inline std::string last_login_sqlstate(std::string_view message) {
     const auto is_of_code = [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z'); };
-    std::string found;
+    std::string sqlstate;
+    std::string_view text;
     for (auto at = message.find(k_after_severity); at != std::string_view::npos;
          at = message.find(k_after_severity, message.find('\n', at))) {
         const std::string_view rest = message.substr(at + k_after_severity.size());
         const std::string_view code = rest.substr(0, 5);
         if (rest.substr(code.size()).starts_with(": ") && std::ranges::all_of(code, is_of_code)) {
-            found = code;
+            sqlstate = code;
+            text = rest.substr(0, rest.find('\n')).substr(code.size() + 2);
         }
     }
-    return found;
-}
-
-/// PgBouncer has one SQLSTATE for nearly all errors, and only English texts. For a rejected login,
-/// this returns the SQLSTATE that PostgreSQL would send.
-inline std::string last_login_sqlstate(std::string_view verbose_message) {
-    std::string sqlstate = last_sqlstate(verbose_message);
-    if (sqlstate != "08P01") {
-        return sqlstate;
-    }
-    constexpr std::string_view before_text = ":  08P01: ";
-    const std::string_view text =
-        verbose_message.substr(verbose_message.find(before_text) + before_text.size());
-    if (text.starts_with("no such database: ")) {
-        return "3D000";
-    }
-    for (const char* rejection : {"password authentication failed", "SASL authentication failed",
-                                  "PAM authentication failed", "certificate authentication failed",
-                                  "\"trust\" authentication failed", "no such user"}) {
-        if (text.starts_with(rejection)) {
-            return "28000";
-        }
-    }
-    return sqlstate;
+    constexpr std::string_view of_pooler = "08P01";
+    return sqlstate == of_pooler ? detail::sqlstate_of_pooler_login(text).value_or(sqlstate)
+                                 : sqlstate;
 }
 
 /// Returns the SQLSTATE of a failed attempt to connect, or "". libpq shows it only in a verbose

@@ -7,6 +7,7 @@
 #include <patroni/pool.hpp>
 
 #include <exception>
+#include <functional>
 #include <optional>
 #include <pqxx/pqxx>
 #include <string>
@@ -63,6 +64,18 @@ inline PqxxConnection connect_pqxx(const std::string& text) {
 }
 #endif
 
+/// Requires that the server has ended the transaction, so that a COMMIT has no effect.
+inline bool is_aborted(pqxx::work& work) {
+    try {
+        work.commit();
+    } catch (const pqxx::usage_error&) {
+        return true;
+    } catch (const pqxx::failure&) {
+        return false;
+    }
+    return false;
+}
+
 }  // namespace libpq_detail
 
 /// The PoolDriver for libpqxx:
@@ -83,9 +96,9 @@ struct Libpqxx {
         /// The pool calls this.
         void commit() {
             const PGconn* handle = libpq_detail::handle_of(work.conn());
-            const bool has_ended = PQtransactionStatus(handle) == PQTRANS_IDLE;
             try {
-                if (!has_ended) {
+                // If the function has only rolled back, `work.commit()` reports that.
+                if (PQtransactionStatus(handle) != PQTRANS_IDLE || may_have_committed()) {
                     libpq_detail::check_before_commit(handle);
                 }
                 work.commit();
@@ -94,9 +107,23 @@ struct Libpqxx {
             } catch (const pqxx::usage_error& error) {  // libpqxx 6 rolls back after an error.
                 throw pqxx::sql_error(error.what(), "COMMIT", "25P02");
             }
-            if (has_ended) {  // By a statement, of which libpqxx knows nothing.
-                libpq_detail::check_not_ended(handle);
+        }
+        /// See PoolTransactionWithOwnCommit. libpqxx shows the state of a transaction only by what
+        /// it refuses.
+        bool may_have_committed() {
+            if (PQtransactionStatus(libpq_detail::handle_of(work.conn())) == PQTRANS_IDLE &&
+                !libpq_detail::is_aborted(work)) {
+                return true;
             }
+            try {
+                work.abort();                                  // It refuses after a commit.
+                const pqxx::nontransaction next(work.conn());  // It refuses after a failed one.
+            } catch (const pqxx::usage_error&) {
+                return true;
+            } catch (const pqxx::broken_connection&) {
+                return false;
+            }
+            return false;
         }
         operator pqxx::work&() { return work; }
         /// "host:port"
@@ -125,6 +152,10 @@ struct Libpqxx {
     static PoolSessionState state(const Connection& connection) {
         return libpq_detail::state(libpq_detail::handle_of(connection));
     }
+    /// See PoolDriverWithCancel.
+    static std::function<void()> canceller(const Connection& connection) {
+        return detail::libpq_canceller(libpq_detail::handle_of(connection));
+    }
     /// See PoolDriverWithQuery.
     static std::string query_value(Connection& connection, const char* statement) {
         try {
@@ -138,7 +169,13 @@ struct Libpqxx {
         if (const auto* error = dynamic_cast<const libpq_detail::PqxxConnectError*>(&exception)) {
             return error->login_sqlstate;
         }
-        // Some versions leave out the SQLSTATE of these three.
+        // Some versions leave out the SQLSTATE of these five.
+        if (dynamic_cast<const pqxx::serialization_failure*>(&exception) != nullptr) {
+            return "40001";
+        }
+        if (dynamic_cast<const pqxx::deadlock_detected*>(&exception) != nullptr) {
+            return "40P01";
+        }
         if (dynamic_cast<const pqxx::statement_completion_unknown*>(&exception) != nullptr) {
             return "40003";
         }

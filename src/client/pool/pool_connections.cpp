@@ -23,6 +23,10 @@ using ClosedCounts = PoolStatistics::Closed;
 /// pgxpool's interval is one second.
 constexpr std::chrono::milliseconds k_check_interval{1};
 constexpr std::chrono::seconds k_link_check_interval{1};
+/// A call waits this long for its cancel request. A later one still works, except with a pooler.
+constexpr std::chrono::milliseconds k_cancel_wait{500};
+/// An interrupted connection needs two. The others are for a server that is slow to respond.
+constexpr std::size_t k_cancel_requests_per_connection = 8;
 
 /// nullopt for a limit of zero.
 std::optional<steady_clock::time_point> end_of_limit(steady_clock::time_point start,
@@ -52,15 +56,16 @@ Selector primary_of_cluster(const Selector& selector) {
     if (selector.target == Selector::Target::primary) {
         return selector;
     }
-    return {.scope = selector.scope, .group = selector.group};
+    return {.scope = selector.scope, .group = selector.group, .pooler = selector.pooler};
 }
 
 PoolConnections::PoolConnections(Monitor::Impl& monitor, const PoolOptions& options,
-                                 const PoolGuard& guard, bool trusts_recent_checks)
+                                 const PoolGuard& guard, const PoolSessions& sessions)
     : monitor_(monitor),
       options_(options),
       guard_(guard),
-      trusts_recent_checks_(trusts_recent_checks),
+      sessions_(sessions),
+      canceller_(k_cancel_requests_per_connection * options.max_connections),
       timer_([this] { return on_timer(); }) {}
 
 PoolEntry* PoolConnections::take(const Selector& wanted) {
@@ -96,7 +101,7 @@ PoolEntry* PoolConnections::add(PoolCore::Slot slot, std::uint64_t generation) {
     Entries opened;
     PoolEntry& entry = opened.emplace_back();
     static_cast<PoolCore::Slot&>(entry) = std::move(slot);
-    entry.duplicate = std::move(duplicate);
+    entry.duplicate = std::make_shared<Descriptor>(std::move(duplicate));
     entry.generation = generation;
     entry.opened_at = steady_now();
     // With the mutex, so that `on_clear` finds every connection that was current before it.
@@ -117,6 +122,9 @@ PoolEntry* PoolConnections::add(PoolCore::Slot slot, std::uint64_t generation) {
 void PoolConnections::release(PoolEntry& entry, PoolCloseReason reason) noexcept {
     // It ends last, so the next call finds this connection idle or closed.
     const PoolQueue::Turn turn = std::move(entry.turn);
+    if (reason != nullptr) {
+        end_statement(entry);
+    }
     Entries closing;
     const std::lock_guard lock(mutex_);
     const auto place = std::ranges::find(in_use_, &entry, [](PoolEntry& one) { return &one; });
@@ -135,6 +143,39 @@ void PoolConnections::release(PoolEntry& entry, PoolCloseReason reason) noexcept
     if (const auto time = expiry(entry)) {
         timer_.wake_at(*time);
     }
+}
+
+void PoolConnections::interrupt(PoolEntry& entry, PoolEntry::Cut reason) noexcept {
+    const std::lock_guard lock(mutex_);
+    start_interruption(entry, reason);
+}
+
+/// The caller holds the mutex.
+void PoolConnections::start_interruption(PoolEntry& entry, PoolEntry::Cut reason) noexcept {
+    if (!entry.mark_as_cut(reason)) {
+        return;
+    }
+    if (!canceller_.cancel(entry)) {
+        return entry.shut_down(reason);
+    }
+    entry.end_of_cancel = steady_now() + k_cancel_wait;
+    timer_.wake_at(*entry.end_of_cancel);
+}
+
+/// An interrupted connection gets a second request here, because the first one can arrive between
+/// two statements. A call does not wait for a server that may have failed.
+void PoolConnections::end_statement(PoolEntry& entry) noexcept {
+    const PoolSessionState state = sessions_.known_state(entry);
+    if (state == PoolSessionState::idle) {
+        return;
+    }
+    std::unique_lock lock(mutex_);
+    std::optional<Time> deadline = entry.end_of_cancel;
+    lock.unlock();
+    if (state == PoolSessionState::busy && entry.cut == PoolEntry::Cut::none) {
+        deadline = steady_now() + k_cancel_wait;
+    }
+    canceller_.cancel(entry, deadline);
 }
 
 void PoolConnections::set_deadline(PoolEntry& entry, Time deadline) {
@@ -215,9 +256,10 @@ bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) 
     return now && std::ranges::any_of(topology::matching_members(*now, selector), is_its_server);
 }
 
-/// Asks the guard and the socket about an idle connection.
+/// Asks the guard and the socket about an idle connection. A driver with `state` reports each
+/// connection that has failed in use, so its socket need not be checked before every use.
 PoolCloseReason PoolConnections::check(PoolEntry& entry) const {
-    if (trusts_recent_checks_) {
+    if (sessions_.knows_state()) {
         const Time now = steady_now();
         if (now - entry.checked_at < k_check_interval) {
             return nullptr;
@@ -280,9 +322,14 @@ std::optional<PoolConnections::Time> PoolConnections::on_timer() {
     for (PoolEntry& entry : in_use_) {
         entry.check_link();
         if (entry.deadline && *entry.deadline <= now) {
-            entry.shut_down(PoolEntry::Cut::overdue);
+            start_interruption(entry, PoolEntry::Cut::overdue);
         } else {
             due = earlier(due, entry.deadline);
+        }
+        if (entry.end_of_cancel && *entry.end_of_cancel <= now) {
+            entry.shut_down(entry.cut);
+        } else {
+            due = earlier(due, entry.end_of_cancel);
         }
     }
     for (auto next = idle_.begin(); next != idle_.end();) {

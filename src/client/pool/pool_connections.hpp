@@ -1,6 +1,8 @@
 #pragma once
 
+#include "pool/pool_canceller.hpp"
 #include "pool/pool_entry.hpp"
+#include "pool/pool_sessions.hpp"
 #include "pool/pool_timer.hpp"
 
 #include <patroni/pool_core.hpp>
@@ -20,10 +22,9 @@ class PoolConnections {
 public:
     using Time = std::chrono::steady_clock::time_point;
 
-    /// The references must outlive this object. `trusts_recent_checks`: the driver reports each
-    /// connection that has failed in use, so the socket need not be checked before every use.
+    /// The references must outlive this object.
     PoolConnections(Monitor::Impl& monitor, const PoolOptions& options, const PoolGuard& guard,
-                    bool trusts_recent_checks);
+                    const PoolSessions& sessions);
 
     /// Returns an idle connection to a member that matches `wanted`, or nullptr. If `wanted` is
     /// the object in the options, a connection serves until the guard moves it.
@@ -32,9 +33,12 @@ public:
     /// closed, while it was opened. Throws Failure (limit).
     PoolEntry* add(PoolCore::Slot slot, std::uint64_t generation);
     /// Closes the connection if there is a reason, or if it cannot be used again. Ends its turn.
+    /// A statement that may still be running is cancelled.
     void release(PoolEntry& entry, PoolCloseReason reason = nullptr) noexcept;
 
-    /// The socket of this connection in use is shut down at the deadline.
+    /// Cancels the statement of a connection in use, and shuts its socket down. It does not wait.
+    void interrupt(PoolEntry& entry, PoolEntry::Cut reason) noexcept;
+    /// This connection in use is interrupted at the deadline.
     void set_deadline(PoolEntry& entry, Time deadline);
     void clear_deadline(PoolEntry& entry) noexcept;
 
@@ -47,6 +51,8 @@ public:
 private:
     using Entries = std::list<PoolEntry>;
 
+    void start_interruption(PoolEntry& entry, PoolEntry::Cut reason) noexcept;
+    void end_statement(PoolEntry& entry) noexcept;
     bool serves(const PoolEntry& entry, const Selector& wanted) const;
     bool has_failed_server(const PoolEntry& entry) const;
     bool matches(const PoolEntry& entry, const Selector& selector) const;
@@ -61,7 +67,8 @@ private:
     Monitor::Impl& monitor_;
     const PoolOptions& options_;
     const PoolGuard& guard_;
-    const bool trusts_recent_checks_;
+    const PoolSessions& sessions_;
+    PoolCanceller canceller_;
     mutable std::mutex mutex_;
     Entries idle_;  ///< The most recently used one is the first.
     Entries in_use_;

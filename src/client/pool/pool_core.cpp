@@ -157,9 +157,6 @@ private:
     PoolReads reads_;
 };
 
-PoolCore::PoolCore(Monitor& monitor, PoolOptions options, Connect connect, ReadSqlstate sqlstate)
-    : PoolCore(monitor, std::move(options), std::move(connect), std::move(sqlstate), {}) {}
-
 PoolCore::PoolCore(Monitor& monitor, PoolOptions options, Connect connect, ReadSqlstate sqlstate,
                    SessionFunctions session)
     : impl_(std::make_unique<Impl>(monitor, std::move(options), std::move(connect),
@@ -183,11 +180,6 @@ void PoolCore::release(const Slot& slot, bool is_reusable) noexcept {
     if (!impl_->owner().is_inherited()) {
         impl_->take_back(entry_of(slot), is_reusable);
     }
-}
-
-void PoolCore::run_transaction(const Attempt& attempt, const PoolCallOptions& options,
-                               CommitPosition* position) {
-    impl_->run_transaction(attempt, options, position, std::nullopt);
 }
 
 void PoolCore::run_transaction(const Attempt& attempt, const PoolCallOptions& options,

@@ -5,30 +5,34 @@
 
 namespace patroni {
 
+bool PoolEntry::mark_as_cut(Cut reason) noexcept {
+    Cut none = Cut::none;
+    return cut.compare_exchange_strong(none, reason);
+}
+
 void PoolEntry::shut_down(Cut reason) noexcept {
-    if (Cut none = Cut::none; cut.compare_exchange_strong(none, reason)) {
-        ::shutdown(duplicate.number(), SHUT_RDWR);
-    }
+    mark_as_cut(reason);
+    ::shutdown(duplicate->number(), SHUT_RDWR);
 }
 
 void PoolEntry::check_link() noexcept {
     constexpr std::chrono::seconds k_max_stall{9};  // The first check can be a second late.
-    if (!stall_detector.is_stalled(duplicate.number(), k_max_stall)) {
+    if (!stall_detector.is_stalled(duplicate->number(), k_max_stall)) {
         return;
     }
     // Unsent data is discarded. Otherwise a COMMIT could arrive when the link is repaired.
     constexpr linger k_discard{.l_onoff = 1, .l_linger = 0};
-    ::setsockopt(duplicate.number(), SOL_SOCKET, SO_LINGER, &k_discard, sizeof k_discard);
-    ::shutdown(duplicate.number(), SHUT_RDWR);
+    ::setsockopt(duplicate->number(), SOL_SOCKET, SO_LINGER, &k_discard, sizeof k_discard);
+    ::shutdown(duplicate->number(), SHUT_RDWR);
 }
 
 bool PoolEntry::has_received() const noexcept {
-    pollfd events{duplicate.number(), POLLIN, 0};
+    pollfd events{duplicate->number(), POLLIN, 0};
     return ::poll(&events, 1, 0) > 0;
 }
 
 bool PoolEntry::has_hung_up() const noexcept {
-    pollfd events{duplicate.number(), POLLIN, 0};
+    pollfd events{duplicate->number(), POLLIN, 0};
     if (::poll(&events, 1, 0) <= 0) {
         return false;
     }
@@ -36,7 +40,7 @@ bool PoolEntry::has_hung_up() const noexcept {
         return true;
     }
     char byte = 0;
-    return ::recv(duplicate.number(), &byte, 1, MSG_PEEK) <= 0;
+    return ::recv(duplicate->number(), &byte, 1, MSG_PEEK) <= 0;
 }
 
 }  // namespace patroni

@@ -20,14 +20,17 @@ namespace patroni {
 /// The counter of the reason for which a connection is closed. nullptr: it stays open.
 using PoolCloseReason = std::uint64_t PoolStatistics::Closed::*;
 
-/// An open connection of a Pool. While it is in use, only its caller changes it, except for `cut`.
+/// An open connection of a Pool. While it is in use, only its caller changes it, except for `cut`
+/// and the fields that say so.
 struct PoolEntry : PoolCore::Slot {
     using Time = std::chrono::steady_clock::time_point;
 
-    /// Why the pool has shut down the socket of a connection in use.
+    /// Why the pool has given up a connection in use.
     enum class Cut { none, stale, cancelled, overdue };
 
-    /// The first reason is kept. Thread-safe.
+    /// Returns false if it was cut before. The first reason is kept. Thread-safe.
+    bool mark_as_cut(Cut reason) noexcept;
+    /// Also marks it as cut. Thread-safe.
     void shut_down(Cut reason) noexcept;
     /// Shuts the socket down if its network link is cut. The driver then reports a lost connection.
     /// Call it each second, with the mutex of PoolConnections.
@@ -37,17 +40,23 @@ struct PoolEntry : PoolCore::Slot {
     /// True if the socket has failed, or if one side has closed it.
     bool has_hung_up() const noexcept;
 
-    /// A driver closes its socket after an error, and the number can be reused.
-    Descriptor duplicate;
+    /// A driver closes its socket after an error, and the number can be reused. It is shared with
+    /// the threads of PoolCanceller.
+    std::shared_ptr<Descriptor> duplicate;
     StallDetector stall_detector;
     std::unique_ptr<monitoring::NoticeRoute> notices;
     std::uint64_t generation = 0;
+    std::uint64_t system_identifier = 0;  ///< 0: unknown.
     Time opened_at;
     Time idle_since;  ///< Only if the pool has a limit for it.
     Time checked_at;  ///< When it was last found current, with a quiet socket.
     /// The guard has cleared it while it was in use. Only with the mutex of PoolConnections.
     bool is_cleared = false;
     std::atomic<Cut> cut = Cut::none;
+    /// Any thread sets it before it sends the request.
+    std::atomic<bool> has_cancel_request = false;
+    /// When the socket is shut down at the latest. Only with the mutex of PoolConnections.
+    std::optional<Time> end_of_cancel;
 
     // While it is in use
     PoolQueue::Turn turn;

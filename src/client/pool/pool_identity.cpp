@@ -1,6 +1,7 @@
 #include "pool/pool_identity.hpp"
 
 #include "base/clock.hpp"
+#include "base/text.hpp"
 #include "monitor/blocked_call.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "pool/pool_call.hpp"
@@ -28,6 +29,9 @@ Result<void> PoolIdentity::check(PoolEntry& entry, Time deadline,
     if (!identifier) {
         return std::move(identifier).error();
     }
+    // PostgreSQL shows the unsigned number as a bigint.
+    entry.system_identifier =
+        static_cast<std::uint64_t>(parse_integer<std::int64_t>(*identifier).value_or(0));
     monitor_.start_identity_check(
         {pool_, entry.endpoint, *std::move(identifier)},
         [verdict](Result<void> result) { verdict->end(std::move(result)); });

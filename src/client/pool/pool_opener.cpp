@@ -58,9 +58,10 @@ PoolOpener::~PoolOpener() {
     }
 }
 
-PoolEntry* PoolOpener::open(PoolCall& call, const Selector& selector, const HostPort& endpoint,
+PoolEntry* PoolOpener::open(PoolCall& call, const Selector& selector, const Selection& selection,
                             PoolQueue::Turn& turn) {
     using State = Opening::State;
+    const HostPort& endpoint = selection.postgres;
     const std::stop_token cancellation = call.cancellation();
     std::unique_lock lock(mutex_);
     // With the mutex, so that `on_clear` finds every attempt that was current before it.
@@ -68,7 +69,7 @@ PoolEntry* PoolOpener::open(PoolCall& call, const Selector& selector, const Host
     if (generation == 0) {
         return nullptr;
     }
-    Opening& opening = start(endpoint, generation, call.wait_deadline());
+    Opening& opening = start(selection, generation, call.wait_deadline());
     const auto has_changed = [&] { return opening.state != State::awaited; };
     if (const auto deadline = call.deadline()) {
         changed_.wait_until(lock, cancellation, *deadline, has_changed);
@@ -86,7 +87,7 @@ PoolEntry* PoolOpener::open(PoolCall& call, const Selector& selector, const Host
         throw Failure(Error{.kind = ErrorKind::timeout,
                             .message = "the new connection was not open in time. Check the load "
                                        "of this server, or raise the timeout",
-                            .endpoint = endpoint.text()});
+                            .endpoint = selection.address.text()});
     }
     Outcome outcome = std::move(opening.outcome);
     opening.state = State::ended;
@@ -117,11 +118,12 @@ void PoolOpener::on_clear(const PoolClear& clear) {
 }
 
 /// The caller holds the mutex.
-PoolOpener::Opening& PoolOpener::start(const HostPort& endpoint, std::uint64_t generation,
+PoolOpener::Opening& PoolOpener::start(const Selection& selection, std::uint64_t generation,
                                        PoolCall::Time deadline) {
     std::list<Opening> started(1);
     Opening& opening = started.front();
-    opening.endpoint = endpoint;
+    opening.endpoint = selection.postgres;
+    opening.address = selection.address;
     opening.generation = generation;
     opening.deadline = deadline;
     opening.thread = start_thread([this, &opening] { run(opening); });
@@ -132,7 +134,7 @@ PoolOpener::Opening& PoolOpener::start(const HostPort& endpoint, std::uint64_t g
 void PoolOpener::run(Opening& opening) {
     Outcome outcome;
     try {
-        outcome = connect(opening.endpoint, opening.generation);
+        outcome = connect(opening);
         if (PoolEntry* entry = std::exchange(outcome.entry, nullptr)) {
             outcome = identify(*entry, opening.deadline);
         }
@@ -156,7 +158,8 @@ void PoolOpener::run(Opening& opening) {
     opening.state = Opening::State::ended;
 }
 
-PoolOpener::Outcome PoolOpener::connect(const HostPort& endpoint, std::uint64_t generation) {
+PoolOpener::Outcome PoolOpener::connect(const Opening& opening) {
+    const HostPort& endpoint = opening.endpoint;
     auto notices = std::make_unique<monitoring::NoticeRoute>(
         [&monitor = monitor_, endpoint](monitoring::Notice notice) {
             monitor.log_notice(endpoint, std::move(notice));
@@ -164,28 +167,29 @@ PoolOpener::Outcome PoolOpener::connect(const HostPort& endpoint, std::uint64_t 
     route_of_new_connection = notices.get();
     PoolCore::Slot slot;
     try {
-        slot = connect_(endpoint);
+        slot = connect_(opening.address);
     } catch (const std::exception& exception) {
         const auto sqlstate = sessions_.sqlstate(exception);
         if (sqlstate && is_server_full(*sqlstate)) {
             guard_.report_error(endpoint, 0, *sqlstate);
             return {.error = pool_driver_error(ErrorKind::timeout,
                                                "the server has no room for another connection",
-                                               endpoint, exception),
+                                               opening.address, exception),
                     .exception = std::current_exception(),
                     .is_full = true};
         }
         if (!sqlstate || !may_end_session(*sqlstate)) {
             throw;
         }
-        if (guard_.is_current(endpoint, generation)) {
+        if (guard_.is_current(endpoint, opening.generation)) {
             report_failure(endpoint, *sqlstate);
         }
         return {.error =
                     pool_driver_error(ErrorKind::timeout, "no connection could be opened in time",
-                                      endpoint, exception)};
+                                      opening.address, exception)};
     }
-    PoolEntry* entry = connections_.add(std::move(slot), generation);
+    slot.endpoint = endpoint;
+    PoolEntry* entry = connections_.add(std::move(slot), opening.generation);
     if (entry != nullptr) {
         entry->notices = std::move(notices);
     }

@@ -35,7 +35,7 @@ public:
     ///
     /// If the call is cancelled or overdue before, it throws Failure. The attempt then continues
     /// with `turn`, and its connection becomes idle.
-    PoolEntry* open(PoolCall& call, const Selector& selector, const HostPort& endpoint,
+    PoolEntry* open(PoolCall& call, const Selector& selector, const Selection& selection,
                     PoolQueue::Turn& turn);
 
     /// Calls stop waiting for connections that would be stale.
@@ -56,7 +56,8 @@ private:
             abandoned,  ///< The call has left.
             ended,      ///< Only its thread must be joined.
         };
-        HostPort endpoint;
+        HostPort endpoint;  ///< Of PostgreSQL.
+        HostPort address;   ///< The same, or that of its pooler.
         std::uint64_t generation = 0;
         PoolCall::Time deadline;  ///< Of the wait of its call.
         State state = State::awaited;
@@ -65,9 +66,9 @@ private:
         std::thread thread;
     };
 
-    Opening& start(const HostPort& endpoint, std::uint64_t generation, PoolCall::Time deadline);
+    Opening& start(const Selection& selection, std::uint64_t generation, PoolCall::Time deadline);
     void run(Opening& opening);
-    Outcome connect(const HostPort& endpoint, std::uint64_t generation);
+    Outcome connect(const Opening& opening);
     Outcome identify(PoolEntry& entry, PoolCall::Time deadline);
     void report_failure(const HostPort& endpoint, std::string_view sqlstate);
     PortResponse probe(const HostPort& endpoint) const;

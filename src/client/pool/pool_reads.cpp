@@ -56,12 +56,49 @@ PoolEntry* PoolReads::find(PoolCall& call, PoolQueue::Turn& turn) {
         supply_.wait_for_member(call, primary_selector_);
     }
     regain(call, turn);
-    PoolEntry* entry =
-        has_only_standbys ? find_in_standby_cluster(call, turn) : find_with_turn(call, turn);
+    PoolEntry* entry = nullptr;
+    if (identify_cluster(call, turn)) {
+        entry =
+            has_only_standbys ? find_in_standby_cluster(call, turn) : find_with_turn(call, turn);
+    }
     if (entry == nullptr) {
         turn.reset();
+    } else {
+        require_same_cluster(call, *entry);  // The cluster may have been created again.
     }
     return entry;
+}
+
+/// The timelines of another cluster mean nothing here, so this comes first. Returns false if a
+/// later try may succeed.
+bool PoolReads::identify_cluster(PoolCall& call, PoolQueue::Turn& turn) {
+    const std::uint64_t wanted = call.options().after.system_identifier;
+    if (wanted == 0 || wanted == system_identifier_) {
+        return true;
+    }
+    PoolEntry* entry = supply_.find(call, turn, selector_);
+    if (entry == nullptr) {
+        return false;
+    }
+    require_same_cluster(call, *entry);
+    supply_.connections().release(*entry);
+    return true;
+}
+
+/// Releases the connection if it throws.
+void PoolReads::require_same_cluster(const PoolCall& call, PoolEntry& entry) {
+    const std::uint64_t wanted = call.options().after.system_identifier;
+    const std::uint64_t found = entry.system_identifier;
+    system_identifier_ = found;
+    if (wanted == 0 || found == 0 || wanted == found) {
+        return;
+    }
+    supply_.connections().release(entry);
+    throw Failure(Error{.kind = ErrorKind::conflict,
+                        .message = write_text(call.options().after) +
+                                   " belongs to another cluster: its system identifier is " +
+                                   std::to_string(wanted) + ", not " + std::to_string(found) +
+                                   ". Read it with a pool for that cluster"});
 }
 
 void PoolReads::regain(PoolCall& call, PoolQueue::Turn& turn) {

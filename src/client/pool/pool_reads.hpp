@@ -6,6 +6,7 @@
 
 #include <patroni/monitor.hpp>
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <mutex>
@@ -49,6 +50,8 @@ private:
 
     std::shared_ptr<const Topology> cluster() const;
     std::optional<Term> current_term() const;
+    bool identify_cluster(PoolCall& call, PoolQueue::Turn& turn);
+    void require_same_cluster(const PoolCall& call, PoolEntry& entry);
     void regain(PoolCall& call, PoolQueue::Turn& turn);
     PoolEntry* find_with_turn(PoolCall& call, PoolQueue::Turn& turn);
     PoolEntry* find_in_standby_cluster(PoolCall& call, PoolQueue::Turn& turn);
@@ -65,6 +68,7 @@ private:
     PoolSupply& supply_;
     PoolHistory& history_;
     const Selector primary_selector_;
+    std::atomic<std::uint64_t> system_identifier_ = 0;  ///< Of the last connection.
     std::mutex mutex_;
     std::optional<Primary> primary_;
 };

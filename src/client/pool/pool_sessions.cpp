@@ -63,11 +63,8 @@ PoolSessions::Verdict PoolSessions::judge(const PoolEntry& entry, std::string_vi
     return Verdict::statement;
 }
 
-/// A session that is idle again has had no PANIC. An error without an SQLSTATE can be one of the
-/// client library, which has not read the response.
-bool PoolSessions::has_rejected_commit(const PoolEntry& entry, std::string_view sqlstate) const {
-    const bool has_survived = functions_.state && functions_.state(entry) == PoolSessionState::idle;
-    return always_rejects_commit(sqlstate) || (has_survived && !sqlstate.empty());
+bool PoolSessions::may_commit(const PoolEntry& entry) const {
+    return guard_.may_commit(entry.endpoint, entry.generation);
 }
 
 void PoolSessions::note_error(PoolEntry& entry, std::string_view sqlstate) const {
@@ -79,12 +76,16 @@ void PoolSessions::note_error(PoolEntry& entry, std::string_view sqlstate) const
     }
 }
 
-PoolCloseReason PoolSessions::check_after_transaction(const PoolEntry& entry) const noexcept {
+PoolSessionState PoolSessions::known_state(const PoolEntry& entry) const noexcept {
     try {
-        return functions_.state ? reason_of_state(functions_.state(entry)) : nullptr;
+        return functions_.state ? functions_.state(entry) : PoolSessionState::idle;
     } catch (...) {
-        return &PoolStatistics::Closed::broken;
+        return PoolSessionState::closed;
     }
+}
+
+PoolCloseReason PoolSessions::check_after_transaction(const PoolEntry& entry) const noexcept {
+    return reason_of_state(known_state(entry));
 }
 
 PoolCloseReason PoolSessions::check_after_lease(const PoolEntry& entry) const noexcept {
@@ -106,7 +107,7 @@ PoolCloseReason PoolSessions::check_after_lease(const PoolEntry& entry) const no
 
 /// Sends nothing. A client library can give up a connection whose socket is intact.
 bool PoolSessions::is_closed(const PoolEntry& entry) const {
-    if (entry.has_hung_up()) {
+    if (entry.cut != PoolEntry::Cut::none || entry.has_hung_up()) {
         return true;
     }
     if (functions_.state) {
@@ -153,7 +154,7 @@ PoolSessions::Verdict PoolSessions::judge_read_only(const PoolEntry& entry) cons
     return Verdict::demoted;
 }
 
-/// A socket that the pool has shut down says nothing about the server.
+/// A connection that the pool has cut says nothing about the server.
 void PoolSessions::report(const PoolEntry& entry, std::string_view sqlstate) const {
     if (entry.cut == PoolEntry::Cut::none) {
         guard_.report_error(entry.endpoint, entry.generation, sqlstate);

@@ -35,11 +35,13 @@ public:
 
     /// Judges an error after its transaction has ended. It may send statements.
     Verdict judge(const PoolEntry& entry, std::string_view sqlstate) const;
-    /// True if the server has certainly not committed. Call it before `judge`.
-    bool has_rejected_commit(const PoolEntry& entry, std::string_view sqlstate) const;
+    /// See `PoolGuard::may_commit`.
+    bool may_commit(const PoolEntry& entry) const;
     /// For `Lease::report_error`. It sends nothing, because the caller still uses the connection.
     void note_error(PoolEntry& entry, std::string_view sqlstate) const;
 
+    /// It sends nothing. The result is `idle` if the driver has no `state`.
+    PoolSessionState known_state(const PoolEntry& entry) const noexcept;
     /// For a connection whose transaction the pool has ended. It sends nothing.
     PoolCloseReason check_after_transaction(const PoolEntry& entry) const noexcept;
     /// For a connection that can be in any state. It may send statements.

@@ -1,14 +1,15 @@
 #pragma once
 
+#include <initializer_list>
 #include <string_view>
 
 namespace patroni {
 
 constexpr std::string_view k_read_only_transaction = "25006";
 
-/// statement_completion_unknown and transaction_resolution_unknown, even if the session continues.
-constexpr bool is_in_doubt(std::string_view sqlstate) {
-    return sqlstate == "40003" || sqlstate == "08007";
+/// serialization_failure and deadlock_detected. Another attempt may succeed.
+constexpr bool is_conflict(std::string_view sqlstate) {
+    return sqlstate == "40001" || sqlstate == "40P01";
 }
 
 /// PostgreSQL ends a session with these SQLSTATEs. But statements fail with them too, for example
@@ -24,11 +25,17 @@ constexpr bool is_server_full(std::string_view sqlstate) {
     return sqlstate.starts_with("53");
 }
 
-/// A full disk (53), an I/O error (58) or an internal error (XX) can be a PANIC while the commit
+/// True if this error of a COMMIT proves that nothing was committed (conformance/sqlstates.txt).
+/// The others can come from a foreign server that has committed, or be a PANIC while the commit
 /// record is written, which recovery may still replay.
-constexpr bool always_rejects_commit(std::string_view sqlstate) {
-    return !may_end_session(sqlstate) && !sqlstate.starts_with("53") &&
-           !sqlstate.starts_with("58") && !sqlstate.starts_with("XX");
+constexpr bool rejects_commit(std::string_view sqlstate) {
+    for (const std::string_view unknown :
+         {"08", "53", "57", "58", "HV", "XX", "25P03", "25P04", "40003"}) {
+        if (sqlstate.starts_with(unknown)) {
+            return false;
+        }
+    }
+    return !sqlstate.empty();
 }
 
 }  // namespace patroni

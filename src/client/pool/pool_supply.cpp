@@ -33,7 +33,7 @@ PoolSupply::PoolSupply(Monitor& monitor, const PoolOptions& options, PoolCore::C
       queue_(options.max_connections),
       sessions_(std::move(sqlstate), std::move(functions), guard_,
                 options.selector.target == Selector::Target::primary),
-      connections_(monitor_, options, guard_, sessions_.knows_state()),
+      connections_(monitor_, options, guard_, sessions_),
       opener_(monitor_, std::move(connect), sessions_, connections_, guard_,
               PoolIdentity(monitor_, options.selector, sessions_, connections_)) {
     guard_.on_clear([this](const PoolClear& clear) {
@@ -168,12 +168,11 @@ PoolEntry* PoolSupply::take_or_open(PoolCall& call, PoolQueue::Turn& turn, const
         return idle;
     }
     if (monitoring::has_only_forwarded_api(selection.member)) {
-        call.doubtful_address = selection.postgres;
+        call.doubtful_address = selection.address;
     }
     // After a read with a position, a connection to a replica serves the whole pool.
     const bool needs_primary = selector.target == Selector::Target::primary;
-    return opener_.open(call, needs_primary ? selector : options_.selector, selection.postgres,
-                        turn);
+    return opener_.open(call, needs_primary ? selector : options_.selector, selection, turn);
 }
 
 }  // namespace patroni

@@ -13,11 +13,15 @@ struct CutBeforeCommit : std::runtime_error {
     CutBeforeCommit() : std::runtime_error("the pool has closed the connection") {}
 };
 
-Error unknown_commit(const PoolEntry& entry, const std::exception& cause) {
-    Error error = pool_driver_error(ErrorKind::reset,
-                                    "the result of the commit is unknown. Look for its changes on "
-                                    "the primary before you repeat the transaction",
-                                    entry.endpoint, cause);
+constexpr const char* k_unknown_commit =
+    "the result of the commit is unknown. Look for its changes on the primary before you repeat "
+    "the transaction";
+constexpr const char* k_own_commit =
+    "the function has ended its transaction, so its changes may be committed. Look for them on the "
+    "primary, and leave COMMIT and ROLLBACK to the pool";
+
+Error unknown_commit(const char* message, const PoolEntry& entry, const std::exception& cause) {
+    Error error = pool_driver_error(ErrorKind::reset, message, entry.endpoint, cause);
     if (entry.cut == PoolEntry::Cut::cancelled) {
         error.kind = ErrorKind::cancelled;
     } else if (entry.cut == PoolEntry::Cut::overdue) {
@@ -38,14 +42,19 @@ PoolTransaction::PoolTransaction(PoolSupply& supply, PoolCall& call, PoolEntry& 
 
 bool PoolTransaction::run(const PoolCore::Attempt& attempt, bool is_last,
                           CommitPosition* position) {
-    bool is_committing = false;
+    Stage stage = Stage::working;
     try {
-        attempt(entry_, is_committing);
+        attempt(entry_, stage);
     } catch (const std::exception& exception) {
-        if (!may_repeat(exception, is_committing, is_last)) {
+        if (!may_repeat(exception, stage, is_last)) {
             throw;
         }
         return false;
+    }
+    if (entry_.has_cancel_request) {
+        // PostgreSQL confirms a commit that was cancelled while it waited for its standby.
+        const std::runtime_error cause("COMMIT was confirmed after a cancel request");
+        throw Failure(unknown_commit(k_unknown_commit, entry_, cause));
     }
     if (position != nullptr) {
         complete(*position);
@@ -54,7 +63,7 @@ bool PoolTransaction::run(const PoolCore::Attempt& attempt, bool is_last,
     return true;
 }
 
-void PoolTransaction::prepare_commit(const PoolSessions& sessions, const PoolEntry& entry,
+void PoolTransaction::prepare_commit(const PoolSessions& sessions, PoolEntry& entry,
                                      CommitPosition* position) {
     if (position != nullptr) {
         const std::string response = sessions.query_value(entry, k_query_before_commit);
@@ -66,6 +75,10 @@ void PoolTransaction::prepare_commit(const PoolSessions& sessions, const PoolEnt
                                 .endpoint = entry.endpoint.text()});
         }
         *position = *before;
+        position->system_identifier = entry.system_identifier;
+    }
+    if (entry.cut == PoolEntry::Cut::none && !sessions.may_commit(entry)) {
+        entry.shut_down(PoolEntry::Cut::stale);
     }
     if (entry.cut != PoolEntry::Cut::none) {
         throw CutBeforeCommit();
@@ -74,23 +87,24 @@ void PoolTransaction::prepare_commit(const PoolSessions& sessions, const PoolEnt
 
 /// Releases the connection. Returns false if the exception is for the caller, and throws Failure
 /// if another one is.
-bool PoolTransaction::may_repeat(const std::exception& exception, bool is_committing,
-                                 bool is_last) {
+bool PoolTransaction::may_repeat(const std::exception& exception, Stage stage, bool is_last) {
     using SessionVerdict = PoolSessions::Verdict;
     const bool is_cut = dynamic_cast<const CutBeforeCommit*>(&exception) != nullptr;
     const std::optional<std::string> sqlstate = is_cut ? "" : sessions_.sqlstate(exception);
     // An unknown exception of `commit` does not show that the server has rejected it.
-    const bool is_rejected = sqlstate && sessions_.has_rejected_commit(entry_, *sqlstate);
+    const bool is_rejected = sqlstate && rejects_commit(*sqlstate);
     std::optional<Error> unknown;
-    if ((is_committing && !is_rejected) || (sqlstate && is_in_doubt(*sqlstate))) {
-        unknown = unknown_commit(entry_, exception);
+    if (stage == Stage::committed_by_work) {
+        unknown = unknown_commit(k_own_commit, entry_, exception);
+    } else if (stage == Stage::committing && !is_rejected) {
+        unknown = unknown_commit(k_unknown_commit, entry_, exception);
     }
     SessionVerdict verdict = SessionVerdict::statement;
     if (is_cut) {
         verdict = SessionVerdict::lost;
     } else if (sqlstate) {
         verdict = sessions_.judge(entry_, *sqlstate);
-    } else if (is_committing) {
+    } else if (stage != Stage::working) {
         verdict = SessionVerdict::suspect;
     }
     const HostPort endpoint = entry_.endpoint;
@@ -101,7 +115,7 @@ bool PoolTransaction::may_repeat(const std::exception& exception, bool is_commit
         throw Failure(*std::move(unknown));
     }
     if (verdict == SessionVerdict::statement || verdict == SessionVerdict::suspect) {
-        return false;
+        return !is_last && sqlstate && is_conflict(*sqlstate);
     }
     call_.throw_if_cancelled();
     if (call_.is_overdue()) {

@@ -20,11 +20,13 @@ public:
     bool run(const PoolCore::Attempt& attempt, bool is_last, CommitPosition* position);
 
     /// See `PoolCore::prepare_commit`.
-    static void prepare_commit(const PoolSessions& sessions, const PoolEntry& entry,
+    static void prepare_commit(const PoolSessions& sessions, PoolEntry& entry,
                                CommitPosition* position);
 
 private:
-    bool may_repeat(const std::exception& exception, bool is_committing, bool is_last);
+    using Stage = PoolCore::Stage;
+
+    bool may_repeat(const std::exception& exception, Stage stage, bool is_last);
     void complete(CommitPosition& position) noexcept;
 
     const PoolSupply& supply_;

@@ -9,7 +9,7 @@
 
 namespace patroni {
 
-/// A connection on which a call runs statements. Its socket is shut down when the call is overdue
+/// A connection on which a call runs statements. It is interrupted when the call is overdue
 /// or `stop` is requested. The destructor closes the connection, unless it was passed on.
 class PoolUse {
 public:
@@ -21,7 +21,7 @@ public:
             connections.set_deadline(entry, *call.deadline());
         }
         if (stop.stop_possible()) {
-            on_stop_.emplace(stop, Cancel{&entry});
+            on_stop_.emplace(stop, Cancel{&connections, &entry});
         }
     }
     ~PoolUse() {
@@ -45,7 +45,10 @@ public:
 
 private:
     struct Cancel {
-        void operator()() const noexcept { entry->shut_down(PoolEntry::Cut::cancelled); }
+        void operator()() const noexcept {
+            connections->interrupt(*entry, PoolEntry::Cut::cancelled);
+        }
+        PoolConnections* connections;
         PoolEntry* entry;
     };
 

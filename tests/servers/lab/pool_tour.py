@@ -12,14 +12,20 @@ LOGIN = "dbname=postgres user=app password=app-pass"
 class PoolTour:
     """A running pool_tour. A timeout of 0 is that of the pool."""
 
-    def __init__(self, driver, source, login=LOGIN, environment=None, scope="demo"):
+    def __init__(self, driver, source, login=LOGIN, environment=None, scope="demo", pooler=False):
         program = os.environ.get("POOL_TOUR") or parts.built("pool_tour")
         self._errors = tempfile.TemporaryFile("a+")  # noqa: SIM115 (close ends it)
-        self.process = subprocess.Popen([program, driver, source, scope, login], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                        stderr=self._errors, text=True, env=os.environ | (environment or {}))
+        self.process = subprocess.Popen([program, driver, source, scope, login, *(["pooler"] if pooler else [])], stdin=subprocess.PIPE,
+                                        stdout=subprocess.PIPE, stderr=self._errors, text=True, env=os.environ | (environment or {}))
 
     def __call__(self, command, text="", timeout_ms=0):
+        self.send(command, text, timeout_ms)
+        return self.receive()
+
+    def send(self, command, text="", timeout_ms=0):
         print(command, timeout_ms, text, file=self.process.stdin, flush=True)
+
+    def receive(self):
         line = self.process.stdout.readline().rstrip("\n")
         if not line:
             raise AssertionError(f"pool_tour has ended with {self.process.wait()}")

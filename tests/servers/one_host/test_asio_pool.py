@@ -54,16 +54,19 @@ class HttpServer(LabTestCase):
     def rows(self) -> set[str]:
         return set(self.cluster.primary().sql("SELECT item FROM orders").split())
 
+    def sleeping(self) -> str:
+        return self.cluster.primary().sql("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
+
     def test_1_a_duplicate_and_an_unknown_commit(self) -> None:
         self.store("figs")
         self.assertEqual(self.order("figs"), EXISTS)
         self.assertEqual(self.order("slow"), UNKNOWN)
-        # That commit still holds the key, so the next insert waits.
+        wait_until("that commit was cancelled", lambda: self.sleeping() == "0", 30)
         self.clients.submit(self.order, "slow")
-        wait_until("a statement is running", lambda: self.health().startswith("1 in use"))
+        wait_until("a commit is running", lambda: self.sleeping() == "1")
         self.server.terminate()
         self.assertEqual(self.server.wait(60), 0)
-        self.cluster.primary().sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE query = 'COMMIT' OR query LIKE 'insert%'")
+        wait_until("the end of the program has cancelled it", lambda: self.sleeping() == "0", 30)
 
     def test_2_each_response_during_a_switchover_is_true(self) -> None:
         old, new = self.cluster.primary(), self.cluster.replicas()[0]

@@ -3,6 +3,7 @@
 $POOL_TOUR names another build of pool_tour, such as one with another libpqxx. $POOL_POSTGRES names the directory of another PostgreSQL.
 """
 
+import concurrent.futures
 import contextlib
 import os
 import pathlib
@@ -27,7 +28,8 @@ SCHEMA = """
     CREATE FUNCTION fail(state text) RETURNS void LANGUAGE plpgsql AS $$ BEGIN RAISE USING errcode = state; END $$;
     CREATE FUNCTION fail_late() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
         IF new.n = 0 THEN PERFORM pg_sleep(600); END IF;
-        RAISE USING errcode = '08006';
+        IF new.n = 2 THEN PERFORM pg_terminate_backend(pg_backend_pid()), pg_sleep(600); END IF;
+        RAISE USING errcode = CASE new.n WHEN 3 THEN '23503' WHEN 4 THEN '40001' ELSE '08006' END;
     END $$;
     CREATE CONSTRAINT TRIGGER late AFTER INSERT ON deferred INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION fail_late();
     CREATE EXTENSION postgres_fdw;
@@ -83,6 +85,26 @@ class PoolTestCase(LabTestCase):
         for driver in drivers:
             with self.subTest(driver), contextlib.closing(PoolTour(driver, self.source, **options)) as tour:
                 check(tour)
+
+    def sessions(self, condition="true"):
+        return int(self.cluster.primary().sql(f"SELECT count(*) FROM pg_stat_activity WHERE usename = 'app' AND {condition}"))
+
+    def check_a_pool_of_four_behind_a_lock(self, tour):
+        primary = self.cluster.primary()
+        holder = self.tour("libpq", login="dbname=postgres user=postgres password=super-pass")
+        holder.send("transaction", "LOCK secret; SELECT pg_sleep(600)")
+        wait_until("the lock", lambda: primary.sql("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") == "1")
+        try:
+            with concurrent.futures.ThreadPoolExecutor() as threads:
+                crowd, most = threads.submit(tour, "crowd", "DELETE FROM secret", 700), 0
+                while not crowd.done():
+                    most = max(most, self.sessions("wait_event_type = 'Lock'"))
+            self.assertGreater(int(crowd.result()["interrupted"]), 0)
+            self.assertLessEqual(most, 8)
+            wait_until("no statement is running", lambda: self.sessions("state = 'active'") == 0, 30)
+        finally:
+            primary.sql("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
+            holder.receive()
 
     def assert_has(self, response, **expected):
         self.assertEqual({name: response.get(name) for name in expected}, {name: str(value) for name, value in expected.items()}, response)
@@ -140,8 +162,59 @@ class Drivers(PoolTestCase):
     def test_a_transaction_with_an_unfinished_copy_is_not_confirmed(self):
         self.each(["libpq"], lambda tour: self.assert_has(tour("ignore", "COPY written FROM STDIN"), result="driver", sqlstate="25000", idle=0))
 
-    def test_a_rejected_commit(self):
-        self.each(["libpq"], lambda tour: self.assert_has(tour("transaction", "INSERT INTO deferred VALUES (1)"), sqlstate="08006", runs=1, idle=1))
+    def test_an_error_of_a_commit(self):
+        def check(tour):
+            self.assert_has(tour("transaction", "INSERT INTO deferred VALUES (3)"), result="driver", sqlstate="23503", runs=1, idle=1)
+            self.assert_has(tour("transaction", "INSERT INTO deferred VALUES (4)"), result="driver", sqlstate="40001", runs=3, idle=1)
+            self.assert_has(tour("transaction", "INSERT INTO deferred VALUES (1)"), result="reset", delivery="may_have_been_sent", runs=1, idle=1)
+        self.each(INSTALLED, check)
+
+    def test_a_conflict_is_repeated(self):
+        for state in ("40001", "40P01"):
+            self.each(INSTALLED, lambda tour, state=state: self.assert_has(tour("transaction", f"SELECT fail('{state}')"), sqlstate=state, runs=3, idle=1))
+
+    def test_a_function_that_commits_is_not_repeated(self):
+        def check(tour):
+            unknown = {"delivery": "may_have_been_sent", "runs": 1}
+            for ending in ("throw", "return"):
+                self.assert_has(tour("own", f"commit {ending} INSERT INTO written VALUES (1)"), **unknown)
+                self.assert_has(tour("own", f"none {ending} INSERT INTO written VALUES (2); COMMIT"), **unknown)
+                self.assertEqual(self.rows(), ["1", "2"])
+            for ending in ("throw", "return", "lose"):
+                for n in (1, 2, 4):
+                    self.assert_has(tour("own", f"commit {ending} INSERT INTO deferred VALUES ({n})"), **unknown)
+            self.assert_has(tour("own", "none throw INSERT INTO written VALUES (3)"), result="driver", message="the function has failed", runs=1)
+            self.assertEqual(self.rows(), [])
+        self.each(INSTALLED, check)
+
+    def test_a_pool_of_four_behind_a_lock(self):
+        self.each((*INSTALLED, "own-libpq"), self.check_a_pool_of_four_behind_a_lock)
+
+    def test_the_statement_of_a_returned_lease_is_cancelled(self):
+        def check(tour):
+            tour("abandon", "SELECT pg_sleep(600)")
+            wait_until("it is running", lambda: self.sessions("wait_event = 'PgSleep'"))
+            self.assert_has(tour("return"), result="ok", idle=0)
+            wait_until("it has ended", lambda: self.sessions("state = 'active'") == 0, 30)
+        self.each(INSTALLED, check)
+
+    def test_a_cancelled_commit_that_waits_for_its_standby_is_unknown(self):
+        def configure(change, names):
+            primary.sql(f"ALTER SYSTEM {change}")
+            primary.sql("SELECT pg_reload_conf()")
+            wait_until("the setting", lambda: primary.sql("SHOW synchronous_standby_names") == names)
+
+        def check(tour):
+            tour("fill")
+            late = wait_until("a commit begins in time", lambda: (one := tour("transaction", "INSERT INTO written VALUES (1)", 1000)).get("delivery")
+                              != "not_sent" and one)
+            self.assert_has(late, result="timeout", delivery="may_have_been_sent", runs=1)
+            wait_until("it has ended", lambda: self.sessions("state = 'active'") == 0, 30)
+        primary = self.cluster.primary()
+        self.addCleanup(self.rows)
+        self.addCleanup(configure, "RESET synchronous_standby_names", "")
+        configure("SET synchronous_standby_names = absent", "absent")
+        self.each(INSTALLED, check)
 
     def test_a_terminated_session(self):
         statement = "SELECT pg_terminate_backend(pg_backend_pid()), pg_sleep(60)"
@@ -154,8 +227,11 @@ class Drivers(PoolTestCase):
             late = wait_until("a commit begins in time", lambda: (one := tour("transaction", "INSERT INTO deferred VALUES (0)", 1000))["delivery"]
                               == "may_have_been_sent" and one)
             self.assert_has(late, result="timeout", runs=1)
-            self.cluster.primary().sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
-        self.each(INSTALLED + OWN, check)
+        for driver in (*INSTALLED, "own-libpq"):
+            self.each([driver], check)
+            wait_until("its statements have ended", lambda: self.sessions("state = 'active'") == 0, 30)
+        self.each(["own-libpqxx"], check)  # It cannot cancel.
+        self.cluster.primary().sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
 
     def test_a_rejected_login(self):
         for login, sqlstate in (("password=wrong", "28P01"), ("password=''", "28P01"), ("dbname=none", "3D000"), ("user=limited", "53300")):
@@ -227,6 +303,26 @@ class Crashes(PoolTestCase):
                 self.assertEqual(len(warnings_of(tour, "crash of another server process")), crash, tour.errors())
 
 
+class FrozenApplication(PoolTestCase):
+    SIZE = 2
+
+    def test_it_commits_nothing_on_the_former_primary(self) -> None:
+        self.slow()
+        old, new = self.cluster.primary(), self.cluster.replicas()[0]
+        tours = [self.tour(driver, source) for driver in INSTALLED for source in (self.source, new.api_url)]
+        for number, tour in enumerate(tours):
+            tour.send("freeze", f"INSERT INTO written VALUES ({number})")
+            os.waitid(os.P_PID, tour.process.pid, os.WSTOPPED)
+        old.signal(signal.SIGKILL)
+        wait_until("the new primary", new.is_primary, 120)
+        for tour in tours:
+            tour.process.send_signal(signal.SIGCONT)
+        for tour in tours:
+            self.assert_has(tour.receive(), result="ok", runs=2)
+        self.assertEqual(old.sql("SELECT pg_is_in_recovery(), count(*) FROM written"), "f|0")
+        self.assertEqual(new.sql("SELECT n FROM written ORDER BY n").split(), ["0", "1", "2", "3"])
+
+
 class PgbouncerOnEachMember(PoolTestCase):
     SIZE = 2
 
@@ -239,17 +335,38 @@ class PgbouncerOnEachMember(PoolTestCase):
         for number, member in enumerate(members.members, start=1):
             host = f"127.0.0.{number}"
             member.postgres_address = f"{host}:{member.postgres_port}"
+            member.extra += f"  proxy_address: {host}:{cls.pooler}\n"  # The file ends with the section postgresql.
             config = cls.workspace.write(f"pgbouncer{number}.ini", POOLER.format(host=host, port=member.postgres_port, listen=cls.pooler, users=users))
             cls.addClassCleanup(processes.kill, processes.start([program, config], cls.workspace.path / f"pgbouncer{number}.log"))
 
     def test_a_rejected_login_fails_without_waiting(self) -> None:
-        for wrong, sqlstate in (("dbname=session password=wrong", "28000"), ("dbname=session user=nobody", "28000"), ("dbname=other", "3D000")):
+        for wrong, sqlstate in (("dbname=session password=wrong", "28000"), ("dbname=session user=nobody", "28000"), ("dbname=other", "3D000"),
+                                ("dbname=session options=-cstatement_timeout=5000", "42704")):
             self.each(INSTALLED, lambda tour, state=sqlstate: self.assert_has(tour("lease", "", 5000), result="driver", sqlstate=state, withdrawn=0),
                       login=f"{LOGIN} port={self.pooler} {wrong}")
 
+    def test_a_pool_of_four_behind_a_lock(self) -> None:
+        self.each(INSTALLED, self.check_a_pool_of_four_behind_a_lock, login=f"{LOGIN} dbname=transaction", pooler=True)
+
+    def test_shared_sessions_misplace_no_row(self) -> None:
+        def write(driver, table):
+            tour = self.tour(driver, login=f"{LOGIN} dbname=transaction", pooler=True)
+            for _ in range(5):
+                self.assert_has(tour("crowd", f"INSERT INTO {table} VALUES ('{table}')"), interrupted=0)
+            position = tour("write", "SELECT txid_current()")["position"]
+            self.assert_has(tour("read", f"{position} SELECT count(*) FROM {table}"), value=100)
+            self.assertEqual([line for line in tour.errors() if line.startswith("exception")], [])
+        primary, drivers = self.cluster.primary(), {f"by_{driver}_{n}": driver for driver in INSTALLED for n in (1, 2)}
+        for table in drivers:
+            primary.sql(f"CREATE TABLE {table} (name text); GRANT ALL ON {table} TO app")
+        with concurrent.futures.ThreadPoolExecutor(len(drivers)) as threads:
+            list(threads.map(write, drivers.values(), drivers))
+        for table in drivers:
+            self.assertEqual(primary.sql(f"SELECT name, count(*) FROM {table} GROUP BY name"), f"{table}|100")
+
     def test_a_switchover_and_back(self) -> None:
-        tours = {(driver, mode): self.tour(driver, login=f"{LOGIN} port={self.pooler} dbname={mode}")
-                 for driver in INSTALLED for mode in ("session", "transaction")}
+        tours = {(driver, "session"): self.tour(driver, login=f"{LOGIN} port={self.pooler} dbname=session") for driver in INSTALLED}
+        tours |= {(driver, "transaction"): self.tour(driver, login=f"{LOGIN} dbname=transaction", pooler=True) for driver in INSTALLED}
         for _ in range(2):
             old, new = self.cluster.primary(), self.cluster.replicas()[0]
             old.sql("TRUNCATE written")
@@ -294,6 +411,10 @@ class OwnWrites(PoolTestCase):
                 position = tour.write(n)
                 self.assert_has(tour.read(position, n), result="ok", value=1)
             self.read_from_replica(tour, position, n)
+
+    def test_1_a_position_names_its_cluster(self):
+        identifier = int(self.cluster.primary().sql("SELECT system_identifier FROM pg_control_system()")) % 2**64
+        self.each(INSTALLED, lambda tour: self.assert_has(tour("write", "SELECT 1"), identifier=identifier))
 
     def test_2_a_replica_that_lacks_the_write_is_passed_over(self):
         tour, (first, second) = self.tour("libpq"), self.cluster.replicas()

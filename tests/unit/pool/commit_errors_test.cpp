@@ -33,7 +33,7 @@ std::string result_of_commit(Pool<DriverWithState>& pool, bool ends_session) {
 TEST_F(PoolTest, JudgesTheErrorsOfACommitAsTheTableDoes) {
     Pool<DriverWithState> pool(*monitor_, DriverWithState{{&database_}});
     const std::map<std::string, std::string> result_by_meaning{
-        {"failed", "failed"},     {"conflict", "failed"},  {"read_only", "failed"},
+        {"failed", "failed"},     {"conflict", "retry"},   {"read_only", "failed"},
         {"rolled_back", "retry"}, {"no_login", "unknown"}, {"unknown", "unknown"}};
     std::ifstream table(PATRONI_CONFORMANCE_FILES "/sqlstates.txt");
     std::string row;

@@ -19,7 +19,8 @@ TEST_F(PoolTest, RollsBackTheTransactionOfAReturnedLease) {
 TEST_F(PoolTest, PassesOnEveryErrorOfAnOpenConnection) {
     auto pool = make_pool();
     fill(pool, 4);
-    for (const char* sqlstate : {"", "08P01", "08001", "08006", "57P01", "57P03", "25006"}) {
+    for (const char* sqlstate :
+         {"", "08P01", "08001", "08006", "57P01", "57P03", "40003", "25006"}) {
         int attempts = 0;
         const auto fail = [&](Transaction&) {
             ++attempts;

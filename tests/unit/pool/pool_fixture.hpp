@@ -95,7 +95,10 @@ struct FakeDriver {
             const std::lock_guard lock(connection.database.mutex);
             connection.database.commits.push_back(connection.endpoint);
         }
+        bool may_have_committed() const { return has_own_commit; }
+
         Connection& connection;
+        bool has_own_commit = false;
     };
 
     Connection connect(const HostPort& endpoint) const {

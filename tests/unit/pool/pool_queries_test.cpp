@@ -63,7 +63,8 @@ TEST_F(PoolTest, ConfirmsACommitWhosePositionCannotBeRead) {
     Pool pool(*monitor_, QueryDriver{{&database_}, respond});
     const auto [result, position] = pool.transaction_with_position([](Transaction&) { return 7; });
     EXPECT_EQ(result, 7);
-    EXPECT_EQ(position, (CommitPosition{.timeline = 2, .lower = Lsn(0x3000100)}));
+    EXPECT_EQ(position,
+              (CommitPosition{.timeline = 2, .lower = Lsn(0x3000100), .system_identifier = 7001}));
     EXPECT_EQ(database_.commits.size(), 1U);
 }
 
@@ -144,6 +145,21 @@ TEST_F(PoolAfterFailover, ReadsTheHistoryFromTheWatchedKeys) {
 TEST_F(PoolAfterFailover, ReadsTheHistoryWithoutTheOnlyMemberOfTheSource) {
     Monitor monitor{"http://" + sim_.api("pg1").text()};
     fail_over_and_read(monitor);
+}
+
+TEST_F(PoolTest, RefusesAPositionOfAnotherCluster) {
+    const QueryDriver driver{{&database_}, [](auto) { return "000000020000000000000003"; }};
+    for (const auto target : {Selector::Target::primary, Selector::Target::replica}) {
+        Pool pool(*monitor_, driver, {.selector = {.target = target}});
+        for (const std::int64_t timeline : {1, 2, 3}) {
+            const CommitPosition foreign{.timeline = timeline, .system_identifier = 7002};
+            const Error error = error_of([&] { pool.acquire({.after = foreign}); });
+            EXPECT_EQ(error.kind, ErrorKind::conflict);
+            EXPECT_THAT(error.message, HasSubstr("identifier is 7002, not 7001"));
+            EXPECT_NO_THROW(pool.acquire({.after = {.timeline = 2, .system_identifier = 7001}}));
+        }
+        EXPECT_EQ(pool.statistics().in_use, 0U);
+    }
 }
 
 TEST_F(PoolTest, RefusesAPositionThatItCannotHandle) {

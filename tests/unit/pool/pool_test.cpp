@@ -55,9 +55,40 @@ TEST_F(PoolTest, PassesOnOtherErrorsAndKeepsTheConnection) {
     auto pool = make_pool();
     EXPECT_THROW(pool.transaction([](Transaction&) { throw SqlError("23505"); }), SqlError);
     EXPECT_THROW(pool.transaction([](Transaction&) { throw std::bad_cast(); }), std::bad_cast);
-    database_.commit_errors = {"40001"};
+    database_.commit_errors = {"23503"};
     EXPECT_THROW(pool.transaction([](Transaction&) {}), SqlError);
     EXPECT_EQ(database_.opened, 1);
+}
+
+TEST_F(PoolTest, RepeatsAConflictAndPassesOnTheLastOne) {
+    auto pool = make_pool();
+    for (const char* sqlstate : {"40001", "40P01"}) {
+        int attempts = 0;
+        const auto fail = [&](Transaction&) {
+            ++attempts;
+            throw SqlError(sqlstate);
+        };
+        EXPECT_THROW(pool.transaction(fail), SqlError);
+        EXPECT_EQ(attempts, 3);
+    }
+    EXPECT_EQ(database_.opened, 1);
+}
+
+TEST_F(PoolTest, NeverRepeatsAFunctionThatMayHaveCommitted) {
+    auto pool = make_pool();
+    const std::vector<std::function<void(Transaction&)>> endings{
+        [](Transaction& transaction) { transaction.lose(""); },
+        [](Transaction&) { throw SqlError("40001"); }, [](Transaction&) { throw std::bad_cast(); }};
+    for (const auto& ending : endings) {
+        int attempts = 0;
+        const auto work = [&](Transaction& transaction) {
+            ++attempts;
+            transaction.has_own_commit = true;
+            ending(transaction);
+        };
+        EXPECT_EQ(error_of([&] { pool.transaction(work); }).delivery, Delivery::may_have_been_sent);
+        EXPECT_EQ(attempts, 1);
+    }
 }
 
 TEST_F(PoolTest, LimitsTheAttemptsOfATransaction) {

@@ -1,5 +1,5 @@
 // Uses pools for the primary and for replicas as test_pool.py requests:
-//   pool_tour DRIVER SOURCE SCOPE "LIBPQ OPTIONS"
+//   pool_tour DRIVER SOURCE SCOPE "LIBPQ OPTIONS" [pooler]
 // Each line of the input is a command. Each response is a line of NAME=VALUE, separated by tabs.
 // The log goes to standard error.
 #include "own_drivers.hpp"
@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <csignal>
 #include <iostream>
 #include <limits>
 #include <sstream>
@@ -35,6 +36,13 @@ template <class Transaction>
     requires requires(Transaction& transaction) { transaction.execute(""); }
 void execute(Transaction& transaction, const std::string& statement) {
     transaction.execute(statement);
+}
+
+void commit_as_user(pqxx::work& work) {
+    work.commit();
+}
+void commit_as_user(patroni::Libpq::Transaction& transaction) {
+    transaction.commit();
 }
 
 std::string row_of_parameters(patroni::Libpq::Transaction& transaction, const std::string& text) {
@@ -87,11 +95,13 @@ void handle_notice(patroni::Libpq::Connection& connection, const std::string& st
 template <class Driver>
 class Tour {
 public:
-    Tour(const patroni::Seeds& seeds, const std::string& options)
+    Tour(const patroni::Seeds& seeds, const std::string& options, bool pooler)
         : monitor_(seeds, {.log = {patroni::LogLevel::info, print_event}}),
-          writes_(monitor_, Driver{options}, {.timeout = std::chrono::seconds(90)}),
+          writes_(monitor_, Driver{options},
+                  {.selector = {.pooler = pooler}, .timeout = std::chrono::seconds(90)}),
+          four_(monitor_, Driver{options}, {.selector = {.pooler = pooler}, .max_connections = 4}),
           reads_(monitor_, Driver{options},
-                 {.selector = {.target = patroni::Selector::Target::replica},
+                 {.selector = {.target = patroni::Selector::Target::replica, .pooler = pooler},
                   .timeout = std::chrono::seconds(90)}),
           replicas_(
               monitor_, Driver{options},
@@ -140,6 +150,15 @@ private:
             execute(*writes_.acquire(call), rest_of(words));
         } else if (command == "transaction") {
             writes_.transaction(work(rest_of(words)), call);
+        } else if (command == "crowd") {
+            run_crowd(rest_of(words), call);
+        } else if (command == "freeze") {
+            writes_.transaction([&, statement = rest_of(words)](auto& transaction) {
+                work(statement)(transaction);
+                if (runs_ == 1) {
+                    std::raise(SIGSTOP);
+                }
+            });
         } else if (command == "parameters") {
             if constexpr (std::is_same_v<Driver, patroni::Libpq>) {
                 std::string text = rest_of(words);
@@ -165,12 +184,14 @@ private:
                         patroni::PoolCallOptions call) {
         if (command == "write") {
             const CommitPosition at = writes_.transaction_with_position(work(rest_of(words)));
-            std::cout << "position=" << at.timeline << ' ' << text_of(at.lower) << ' '
-                      << text_of(at.upper) << '\t';
+            system_identifier_ = at.system_identifier;
+            std::cout << "identifier=" << at.system_identifier << "\tposition=" << at.timeline
+                      << ' ' << text_of(at.lower) << ' ' << text_of(at.upper) << '\t';
         } else if (command == "read" || command == "replica") {
             std::string lower;
             std::string upper;
             words >> call.after.timeline >> lower >> upper;
+            call.after.system_identifier = system_identifier_;
             call.after.lower = patroni::Lsn::parse(lower);
             call.after.upper = patroni::Lsn::parse(upper);
             const auto lease = (command == "read" ? reads_ : replicas_).acquire(call);
@@ -189,9 +210,58 @@ private:
             print_ports_of_eight_reads();
         } else if (command == "settings") {
             print_settings(handle_of(*writes_.acquire()));
+        } else if (command == "own") {
+            commit_in_function(words);
+        } else if (command == "abandon") {
+            const auto lease = writes_.acquire();
+            PQsendQuery(handle_of(*lease), rest_of(words).c_str());
+            std::cout << "sent=yes" << std::endl;
+            std::cin.ignore(std::numeric_limits<std::streamsize>::max(), '\n');
         } else if (command == "pipeline") {
             PQenterPipelineMode(handle_of(*writes_.acquire()));
         }
+    }
+
+    /// The words are "commit" or "none", then "throw", "return" or "lose", and a statement.
+    void commit_in_function(std::istream& words) {
+        std::string commit;
+        std::string ending;
+        words >> commit >> ending;
+        writes_.transaction([&, statement = rest_of(words)](auto& transaction) {
+            work(statement)(transaction);
+            try {
+                if (commit == "commit") {
+                    commit_as_user(transaction);
+                }
+            } catch (const std::exception&) {
+                if (ending == "lose") {
+                    throw;
+                }
+            }
+            if (ending == "throw") {
+                throw std::runtime_error("the function has failed");
+            }
+        });
+    }
+
+    /// Four threads make five calls each.
+    void run_crowd(const std::string& statement, const patroni::PoolCallOptions& call) {
+        const auto caller = [&] {
+            for (int i = 0; i < 5; ++i) {
+                try {
+                    four_.transaction([&](auto& transaction) { execute(transaction, statement); },
+                                      call);
+                } catch (const std::exception& error) {
+                    std::osyncstream(std::cerr) << "exception:" << message_of(error) << '\n';
+                }
+            }
+        };
+        std::vector<std::jthread> callers;
+        while (callers.size() < 4) {
+            callers.emplace_back(caller);
+        }
+        callers.clear();
+        std::cout << "interrupted=" << four_.statistics().closed.interrupted << '\t';
     }
 
     void start_writers() {
@@ -252,8 +322,10 @@ private:
 
     std::atomic<int> withdrawn_ = 0;
     int runs_ = 0;
+    std::uint64_t system_identifier_ = 0;  ///< Of the last position.
     patroni::Monitor monitor_;
     patroni::Pool<Driver> writes_;
+    patroni::Pool<Driver> four_;
     patroni::Pool<Driver> reads_;
     patroni::Pool<Driver> replicas_;  ///< Never uses the primary for a read.
     std::atomic<int> confirmed_ = 0;
@@ -263,8 +335,8 @@ private:
 };
 
 template <class Driver>
-int serve(const patroni::Seeds& seeds, const std::string& options) {
-    Tour<Driver> tour(seeds, options);
+int serve(const patroni::Seeds& seeds, const std::string& options, bool pooler) {
+    Tour<Driver> tour(seeds, options, pooler);
     for (std::string line; std::getline(std::cin, line);) {
         tour.respond(line);
     }
@@ -274,23 +346,24 @@ int serve(const patroni::Seeds& seeds, const std::string& options) {
 }  // namespace
 
 int main(int argc, char** argv) try {
-    if (argc != 5) {
+    if (argc != 5 && argc != 6) {
         std::cerr << "usage: see the head of the source\n";
         return 2;
     }
     auto seeds = patroni::Seeds::from_url(argv[2]).value();
     seeds.scope = argv[3];
     const std::string driver = argv[1];
+    const bool pooler = argc == 6;
     if (driver == "libpq") {
-        return serve<patroni::Libpq>(seeds, argv[4]);
+        return serve<patroni::Libpq>(seeds, argv[4], pooler);
     }
     if (driver == "libpqxx") {
-        return serve<patroni::Libpqxx>(seeds, argv[4]);
+        return serve<patroni::Libpqxx>(seeds, argv[4], pooler);
     }
     if (driver == "own-libpq") {
-        return serve<own::Libpq>(seeds, argv[4]);
+        return serve<own::Libpq>(seeds, argv[4], pooler);
     }
-    return serve<own::Libpqxx>(seeds, argv[4]);
+    return serve<own::Libpqxx>(seeds, argv[4], pooler);
 } catch (const std::exception& error) {
     std::cerr << error.what() << '\n';
     return 1;
