@@ -8,6 +8,7 @@ foreach(function IN ITEMS clock_gettime nanosleep poll epoll_wait timerfd_settim
         _ZNSt6chrono3_V212steady_clock3nowEv _ZNSt3__16chrono12steady_clock3nowEv
         _ZNSt6chrono3_V212system_clock3nowEv _ZNSt3__16chrono12system_clock3nowEv
         _ZNSt3__111this_thread9sleep_forERKNS_6chrono8durationIxNS_5ratioILl1ELl1000000000EEEEE
+        _ZNSt3__118condition_variable15__do_timed_waitERNS_11unique_lockINS_5mutexEEENS_6chrono10time_pointINS5_12system_clockENS5_8durationIxNS_5ratioILl1ELl1000000000EEEEEEE
         _ZNSt28__atomic_futex_unsigned_base26_M_futex_wait_until_steadyEPjjbNSt6chrono8durationIlSt5ratioILl1ELl1EEEENS2_IlS3_ILl1ELl1000000000EEEE)
     target_link_options(virtual_clock INTERFACE "LINKER:--wrap=${function}")
 endforeach()

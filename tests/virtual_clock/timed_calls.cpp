@@ -4,6 +4,7 @@
 
 #include <cerrno>
 #include <climits>
+#include <condition_variable>
 #include <csignal>
 #include <linux/futex.h>
 #include <poll.h>
@@ -19,6 +20,10 @@
 #define SYSTEM_NOW "_ZNSt3__16chrono12system_clock3nowEv"
 #define SLEEP_FOR \
     "_ZNSt3__111this_thread9sleep_forERKNS_6chrono8durationIxNS_5ratioILl1ELl1000000000EEEEE"
+#define DATE_WAIT                                                                      \
+    "_ZNSt3__118condition_variable15__do_timed_waitERNS_11unique_lockINS_5mutexEEENS_" \
+    "6chrono10time_"                                                                   \
+    "pointINS5_12system_clockENS5_8durationIxNS_5ratioILl1ELl1000000000EEEEEEE"
 #else
 #define STEADY_NOW "_ZNSt6chrono3_V212steady_clock3nowEv"
 #define SYSTEM_NOW "_ZNSt6chrono3_V212system_clock3nowEv"
@@ -242,6 +247,17 @@ void virtual_sleep_for(const Time& time) {
     timespec left = timespec_of(std::max(time, Time::zero()));
     while (virtual_nanosleep(&left, &left) != 0 && errno == EINTR) {
     }
+}
+
+/// A member function of std::condition_variable.
+void virtual_date_wait(std::condition_variable* condition, std::unique_lock<std::mutex>& lock,
+                       std::chrono::sys_time<Time> date) asm("__wrap_" DATE_WAIT);
+
+void virtual_date_wait(std::condition_variable* condition, std::unique_lock<std::mutex>& lock,
+                       std::chrono::sys_time<Time> date) {
+    const timespec deadline = timespec_of(date.time_since_epoch());
+    virtual_pthread_cond_clockwait(condition->native_handle(), lock.mutex()->native_handle(),
+                                   CLOCK_REALTIME, &deadline);
 }
 
 #else

@@ -48,6 +48,15 @@ TEST(VirtualClock, EndsEachKindOfWaitAtItsDeadline) {
         std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now() - date), 6s);
 }
 
+TEST(VirtualClock, EndsAWaitForADate) {
+    const Stopwatch watch;
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    const auto date = std::chrono::system_clock::now() + 1s;
+    EXPECT_FALSE(std::condition_variable().wait_until(lock, date, [] { return false; }));
+    EXPECT_EQ(watch.elapsed(), 1s);
+}
+
 TEST(VirtualClock, EndsAWaitForASignal) {
     const Stopwatch watch;
     sigset_t none;
