@@ -41,6 +41,8 @@ def _reporting(method: Callable[..., Awaitable[Any]]) -> Callable[..., Awaitable
 
     @functools.wraps(method)
     async def call(self: Connection, *args: Any, **kwargs: Any) -> Any:
+        if self.guard:
+            self.guard._before_statement()
         try:
             return await method(self, *args, **kwargs)
         except (asyncpg.PostgresError, asyncpg.InterfaceError) as error:

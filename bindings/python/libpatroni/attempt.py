@@ -106,8 +106,8 @@ class Attempt:
             raise failure
 
     def before_commit(self) -> None:
-        """Raises an exception if the commit would silently roll back, or would needlessly have an unknown outcome."""
-        if is_closed(self._connection) or self._guard._has_ended:
+        """Raises an exception if the commit would silently roll back, could be lost in a failover, or would needlessly have an unknown outcome."""
+        if not self._guard._confirm_permission() or is_closed(self._connection) or self._guard._has_ended:
             reason = self._guard.why_cut if self._guard.is_cut else f"The connection to {self._guard.selection.member.name} has ended."
             self._error, self._was_broken = PatroniError(f"the transaction was not committed. {reason}", "reset"), True
             raise self._error

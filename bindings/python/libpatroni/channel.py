@@ -8,6 +8,7 @@ import fcntl
 import os
 import selectors
 import socket
+import sys
 import termios
 import threading
 import time
@@ -31,7 +32,10 @@ class Unresponsive(Exception):
 
 
 class Channel(abc.ABC):
-    """`send`, `stop` and `has_unhandled_output` are thread-safe. Only the thread that reads can call the other functions."""
+    """`send`, `stop`, `arrived_bytes` and `has_unhandled_output` are thread-safe. Only the thread that reads can call the other functions."""
+
+    #: How much of the output the thread that reads has finished with.
+    handled_bytes = 0
 
     @abc.abstractmethod
     def send(self, line: bytes) -> None:
@@ -45,9 +49,13 @@ class Channel(abc.ABC):
     def lines(self) -> Iterator[bytes]:
         """Yields the output until it ends or `stop` is called. Raises Unresponsive."""
 
+    def arrived_bytes(self) -> int:
+        """How much output has arrived since the start."""
+        return 0
+
     def has_unhandled_output(self) -> bool:
         """Whether output has arrived that the thread that reads has not finished with."""
-        return False
+        return self.arrived_bytes() > self.handled_bytes
 
     @abc.abstractmethod
     def end(self, *, is_hung: bool) -> PatroniError:
@@ -77,7 +85,7 @@ class Stream(Channel):
         self._unsent = bytearray()
         self._is_stopped = False
         self._is_closed = False
-        self._is_handling_output = False
+        self._read_bytes = 0
 
     def send(self, line: bytes) -> None:
         with self._lock:
@@ -107,10 +115,7 @@ class Stream(Channel):
                 if self._error_output is not None and self._error_output in ready and not self._read_errors():
                     selector.unregister(self._error_output)
                 if self._output in ready:
-                    self._is_handling_output = True
-                    text = b""
-                    with contextlib.suppress(ConnectionResetError):  # A socket was closed with unread questions.
-                        text = os.read(self._output, 65536)
+                    text = self._read_output()
                     if not text:
                         return
                     last_output = time.monotonic()
@@ -121,16 +126,15 @@ class Stream(Channel):
                         yield from map(bytes, lines)
                     elif len(rest) > LONGEST_LINE:
                         raise ValueError("a line of more than 256 MiB")
-                    self._is_handling_output = False
+                    self.handled_bytes = self._read_bytes
                 elif time.monotonic() - last_output >= SILENCE_LIMIT and not self.has_unhandled_output():
                     raise Unresponsive
 
-    def has_unhandled_output(self) -> bool:
+    def arrived_bytes(self) -> int:
         with self._lock:
             if self._is_closed:
-                return False
-            unread_bytes = fcntl.ioctl(self._output, termios.FIONREAD, bytes(4))
-        return any(unread_bytes) or self._is_handling_output
+                return 0
+            return self._read_bytes + int.from_bytes(fcntl.ioctl(self._output, termios.FIONREAD, bytes(4)), sys.byteorder)
 
     def abandon(self) -> None:
         # gevent aborts the process if a greenlet is waiting for a closed descriptor. So that greenlet closes them when it wakes up.
@@ -141,6 +145,13 @@ class Stream(Channel):
         self._lock = threading.RLock()  # A thread of the parent may have held it.
         with contextlib.suppress(OSError):  # A daemon has closed all descriptors already.
             self._close()
+
+    def _read_output(self) -> bytes:
+        text = b""
+        with self._lock, contextlib.suppress(ConnectionResetError):  # A socket was closed with unread questions.
+            text = os.read(self._output, 65536)
+            self._read_bytes += len(text)
+        return text
 
     def _read_errors(self) -> bool:
         """Reads from `_error_output`. Returns False at its end."""

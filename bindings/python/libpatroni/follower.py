@@ -10,7 +10,7 @@ import os
 import threading
 import time
 import weakref
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from concurrent.futures import Future
 from typing import Any, Callable, Optional, TypeVar
 
@@ -26,7 +26,7 @@ from .model import Cluster, Event, Member, Selection, time_from
 from .request import Request
 from .subscription import Subscription
 from .watched import LINK_CHECK_INTERVAL, Watched
-from .write_permission import MAX_READ_TURNS, READ_TIME, READ_TURN, WritePermission
+from .write_permission import READ_TIME, READ_TURNS, Moment, WritePermission
 
 #: Seconds before a restart. The delay doubles after each restart, and is reset after the process has run for RESET_AFTER seconds.
 FIRST_DELAY, LONGEST_DELAY, RESET_AFTER = 0.1, 10.0, 60.0
@@ -232,6 +232,26 @@ class Follower:
         cleared = self._cleared.get((*selection.pool, *selection._postgres), 0)
         return selection.run == self.run and selection.generation > cleared and not self._has_other_primary(selection)
 
+    def has_permission(self, selection: Selection) -> bool:
+        """Whether the permission to write still lasts, by the lines that were handled. It only reads the clocks."""
+        return not self._permission.has_ended(selection)
+
+    def confirm_permission(self, selection: Selection) -> bool:
+        """Whether a commit is safe, after the waiting lines were handled. Sends no request, and waits only if lines are waiting."""
+        channel = self._channel
+        if channel and selection.is_for_writes:
+            arrived_bytes = channel.arrived_bytes()
+            for turn in READ_TURNS:
+                # While this thread waits for its turn, the permission can end again, and the next one can arrive.
+                if channel.handled_bytes >= arrived_bytes and (self.has_permission(selection) or not channel.has_unhandled_output()):
+                    break
+                self._closing.wait(turn)
+        return self.has_permission(selection) and not self._has_other_primary(selection)
+
+    def cut(self, watched: Watched) -> None:
+        """Closes one connection."""
+        _cut([watched])
+
     def watch(self, watched: Watched) -> None:
         """Closes this connection when its writes could be lost or the server of its reads is hung, even while it is in use."""
         notice_fork()
@@ -263,22 +283,24 @@ class Follower:
 
     def _check_permission(self) -> None:
         """Waits for a permission that ends before the next check, and closes its connections unless it was renewed."""
-        left = min((self._permission.seconds_left(one.selection) for one in self._all(self._watched) if not one.is_cut), default=LINK_CHECK_INTERVAL)
+        now = Moment.now()
+        left = min((self._permission.seconds_left(one.selection, now) for one in self._all(self._watched) if not one.is_cut),
+                   default=LINK_CHECK_INTERVAL)
         if left < LINK_CHECK_INTERVAL and not self._closing.wait(max(left, 0) + READ_TIME):
             checked_at = self._await_handled_output()
-            self._close_connections(lambda one: self._permission.end(one) <= checked_at)
+            self._close_connections(lambda one: self._permission.seconds_left(one, checked_at) <= 0)
 
-    def _await_handled_output(self) -> float:
+    def _await_handled_output(self) -> Moment:
         """Returns a time up to which all output was handled. A busy greenlet, or a thread that holds the GIL, delays the reader for any time.
 
         If the reader does not catch up, this returns the time of the call. So a reader that is stuck in a log handler keeps no connection open.
         """
-        called_at = time.monotonic()
-        for _ in range(MAX_READ_TURNS):
-            now, channel = time.monotonic(), self._channel
+        called_at = Moment.now()
+        for turn in READ_TURNS:
+            now, channel = Moment.now(), self._channel
             if not channel or not channel.has_unhandled_output():
                 return now
-            self._closing.wait(READ_TURN)
+            self._closing.wait(turn)
         return called_at
 
     def _report_hung(self, selection: Selection) -> None:
@@ -295,11 +317,7 @@ class Follower:
         return cluster.writable != selection.member.name
 
     def _close_connections(self, is_stale: Callable[[Selection], bool]) -> None:
-        closed = [one.selection for one in self._all(self._watched)
-                  if is_stale(one.selection) and one.cut(_why_cut(one.selection))]
-        if closed:
-            log(logging.WARNING, "closed %d connections to %s (%s:%d), because %s", len(closed), closed[0].member.name, closed[0].host, closed[0].port,
-                "their writes could be lost" if closed[0].is_for_writes else "it is not responding")
+        _cut(one for one in self._all(self._watched) if is_stale(one.selection))
 
     def _drop_placeholder(self) -> None:
         """While the source has no cluster, patctl reports an empty one without a name."""
@@ -399,7 +417,7 @@ class Follower:
             if request:
                 request.finish(line["answer"], line["error"] and error_from(line["error"], is_lasting=bool(line.get("is_lasting"))))
         elif kind == "alive":
-            self._permission.on_alive(line.get("write_permission"))
+            self._permission.on_alive(time_from(line["at"]), line.get("write_permission"))
             self._log_store_warning(line.get("why") or "")
         elif self.scope and line["scope"] != self.scope:
             return
@@ -465,6 +483,13 @@ def _address_of(selection: Selection) -> dict[str, Any]:
 
 def _is_forgotten(selection: Selection) -> bool:
     return selection._lifetime.forgotten_scope is not None
+
+
+def _cut(connections: Iterable[Watched]) -> None:
+    closed = [one.selection for one in connections if one.cut(_why_cut(one.selection))]
+    if closed:
+        log(logging.WARNING, "closed %d connections to %s (%s:%d), because %s", len(closed), closed[0].member.name, closed[0].host, closed[0].port,
+            "their writes could be lost" if closed[0].is_for_writes else "it is not responding")
 
 
 def _why_cut(selection: Selection) -> str:

@@ -111,6 +111,20 @@ class Guard:
         """Reports an error that has ended the connection: its SQLSTATE, or "" if the socket failed. See `Monitor.report_error`."""
         self._monitor.report_error(self.selection, sqlstate)
 
+    def _before_statement(self) -> None:
+        """Closes the connection if the permission to write has ended. After a freeze, the program can run before the threads of the Monitor."""
+        if not self._monitor._follower.has_permission(self.selection):
+            self._confirm_permission()
+
+    def _confirm_permission(self) -> bool:
+        """Handles the waiting news, and returns whether a commit is safe. Otherwise closes the connection, which rolls its transaction back."""
+        follower = self._monitor._follower
+        if follower.confirm_permission(self.selection):
+            return True
+        if self._watched:
+            follower.cut(self._watched)
+        return False
+
     def _should_skip(self, error: Exception) -> bool:
         """Whether a read should try another member after this failed login. patctl probes only PostgreSQL, so it misses a pooler that is down."""
         return not self.selection.is_for_writes and (may_be_full(error) or self._has_pooler_failed(error))

@@ -16,7 +16,10 @@ from typing import Any, Callable
 from .log import log
 from .model import Selection
 from .watched import Watched
-from .write_permission import READ_TIME, READ_TURN
+from .write_permission import READ_TIME
+
+#: Seconds that a probe waits for its response, even if the connection has taken all its time.
+MIN_RESPONSE_TIME = 0.05
 
 
 class HungReads:
@@ -81,7 +84,7 @@ def responds(server: Any, limit: float) -> bool:
     try:
         with socket.create_connection(server[:2], limit) as probe:
             probe.shutdown(socket.SHUT_WR)
-            probe.settimeout(max(READ_TURN, deadline - time.monotonic()))
+            probe.settimeout(max(MIN_RESPONSE_TIME, deadline - time.monotonic()))
             probe.recv(1)
     except OSError as error:  # A refusal is a response, and a lack of descriptors is not the fault of the server.
         return not isinstance(error, socket.timeout) and error.errno not in (errno.ETIMEDOUT, errno.EHOSTUNREACH, errno.ENETUNREACH)

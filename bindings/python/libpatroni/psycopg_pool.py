@@ -176,6 +176,8 @@ class Connection(psycopg.Connection[Any]):
 
     def wait(self, *args: Any, **kwargs: Any) -> Any:
         """Like in psycopg. Reports errors to the Monitor."""
+        if self.guard:
+            self.guard._before_statement()
         try:
             return super().wait(*args, **kwargs)
         except psycopg.Error as error:
@@ -210,6 +212,8 @@ class AsyncConnection(psycopg.AsyncConnection[Any]):
 
     async def wait(self, *args: Any, **kwargs: Any) -> Any:
         """Like `Connection.wait`."""
+        if self.guard:
+            self.guard._before_statement()
         try:
             return await super().wait(*args, **kwargs)
         except psycopg.Error as error:

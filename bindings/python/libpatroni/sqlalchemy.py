@@ -104,6 +104,12 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         if connection is not None and guard and not guard.is_inherited and is_in_transaction(record.driver_connection):
             record.invalidate()
 
+    @event.listens_for(engine, "before_cursor_execute")
+    @event.listens_for(engine, "commit")
+    def before_statement(connection: Any, *_: Any) -> None:
+        if not connection.invalidated and (guard := connection.info.get(KEY)):
+            guard._before_statement()
+
     @event.listens_for(engine, "handle_error")
     def report(context: Any) -> None:
         if context.connection is None or context.connection.invalidated:

@@ -63,6 +63,22 @@ class Adapter:
             return self.loop.run_until_complete(run_async_transaction(self.database, lambda handle: greenlet_spawn(call, handle), **options))
         return run_transaction(self.database, call, **options)
 
+    def run_without_helper(self, work: Callable[[Callable[[str], Any]], Any]) -> Any:
+        """Like `run`, in the usual transaction block of the driver or framework."""
+        def call() -> Any:
+            with contextlib.ExitStack() as stack:
+                if self.family == "django":
+                    stack.enter_context(django.db.transaction.atomic(using=self.database.alias))
+                    self.handle = self.database
+                elif self.family == "asyncpg":
+                    self.handle = stack.enter_context(self._entered(self.database.acquire()))
+                    stack.enter_context(self._entered(self.handle.transaction()))
+                else:
+                    self.handle = stack.enter_context(self._entered(self.database.begin() if self.engine else self.database.connection()))
+                return work(self.execute)
+
+        return self.loop.run_until_complete(greenlet_spawn(call)) if self.is_async else call()
+
     def execute(self, statement: str) -> Any:
         if self.family == "asyncpg":
             return await_only(self.handle.fetchval(statement))
@@ -79,20 +95,21 @@ class Adapter:
     def awaited(self, result: Any) -> Any:
         return await_only(result) if self.is_async else result
 
-    @contextlib.contextmanager
-    def savepoint(self) -> Iterator[None]:
+    def savepoint(self) -> contextlib.AbstractContextManager[Any]:
         if self.family == "django":
-            block = django.db.transaction.atomic(using=self.handle.alias)
-        else:
-            block = self.handle.begin_nested() if self.engine else self.handle.transaction()
+            return django.db.transaction.atomic(using=self.handle.alias)
+        return self._entered(self.handle.begin_nested() if self.engine else self.handle.transaction())
+
+    @contextlib.contextmanager
+    def _entered(self, block: Any) -> Iterator[Any]:
         if not self.is_async:
-            with block:
-                yield
+            with block as value:
+                yield value
             return
-        await_only(block.__aenter__())
+        value = await_only(block.__aenter__())
         try:
-            yield
-        except Exception as error:
+            yield value
+        except BaseException as error:
             await_only(block.__aexit__(type(error), error, error.__traceback__))
             raise
         await_only(block.__aexit__(None, None, None))

@@ -8,11 +8,12 @@ import pytest
 
 #: Its permission is renewed as long as it runs.
 PATCTL = """
-import json, sys, threading, time
+import datetime, json, sys, threading, time
 lock = threading.Lock()
 def send(**fields):
     with lock:
-        print(json.dumps({"format": "patroni.follow/1", "at": "2030-01-31T03:00:00.000Z", "error": None, "why": None, **fields}), flush=True)
+        at = datetime.datetime.now(datetime.timezone.utc).isoformat()
+        print(json.dumps({"format": "patroni.follow/1", "at": at, "error": None, "why": None, **fields}), flush=True)
 def beat():
     while True:
         send(event="alive", write_permission=1.5)
@@ -41,6 +42,11 @@ COMPUTE = """
         ctypes.PyDLL(None).sleep(2)  # It keeps the GIL.
         time.sleep(pause)
 """
+COMMIT = """
+    for check in (guard._confirm_permission, guard._before_statement):
+        ctypes.PyDLL(None).sleep(2)
+        check()
+"""
 BLOCK_READER = """
     channel.SILENCE_LIMIT = 60
     monitor._follower._handle = lambda line: monitor._follower._closing.wait()
@@ -60,10 +66,11 @@ def run(tmp_path, patch, steps):
 
 
 @pytest.mark.parametrize("uses_gevent", [False, True])
-def test_waiting_lines_count_before_a_connection_is_closed(tmp_path, uses_gevent):
+@pytest.mark.parametrize("steps", [COMPUTE, COMMIT], ids=["compute", "commit"])
+def test_waiting_lines_count_before_a_connection_is_closed(tmp_path, uses_gevent, steps):
     if uses_gevent:
         pytest.importorskip("gevent")
-    assert run(tmp_path, "from gevent import monkey; monkey.patch_all()" if uses_gevent else "", COMPUTE) == "False True\n"
+    assert run(tmp_path, "from gevent import monkey; monkey.patch_all()" if uses_gevent else "", steps) == "False True\n"
 
 
 def test_a_reader_that_is_stuck_keeps_no_connection_open(tmp_path):

@@ -8,7 +8,7 @@ import pickle
 import threading
 from collections.abc import Iterator
 from importlib.metadata import version
-from typing import Any
+from typing import Any, Callable
 
 import pytest
 from adapters import ASYNC, KINDS, SYNC, Adapter, sqlalchemy
@@ -26,6 +26,7 @@ from libpatroni import (
     run_transaction,
 )
 from libpatroni.testing import FakeCluster
+from libpatroni.write_permission import Moment
 
 ROWS = [row.split()[:3] for row in (REPOSITORY / "conformance" / "sqlstates.txt").read_text().splitlines()[1:]]
 INSERT = "INSERT INTO written VALUES (7) RETURNING n"
@@ -162,6 +163,41 @@ def test_a_failover_before_the_commit_is_repeated(stage: Stage, adapter: Adapter
         return result if is_last_step else execute("SELECT 7")
 
     assert (outcome(adapter, work), stage.take_rows()) == ("committed after 2", 1)
+
+
+@pytest.fixture
+def end_permission(adapter: Adapter, monkeypatch: Any) -> Callable[[], None]:
+    """Returns a function after which the Monitor is as after a freeze: the permission has ended, and its threads have not noticed that.
+    The next selection renews it."""
+    follower = adapter.monitor._follower
+    monkeypatch.setattr(follower, "_check_permission", lambda: None)
+    monkeypatch.setattr(follower._permission, "on_alive", lambda *_: None)
+    return lambda: follower._permission._ends.update({("demo", None): Moment.now()})
+
+
+def test_a_commit_without_permission_is_refused(stage: Stage, adapter: Adapter, end_permission: Any) -> None:
+    def work(execute: Any) -> Any:
+        result = insert(execute)
+        if adapter.calls == 1:
+            end_permission()
+        return result
+
+    with pytest.raises(Exception, match="libpatroni closed the connection") as caught:
+        adapter.run(work, max_attempts=1)
+    assert (is_retryable(caught.value), stage.take_rows()) == (True, 0)
+    assert (outcome(adapter, work), stage.take_rows()) == ("committed after 2", 1)
+
+
+def test_the_transaction_of_a_driver_needs_permission(stage: Stage, adapter: Adapter, end_permission: Any) -> None:
+    with pytest.raises(Exception, match="libpatroni closed the connection"):
+        adapter.run_without_helper(lambda execute: (insert(execute), end_permission()))
+    assert stage.take_rows() == 0
+
+
+def test_a_statement_needs_permission(stage: Stage, adapter: Adapter, end_permission: Any) -> None:
+    with pytest.raises(Exception, match=r"closed the connection|connection is closed"):
+        adapter.run_without_helper(lambda execute: (insert(execute), end_permission(), execute("COMMIT")))
+    assert stage.take_rows() == 0
 
 
 def test_an_error_of_the_function_is_passed_on(stage: Stage, adapter: Adapter) -> None:

@@ -49,6 +49,10 @@ def _shared_monitor(arguments: dict[str, Any]) -> Monitor:
 class ReportingErrorWrapper(DatabaseErrorWrapper):
     """Django runs each statement, fetch and commit within this context."""
 
+    def __enter__(self) -> None:
+        if self.wrapper.guard and self.wrapper.connection is not None:
+            self.wrapper.guard._before_statement()
+
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
         guard, connection = self.wrapper.guard, self.wrapper.connection
         is_reported = hasattr(connection, "guard")  # A connection of the pool does that itself.
