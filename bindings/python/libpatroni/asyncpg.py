@@ -44,13 +44,17 @@ def _reporting(method: Callable[..., Awaitable[Any]]) -> Callable[..., Awaitable
         if self.guard:
             self.guard._before_statement()
         try:
-            return await method(self, *args, **kwargs)
+            result = await method(self, *args, **kwargs)
         except (asyncpg.PostgresError, asyncpg.InterfaceError) as error:
             if self.guard and self.guard.is_cut:
                 raise cut_error(self.guard, asyncpg.ConnectionDoesNotExistError) from error
             if self.guard and isinstance(error, asyncpg.PostgresError):
+                self.guard._after_error()
                 handle_error(self.guard, error, self)
             raise
+        if self.guard:
+            self.guard._after_statement()
+        return result
 
     return call
 
@@ -144,12 +148,7 @@ class Pool(asyncpg.Pool):
             transaction = connection.transaction()
             attempt.on_connected(connection.guard, connection._con)  # The proxy loses its connection when that ends.
             async with transaction:
-                try:
-                    yield connection
-                except Exception:
-                    attempt.require_transaction()
-                    raise
-                attempt.require_transaction()
+                yield connection
                 attempt.before_commit()
             attempt.after_commit()
         finally:

@@ -10,11 +10,12 @@ from collections.abc import AsyncIterator, Iterator
 from types import TracebackType
 from typing import Any
 
+from .driver_state import is_asyncpg, is_closed, is_in_transaction
 from .errors import PatroniError, RollbackError, UnknownCommitError, sqlstate_of
 from .guard import Guard
 from .log import log
 from .retry import connection_of, has_rejected_commit, is_in_doubt, is_retryable, mark
-from .statement_errors import is_asyncpg, is_closed, is_in_transaction
+from .transaction_watch import TransactionWatch
 
 #: libpq's PQTRANS_INERROR, and the SQLSTATE of a statement in such a transaction.
 IN_ERROR, IN_FAILED_TRANSACTION = 3, "25P02"
@@ -44,6 +45,7 @@ class Attempt:
     _guard: Guard
     #: Of psycopg, psycopg2 or asyncpg.
     _connection: Any
+    _watch: TransactionWatch
 
     def __init__(self, *, is_last: bool) -> None:
         self.stage = Stage.CONNECTING
@@ -59,30 +61,27 @@ class Attempt:
         """Whether the server has confirmed the commit, or an outer transaction has taken over the changes."""
         return self.stage is Stage.COMMITTED
 
-    def on_connected(self, guard: Guard, connection: Any, *, is_nested: bool = False) -> None:
-        """`is_nested`: the connection has an outer transaction, whose owner commits and repeats."""
+    def on_connected(self, guard: Guard, connection: Any, *, is_nested: bool = False, can_bypass_adapter: bool = False) -> None:
+        """`is_nested`: the connection has an outer transaction, whose owner commits and repeats. `can_bypass_adapter`: see TransactionWatch."""
         self._guard, self._connection, self._is_nested = guard, connection, is_nested
+        self._watch = guard._transaction or TransactionWatch(connection, can_bypass_adapter=can_bypass_adapter)
         self.stage = Stage.WORKING
 
     def forbid_repetition(self) -> None:
         """Another call of the function would not have the same effect."""
         self._may_repeat = False
 
-    def require_transaction(self) -> None:
-        """Raises an exception if the function has ended the transaction. For a driver that has sent BEGIN, and never sends it by itself."""
-        if not is_closed(self._connection) and not is_in_transaction(self._connection):
-            self._error = UnknownCommitError("the function has sent COMMIT or ROLLBACK, so its changes may be committed. Remove that statement",
-                                             "rejected", "may_have_been_sent")
-            raise self._error
-
     @contextlib.contextmanager
     def working(self) -> Iterator[None]:
         """The context of the function."""
         token = _enclosing.set((*_enclosing.get(), self))
         try:
-            yield
+            with self._guard._watching(self._watch):
+                yield
         except BaseException as error:
             self._error, self._was_broken = error, is_closed(self._connection)
+            if self._was_broken and connection_of(error) is None and is_retryable(error, before_commit=True):
+                self._watch.on_lost_connection()
             raise
         finally:
             _enclosing.reset(token)
@@ -107,15 +106,17 @@ class Attempt:
 
     def before_commit(self) -> None:
         """Raises an exception if the commit would silently roll back, could be lost in a failover, or would needlessly have an unknown outcome."""
+        if self._watch.may_have_committed:
+            self._error = _own_commit()
+            raise self._error
         if not self._guard._confirm_permission() or is_closed(self._connection) or self._guard._has_ended:
             reason = self._guard.why_cut if self._guard.is_cut else f"The connection to {self._guard.selection.member.name} has ended."
             self._error, self._was_broken = PatroniError(f"the transaction was not committed. {reason}", "reset"), True
             raise self._error
         if not is_asyncpg(self._connection) and self._connection.info.transaction_status == IN_ERROR:
             raise RollbackError._after_caught_error()
-        if not self._is_nested and self._guard.selection.is_for_writes:
-            for outer in _enclosing.get():  # Another call of its function would commit this transaction twice.
-                outer.forbid_repetition()
+        if not self._is_nested:
+            self._forbid_outer_repetition()
         self.stage = Stage.COMMITTING
 
     def after_commit(self) -> None:
@@ -131,7 +132,13 @@ class Attempt:
         if raised is None:
             return False
         error = self._error if self._error and isinstance(raised, Exception) else raised
-        if not self._is_nested and self._should_repeat(error):
+        if self.stage is not Stage.CONNECTING and self._watch.may_have_committed:
+            self._forbid_outer_repetition()
+            if not isinstance(error, Exception):
+                error.__cause__ = _own_commit()
+            elif not isinstance(error, UnknownCommitError):
+                raise _own_commit() from error
+        elif not self._is_nested and self._should_repeat(error):
             log(logging.INFO, "repeating a transaction after %s", type(error).__name__)
             return True
         if error is not raised:
@@ -155,6 +162,12 @@ class Attempt:
             return False
         mark(error, is_temporary=True)
         return self._may_repeat and not _has_replaced_interruption(error)
+
+    def _forbid_outer_repetition(self) -> None:
+        """Another call of an enclosing function would commit this transaction twice."""
+        if self._guard.selection.is_for_writes:
+            for outer in _enclosing.get():
+                outer.forbid_repetition()
 
     def _is_own(self, error: BaseException) -> bool:
         """Whether it is an error of this connection. A statement on another one may have been committed."""
@@ -180,6 +193,12 @@ class Attempt:
             except Exception as error:  # noqa: BLE001  The caller judges it.
                 return error
         return None
+
+
+def _own_commit() -> UnknownCommitError:
+    return UnknownCommitError("the function has sent COMMIT or ROLLBACK, or has lost the connection in a direct call of the driver, so its changes "
+                              "may be committed. Look for them on the primary, and leave the commit to run_transaction",
+                              "rejected", "may_have_been_sent")
 
 
 def _has_replaced_interruption(error: BaseException) -> bool:

@@ -16,6 +16,7 @@ from .login import is_parameter_error, may_be_full, sqlstate_of_login
 from .model import Selection
 from .pool_selector import RETRY_DELAY, UnconfirmedServer
 from .retry import is_retryable, mark
+from .transaction_watch import TransactionWatch
 from .watched import Watched
 
 #: The default in seconds. A host that is down does not reject connections.
@@ -51,6 +52,8 @@ class Guard:
         self._process = os.getpid()
         self._watched: Watched | None = None
         self._is_retired = False
+        #: While the function of `run_transaction` is running.
+        self._transaction: TransactionWatch | None = None
 
     @contextlib.contextmanager
     def connecting(self) -> Iterator[None]:
@@ -113,8 +116,36 @@ class Guard:
 
     def _before_statement(self) -> None:
         """Closes the connection if the permission to write has ended. After a freeze, the program can run before the threads of the Monitor."""
+        if self._transaction:
+            self._transaction.observe()
         if not self._monitor._follower.has_permission(self.selection):
             self._confirm_permission()
+
+    def _after_statement(self) -> None:
+        if self._transaction:
+            self._transaction.on_executed()
+
+    def _after_error(self) -> None:
+        if self._transaction:
+            self._transaction.on_error()
+
+    def _before_rollback(self) -> None:
+        """The framework is about to roll back or close. After that, another thread can get the connection."""
+        if self._transaction:
+            self._transaction.stop()
+            self._transaction = None
+
+    @contextlib.contextmanager
+    def _watching(self, transaction: TransactionWatch) -> Iterator[None]:
+        """The context of the function of `run_transaction`. A nested call has the same watch."""
+        outer, self._transaction = self._transaction, transaction
+        transaction.observe()
+        try:
+            yield
+        finally:
+            transaction.observe()
+            if self._transaction is transaction:
+                self._transaction = outer
 
     def _confirm_permission(self) -> bool:
         """Handles the waiting news, and returns whether a commit is safe. Otherwise closes the connection, which rolls its transaction back."""

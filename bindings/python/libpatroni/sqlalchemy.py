@@ -23,11 +23,12 @@ from sqlalchemy import create_engine, event, exc
 from sqlalchemy.util import await_only
 
 from .asyncpg_address import asyncpg_address
+from .driver_state import is_in_transaction
 from .errors import sqlstate_of
 from .guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
 from .pool_selector import PoolSelector
 from .retry import mark_connection, mark_connection_lost
-from .statement_errors import handle_error, is_in_transaction
+from .statement_errors import handle_error
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine
@@ -115,6 +116,8 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         if context.connection is None or context.connection.invalidated:
             return
         guard, error = context.connection.info.get(KEY), context.original_exception
+        if guard:
+            guard._after_error()
         if guard and guard.is_cut and context.sqlalchemy_exception:
             context.sqlalchemy_exception.add_detail(guard.why_cut)
             mark_connection(error, guard)

@@ -16,6 +16,7 @@ from sqlalchemy.orm import Session, sessionmaker
 
 from .attempt import Attempt, Stage
 from .errors import RollbackError
+from .guard import Guard
 from .sqlalchemy import KEY
 
 
@@ -62,12 +63,13 @@ def _transaction(handle: Connection | Session, attempt: Attempt) -> Iterator[Non
     with handle.begin() as transaction:
         connection = handle.connection() if isinstance(handle, Session) else handle
         _check(connection)
-        attempt.on_connected(connection.info[KEY], connection.connection.driver_connection, is_nested=is_nested)
+        guard = connection.info[KEY]
+        attempt.on_connected(guard, connection.connection.driver_connection, is_nested=is_nested, can_bypass_adapter=True)
         if isinstance(handle, Session):
             handle.expire_on_commit = False  # The session is closed afterwards, so a returned object could never be loaded again.
             event.listen(handle, "after_begin", partial(_refuse_other_connection, connection))
             event.listen(handle, "detached_to_persistent", partial(_notice_earlier_changes, attempt))
-        with _observing_commit(connection, attempt):
+        with _observing(connection, guard, attempt):
             yield
             if not transaction.is_active:
                 raise RollbackError._after_caught_error()
@@ -103,7 +105,7 @@ def _notice_earlier_changes(attempt: Attempt, session: Session, added: object) -
 
 
 @contextlib.contextmanager
-def _observing_commit(connection: Connection, attempt: Attempt) -> Iterator[None]:
+def _observing(connection: Connection, guard: Guard, attempt: Attempt) -> Iterator[None]:
     """A session flushes and runs hooks before it sends COMMIT. An error up to that point has a known outcome."""
 
     def before_commit(_: Connection) -> None:
@@ -112,11 +114,20 @@ def _observing_commit(connection: Connection, attempt: Attempt) -> Iterator[None
                 raise TypeError("the function of run_transaction must not commit. Remove the call, or use flush() in a session")
             attempt.before_commit()
         except Exception:
+            guard._before_rollback()
             connection.invalidate()  # SQLAlchemy sends no ROLLBACK after a failed commit.
             raise
 
-    event.listen(connection, "commit", before_commit)
+    def after_statement(_connection: Connection, _cursor: object, _statement: str, _parameters: object, _context: object, is_many: bool) -> None:
+        if not is_many:  # Without rows, psycopg2 sends nothing for `executemany`.
+            guard._after_statement()
+
+    listeners: dict[str, Callable[..., None]] = {
+        "commit": before_commit, "rollback": lambda _: guard._before_rollback(), "after_cursor_execute": after_statement}
+    for name, listener in listeners.items():
+        event.listen(connection, name, listener)
     try:
         yield
     finally:
-        event.remove(connection, "commit", before_commit)
+        for name, listener in listeners.items():
+            event.remove(connection, name, listener)

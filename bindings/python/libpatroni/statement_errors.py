@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from .driver_state import is_asyncpg, is_closed
 from .errors import severity_of, sqlstate_of
 from .guard import Guard
 from .retry import (
@@ -39,13 +40,6 @@ def cut_error(guard: Guard, error_type: type[Exception]) -> Exception:
     return error
 
 
-def is_in_transaction(connection: Any) -> bool:
-    """Whether the server has reported an open or failed transaction, even one that the driver did not begin."""
-    if is_closed(connection):
-        return False
-    return bool(connection.is_in_transaction() if is_asyncpg(connection) else connection.info.transaction_status)
-
-
 def _handle_read_only(guard: Guard, error: BaseException, connection: Any) -> None:
     """PostgreSQL reports both parameters since version 14. PgBouncer repeats those of its first login, even after a promotion or demotion."""
     is_standby = None if guard.selection._is_behind_pooler else _parameter(connection, "in_hot_standby")
@@ -55,16 +49,6 @@ def _handle_read_only(guard: Guard, error: BaseException, connection: Any) -> No
         mark(error, is_temporary=False)  # The caller has made this transaction read-only.
     elif guard.selection.is_for_writes:
         guard._retire(READ_ONLY)
-
-
-def is_asyncpg(connection: Any) -> bool:
-    """Whether it is a connection of asyncpg, instead of psycopg or psycopg2."""
-    return hasattr(connection, "is_closed")
-
-
-def is_closed(connection: Any) -> bool:
-    """Whether the driver has closed the connection."""
-    return bool(connection.is_closed() if is_asyncpg(connection) else connection.closed)
 
 
 def _parameter(connection: Any, name: str) -> object:

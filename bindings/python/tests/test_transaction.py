@@ -339,13 +339,57 @@ def test_the_function_cannot_commit(stage: Stage, adapter: Adapter) -> None:
     assert (outcome(adapter), stage.take_rows()) == ("committed after 1", 1)
 
 
-@only("asyncpg")
-@pytest.mark.parametrize(("statements", "rows"), [(["ROLLBACK"], 0), (["COMMIT"], 1), (["COMMIT", CONFLICT], 1)])
-def test_a_statement_has_ended_the_transaction(stage: Stage, adapter: Adapter, statements: list[str], rows: int) -> None:
-    """asyncpg has no `commit` method that could refuse."""
-    with pytest.raises(UnknownCommitError, match="COMMIT or ROLLBACK"):
-        adapter.run(lambda execute: [execute(one) for one in (INSERT, *statements)])
-    assert (adapter.calls, stage.take_rows(), outcome(adapter)) == (1, rows, "committed after 1")
+def test_a_statement_has_ended_the_transaction(stage: Stage, adapter: Adapter) -> None:
+    for statements, rows in [(["ROLLBACK"], 0), (["COMMIT"], 1), (["COMMIT", CONFLICT], 1), (["COMMIT", TERMINATE], 1), (["COMMIT", "BEGIN", CONFLICT], 1)]:
+        with pytest.raises(UnknownCommitError, match="COMMIT or ROLLBACK"):
+            adapter.run(lambda execute, statements=statements: [execute(one) for one in (INSERT, *statements)])
+        assert (adapter.calls, stage.take_rows()) == (1, rows), statements
+    assert outcome(adapter) == "committed after 1"
+
+
+@only("psycopg", "engine+psycopg", "engine+psycopg2", *DJANGO)
+def test_the_first_statement_has_committed(stage: Stage, adapter: Adapter) -> None:
+    assert (outcome(adapter, lambda execute: (execute(f"{INSERT}; COMMIT"), execute(CONFLICT))), stage.take_rows()) == ("unknown after 1", 1)
+
+
+@only(*(kind for kind in KINDS if "+" in kind or kind == "django"))
+@pytest.mark.parametrize("is_response_lost", [False, True])
+def test_a_commit_of_the_driver_is_not_repeated(stage: Stage, adapter: Adapter, is_response_lost: bool) -> None:
+    """The frameworks hand out the connection of their driver."""
+    def work(execute: Any) -> None:
+        insert(execute)
+        connection = adapter.awaited(adapter.handle.connection()) if "session" in adapter.family else adapter.handle
+        stage.relay.commit_error = ("", "") if is_response_lost else None
+        getattr(connection, "sync_connection", connection).connection.commit()
+        execute(CONFLICT)
+
+    assert (outcome(adapter, work), stage.take_rows()) == ("unknown after 1", 1)
+
+
+def test_the_own_commit_of_an_inner_function_is_not_repeated(stage: Stage) -> None:
+    adapter = stage.open("psycopg")
+
+    def work(execute: Any) -> None:
+        with pytest.raises(UnknownCommitError):
+            run_transaction(adapter.database, lambda connection: connection.execute(f"{INSERT}; COMMIT"))
+        execute(CONFLICT)
+
+    assert (outcome(adapter, work), stage.take_rows()) == ("failed after 1", 1)
+
+
+@only("session+psycopg", "async_session+asyncpg")
+def test_the_rollback_of_a_failed_flush_is_repeated(stage: Stage, adapter: Adapter) -> None:
+    def work(execute: Any) -> int:
+        execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ")
+        written = adapter.awaited(adapter.handle.get(Written, 7))
+        if adapter.calls == 1:
+            stage.direct.execute("UPDATE written SET note = 'other'")
+        written.note = "new"
+        adapter.awaited(adapter.handle.flush())
+        return 7
+
+    stage.direct.execute(INSERT)
+    assert outcome(adapter, work) == "committed after 2"
 
 
 @only("engine+psycopg", "engine+psycopg2", "async_engine+psycopg", "async_engine+asyncpg")

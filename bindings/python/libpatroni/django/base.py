@@ -9,7 +9,7 @@ import contextlib
 import inspect
 from collections.abc import Iterator, Sequence
 from types import TracebackType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Callable
 
 from django.core.exceptions import ImproperlyConfigured
 from django.db import transaction
@@ -20,12 +20,13 @@ from django.utils.functional import cached_property
 from django.views.decorators.debug import sensitive_variables
 
 from ..attempt import Attempt
+from ..driver_state import is_in_transaction
 from ..errors import ConfigurationError, RollbackError
 from ..guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
 from ..model import Selection
 from ..monitor import Monitor
 from ..pool_selector import PoolSelector
-from ..statement_errors import cut_error, handle_error, is_in_transaction
+from ..statement_errors import cut_error, handle_error
 from .pools import close_pools, shared_pool
 
 if TYPE_CHECKING:
@@ -55,6 +56,8 @@ class ReportingErrorWrapper(DatabaseErrorWrapper):
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
         guard, connection = self.wrapper.guard, self.wrapper.connection
+        if guard and error is not None:
+            guard._after_error()
         is_reported = hasattr(connection, "guard")  # A connection of the pool does that itself.
         if guard and connection is not None and not is_reported and error is not None and isinstance(error, self.wrapper.Database.Error):
             if guard.is_cut:
@@ -196,14 +199,21 @@ class DatabaseWrapper(base.DatabaseWrapper):
             self.close()
         with transaction.atomic(using=self.alias):
             assert self.guard
-            attempt.on_connected(self.guard, self.connection, is_nested=is_nested)
+            attempt.on_connected(self.guard, self.connection, is_nested=is_nested, can_bypass_adapter=True)
             if not is_nested:
                 self.on_commit(attempt.after_commit)  # It precedes the callbacks of the program, which can fail.
-            yield self
+            with self.execute_wrapper(self._report_statement):
+                yield self
             if self.needs_rollback:
                 raise RollbackError._after_caught_error()
             attempt.before_commit()
         attempt.after_commit()
+
+    def _report_statement(self, execute: Callable[..., Any], sql: Any, parameters: Any, is_many: bool, context: Any) -> Any:
+        result = execute(sql, parameters, is_many, context)
+        if self.guard and not is_many:  # Without rows, psycopg2 sends nothing for `executemany`.
+            self.guard._after_statement()
+        return result
 
     @cached_property
     def _pool_selector(self) -> PoolSelector:
@@ -222,5 +232,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
         return self.connection is not None and self.autocommit and not self.in_atomic_block and is_in_transaction(self.connection)
 
     def _close(self) -> None:
+        if self.guard:
+            self.guard._before_rollback()
         if not (self.guard and self.guard.is_inherited):  # After a fork, the session belongs to the parent.
             super()._close()
