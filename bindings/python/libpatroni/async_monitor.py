@@ -55,9 +55,10 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
 
     async def select(self, target: Target = "primary", *, max_lag_bytes: int | None = None, tags: Mapping[str, str] | None = None,
                      names: Sequence[str] | None = None, or_primary: bool = True, wait: float = 30.0, scope: str | None = None,
-                     group: int | None = None, backend_port: int | None = None) -> Selection:
+                     group: int | None = None, backend_port: int | None = None, pooler: bool = False) -> Selection:
         """Like `Monitor.select`."""
-        return await self._wait(self._select(target, max_lag_bytes, tags, names, or_primary, wait, scope, group, backend_port), wait + RESPONSE_MARGIN)
+        request = self._select(target, max_lag_bytes, tags, names, or_primary, wait, scope, group, backend_port, pooler)
+        return await self._wait(request, wait + RESPONSE_MARGIN)
 
     def events(self) -> AsyncIterator[Event]:
         """Like `Monitor.events`, for `async for`."""

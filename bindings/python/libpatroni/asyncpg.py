@@ -15,6 +15,7 @@ import asyncio
 import contextlib
 import functools
 import time
+import uuid
 from collections.abc import AsyncIterator, Awaitable
 from typing import TYPE_CHECKING, Any, Callable
 
@@ -25,6 +26,7 @@ from .attempt import Attempt
 from .errors import PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, SELECT_WAIT, WAIT, Guard, check_arguments
 from .pool_selector import PoolSelector
+from .pooler_modes import asyncpg_defaults
 from .retry import is_retryable, mark
 from .statement_errors import cut_error, handle_error
 
@@ -71,6 +73,12 @@ class Connection(asyncpg.Connection):
     fetchrow = _reporting(asyncpg.Connection.fetchrow)
     fetchval = _reporting(asyncpg.Connection.fetchval)
 
+    def _get_unique_id(self, prefix: str) -> str:
+        """`cursor` and `prepare` always name their statements. asyncpg counts in each process, so the names would meet behind a pooler."""
+        if self.guard and self.guard.selection._is_behind_pooler:
+            return f"__asyncpg_{prefix}_{uuid.uuid4().hex}__"
+        return str(super()._get_unique_id(prefix))
+
 
 class Pool(asyncpg.Pool):
     """Like `asyncpg.Pool`, from `create_pool`. It closes stale connections instead of handing them out."""
@@ -97,7 +105,8 @@ class Pool(asyncpg.Pool):
                 wait = max(0.0, min(SELECT_WAIT, deadline - time.monotonic()))
                 guard = Guard(self._monitor, await self._selector.select_async(wait))
                 with guard.connecting():
-                    connection = await self._own_connect(*args, **{**kwargs, **asyncpg_address(guard.selection)})
+                    parameters = {**asyncpg_defaults(guard.selection), **kwargs, **asyncpg_address(guard.selection)}
+                    connection = await self._own_connect(*args, **parameters)
                 await self._selector.admit_async(guard, connection, deadline - time.monotonic())
             except Exception as error:
                 self._last_error = error

@@ -148,14 +148,14 @@ class BaseMonitor:
         self._follower.report(selection, sqlstate, selection.generation if is_connected else 0)
 
     def _select(self, target: str, max_lag_bytes: int | None, tags: Mapping[str, str] | None, names: Sequence[str] | None,
-                or_primary: bool, wait: float, scope: str | None, group: int | None, backend_port: int | None) -> Request[Selection]:
-        check_backend_port(backend_port)
+                or_primary: bool, wait: float, scope: str | None, group: int | None, backend_port: int | None, pooler: bool) -> Request[Selection]:
+        check_pooler(backend_port, pooler)
         own = self._follower.scope
         if own and scope and scope != own:  # Its connections would never become stale.
             raise ConfigurationError(f"this Monitor follows only {own}. Create a Monitor without a scope to select from {scope}", "config")
-        read = partial(self._follower.selection, is_for_writes=target == "primary", backend_port=backend_port)
+        read = partial(self._follower.selection, is_for_writes=target == "primary", backend_port=backend_port, pooler=pooler)
         return Request("select", read, wait=wait, target=target, max_lag_bytes=max_lag_bytes, tags=tags, names=names, or_primary=or_primary,
-                       scope=scope or own, group=group)
+                       scope=scope or own, group=group, pooler=pooler or None)
 
     def _status(self, convert: Callable[[Mapping[str, Any]], T]) -> Request[T]:
         own = self._follower.scope
@@ -189,8 +189,17 @@ class BaseMonitor:
         return PatroniTimeout(f"patctl did not respond within {wait:g} s{': ' if reason else ''}{reason}", "timeout")
 
 
-def check_backend_port(port: object) -> None:
-    """Raises ConfigurationError unless it is a port or None."""
+def may_use_pooler(select: Mapping[str, Any]) -> bool:
+    """`select` has arguments of `Monitor.select`."""
+    return select.get("backend_port") is not None or bool(select.get("pooler"))
+
+
+def check_pooler(port: object, pooler: object) -> None:
+    """Raises ConfigurationError if the arguments `backend_port` and `pooler` are wrong."""
+    if not isinstance(pooler, bool):
+        raise ConfigurationError(f"pooler is {pooler!r}. Use True for the proxy_address of each member, or pass a port as backend_port", "config")
+    if pooler and port is not None:
+        raise ConfigurationError("pooler and backend_port are both set. Remove one of them", "config")
     if port is not None and (isinstance(port, bool) or not isinstance(port, int) or not 0 < port < 65536):
         raise ConfigurationError(f"backend_port is {port!r}. Use an integer from 1 to 65535, or None for the port of PostgreSQL", "config")
 

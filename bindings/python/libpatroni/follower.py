@@ -22,7 +22,7 @@ from .hung_reads import HungReads
 from .kinds import EventKind
 from .lifetimes import Lifetimes
 from .log import log
-from .model import Cluster, Event, Member, Selection, time_from
+from .model import Cluster, Event, HostPort, Member, Selection, time_from
 from .request import Request
 from .subscription import Subscription
 from .watched import LINK_CHECK_INTERVAL, Watched
@@ -203,15 +203,17 @@ class Follower:
 
     # ---- connections
 
-    def selection(self, response: Mapping[str, Any], is_for_writes: bool, backend_port: int | None = None) -> Selection:
+    def selection(self, response: Mapping[str, Any], is_for_writes: bool, backend_port: int | None = None, pooler: bool = False) -> Selection:
         """Reads a response to `select`."""
         self._begin_run()
         if is_for_writes:
             self._permission.on_selected((response["scope"], response["group"]))
         postgres = response["postgres"]
-        return Selection(postgres["host"], backend_port or postgres["port"], response["generation"], Member.from_fields(response["member"]),
+        address = response["address"] if pooler else postgres
+        behind_pooler = HostPort(postgres["host"], postgres["port"]) if backend_port or address != postgres else None
+        return Selection(address["host"], backend_port or address["port"], response["generation"], Member.from_fields(response["member"]),
                          response["scope"], response["group"], is_for_writes, self.run, self.lifetimes.of(response["scope"]),
-                         response.get("checks_identity", False), postgres.get("ip"), postgres["port"] if backend_port else None)
+                         response.get("checks_identity", False), address.get("ip"), behind_pooler, postgres.get("ip"))
 
     def identity_check(self, selection: Selection, identifier: str) -> Request[None]:
         """Returns a request that fails unless a new connection may be used."""
@@ -478,7 +480,7 @@ def _address_of(selection: Selection) -> dict[str, Any]:
     """`postgres` as in the response to `select`."""
     host, port = selection._postgres
     address = {"host": host, "port": port}
-    return {**address, "ip": selection.ip} if selection.ip else address
+    return {**address, "ip": selection._postgres_ip} if selection._postgres_ip else address
 
 
 def _is_forgotten(selection: Selection) -> bool:

@@ -10,7 +10,7 @@ import time
 from collections.abc import Iterator, Mapping
 from typing import Any, Callable, TypeVar
 
-from .base import BaseMonitor, check_backend_port
+from .base import BaseMonitor, check_pooler
 from .errors import PatroniError
 from .login import is_parameter_error, may_be_full, sqlstate_of_login
 from .model import Selection
@@ -63,7 +63,7 @@ class Guard:
         except UnconfirmedServer:
             raise
         except Exception as error:
-            sqlstate = sqlstate_of_login(error)
+            sqlstate = sqlstate_of_login(error, is_behind_pooler=self.selection._is_behind_pooler)
             if is_parameter_error(error):
                 is_temporary = False
             elif sqlstate:
@@ -174,7 +174,7 @@ def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async
     if monitor._is_async != is_async:
         raise TypeError("asyncio needs an AsyncMonitor" if is_async else "an AsyncMonitor needs asyncio: use a Monitor")
     inspect.signature(type(monitor).__dict__["select"]).bind(monitor, **select)
-    check_backend_port(select.get("backend_port"))
+    check_pooler(select.get("backend_port"), select.get("pooler", False))
 
 
 def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection], wait: float, connect: Callable[[Selection], T],

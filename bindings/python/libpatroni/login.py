@@ -3,38 +3,46 @@
 from __future__ import annotations
 
 import re
+from fnmatch import fnmatchcase
 
 from .errors import PatroniError, sqlstate_of
+from .pooler_logins import POOLER_LOGINS
+from .retry import reported_error
 
 #: libpq puts two spaces after the severity of a server's message, in any language.
-FROM_SERVER = re.compile(r"(?:^|: )[^\W\d]+:  \S")
+FROM_SERVER = re.compile(r"(?:^|: )[^\W\d]+:  (\S.*)", re.MULTILINE)
 #: The name of a host, a user, a database or a file, in the quotation marks of PostgreSQL, its translations, and Python.
 QUOTED_NAME = re.compile(r""""[^"]*"|»[^«]*«|«[^»]*»|(?<!\w)'[^']*'""")
-#: Messages of PostgreSQL and PgBouncer, by the SQLSTATE that they stand for.
-MESSAGES = {
+#: Further messages, in the form of POOLER_LOGINS, which has most of PostgreSQL's too.
+OTHER_LOGINS = (
     # PgBouncer cannot reach PostgreSQL. These are first, because they can quote an earlier error.
-    "08006": ("server login has been failing", "client_login_timeout"),
-    "28000": ("authentication failed", "no password supplied", "pg_hba.conf", "not permitted to log in", "permission denied for database",
-              "does not exist", "not currently accepting connections", "no such database", "no such user"),
-    "53300": ("too many clients", "too many connections for", "connection slots are reserved", "no more connections allowed"),
-    "57P01": ("terminating connection",),
-    "57P03": ("the database system is",)}
+    ("08006", "server login has been failing*"),
+    ("08006", "client_login_timeout*"),
+    ("28000", "* authentication failed for user *"),
+    ("28000", "*pg_hba.conf*"),  # in any language
+    ("55000", 'database "*" is not currently accepting connections'),
+    ("57P01", "terminating connection*"),
+    ("57P03", "the database system is *"))
+#: The classes of rejections that only an administrator or another login can change.
+FINAL = ("22", "28", "3D", "42")
 #: The server has responded, but its encryption or authentication does not fit the settings of the client. Messages of libpq, OpenSSL and asyncpg.
 #: Each has a blank, so that it cannot match a host name.
 MISMATCHES = ("SSL was required", "rejected SSL upgrade", "channel binding", "authentication method requirement", "certificate verify failed",
               "server certificate", "client certificate", "certificate file", "private key file", "alert certificate", "bad certificate",
-              "GSSAPI encryption required", "alert handshake failure", "alert protocol version", "alert unknown ca", "unsupported protocol")
+              "GSSAPI encryption required", "alert handshake failure", "alert protocol version", "alert unknown ca", "unsupported protocol",
+              "no password supplied")
 #: PgBouncer reports most of its errors with this SQLSTATE.
 PROTOCOL_VIOLATION = "08P01"
 
 
-def sqlstate_of_login(error: BaseException) -> str:
+def sqlstate_of_login(error: BaseException, *, is_behind_pooler: bool = False) -> str:
     """Returns 08001 if the server did not respond, and "" if the connection has failed without a message of the server."""
     sqlstate = _known_sqlstate(error)
     if sqlstate is not None:
         return sqlstate
-    # Before the password, an unknown message is most likely about a full or starting server.
-    return "28000" if getattr(getattr(error, "pgconn", None), "used_password", False) else "53000"
+    # Before the password, an unknown message is most likely about a full or starting server. The final rejections of a pooler are all known.
+    has_sent_password = getattr(getattr(error, "pgconn", None), "used_password", False)
+    return "28000" if has_sent_password and not is_behind_pooler else "53000"
 
 
 def may_be_full(error: BaseException) -> bool:
@@ -45,20 +53,31 @@ def may_be_full(error: BaseException) -> bool:
 
 def _known_sqlstate(error: BaseException) -> str | None:
     """Returns None if the message of the server is unknown, or translated."""
-    reported = sqlstate_of(error) or (sqlstate_of(error.__cause__) if error.__cause__ else "")
+    reported = sqlstate_of(reported_error(error))
     if reported and reported != PROTOCOL_VIOLATION:
         return reported
     text = _own_text(error)
     if "Timeout" in type(error).__name__ or "timeout expired" in text:
         return "08001"
-    for sqlstate, messages in MESSAGES.items():
-        if any(message in text for message in messages):
-            return sqlstate
+    if sqlstate := _listed_sqlstate(error):
+        return sqlstate
     if any(message in text for message in MISMATCHES):
         return "28000"
     if reported or not FROM_SERVER.search(text):
         return reported
     return None
+
+
+def _listed_sqlstate(error: BaseException) -> str:
+    """Returns "" unless the server has sent a message of the tables."""
+    if isinstance(error, PatroniError):
+        return ""
+    origin = reported_error(error)
+    messages = str(origin).splitlines()[:1] if sqlstate_of(origin) else FROM_SERVER.findall(str(origin))
+    for sqlstate, pattern in (*OTHER_LOGINS, *POOLER_LOGINS):
+        if any(fnmatchcase(message, pattern) for message in messages):
+            return sqlstate
+    return ""
 
 
 def is_parameter_error(error: BaseException) -> bool:
@@ -67,9 +86,9 @@ def is_parameter_error(error: BaseException) -> bool:
             or getattr(getattr(error, "pgconn", None), "needs_password", False))
 
 
-def is_wrong_password(error: BaseException) -> bool:
-    """Whether the server has rejected the password or the user name. A translated message is not recognized."""
-    return _known_sqlstate(error) != "08006" and "authentication failed" in _own_text(error)
+def is_final_rejection(error: BaseException) -> bool:
+    """Whether the server has rejected the user, the password, the database or a setting. Most translated messages are not recognized."""
+    return _listed_sqlstate(error).startswith(FINAL)
 
 
 def _own_text(error: BaseException) -> str:

@@ -165,7 +165,7 @@ class Selection:
     """The address to connect to. Keep it with the connection, for `Monitor.is_current` or a `Guard`."""
 
     host: str
-    #: That of PostgreSQL, or the `backend_port` of `select`.
+    #: That of PostgreSQL, or of its pooler.
     port: int
     generation: int
     member: Member
@@ -181,17 +181,20 @@ class Selection:
     #: If it is set, connect to this IP address, and use `host` only to check the certificate. `host` is then the name of a pod, which other
     #: namespaces cannot resolve.
     ip: str | None = None
-    #: The port of PostgreSQL if `port` is that of a pooler.
-    _port_behind_pooler: int | None = dataclasses.field(default=None, repr=False)
+    #: The address of PostgreSQL, if `host` and `port` are those of a pooler.
+    _behind_pooler: HostPort | None = dataclasses.field(default=None, repr=False)
+    #: Like `ip`, for PostgreSQL.
+    _postgres_ip: str | None = dataclasses.field(default=None, repr=False)
 
     @property
     def _is_behind_pooler(self) -> bool:
-        return self._port_behind_pooler is not None
+        return self._behind_pooler is not None
 
     @property
     def _postgres(self) -> tuple[str, int]:
         """The host and port by which patctl knows the server."""
-        return (self.host, self._port_behind_pooler or self.port)
+        server = self._behind_pooler or self
+        return (server.host, server.port)
 
     @property
     def pool(self) -> tuple[str | None, int | None, str]:

@@ -25,6 +25,8 @@ class SelectOptions(TypedDict, total=False):
     group: int | None
     #: The port of a pooler such as PgBouncer on each member.
     backend_port: int | None
+    #: Use the pooler that the member publishes as its `proxy_address`.
+    pooler: bool
 
 
 class WaitingSelectOptions(SelectOptions, total=False):

@@ -7,6 +7,7 @@ import threading
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
+from .base import may_use_pooler
 from .errors import PatroniError
 from .greenlets import ProcessEvent
 from .identity import read_async_identifier, read_identifier
@@ -33,7 +34,7 @@ class PoolSelector:
     def __init__(self, monitor: Any, arguments: Mapping[str, Any]) -> None:
         self.monitor = monitor
         self._arguments = dict(arguments)
-        self.has_pooler = arguments.get("backend_port") is not None
+        self.has_pooler = may_use_pooler(arguments)
         self._lifetime = monitor._follower.lifetimes.of(arguments.get("scope"))
         #: Why the last connection was not confirmed, or "".
         self._rejection = ""

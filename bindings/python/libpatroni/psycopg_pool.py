@@ -29,10 +29,11 @@ from .async_monitor import AsyncMonitor
 from .attempt import Attempt
 from .errors import ConfigurationError, PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, POOLER_DELAY, SELECT_WAIT, Guard, check_arguments
-from .login import is_parameter_error, is_wrong_password
+from .login import is_final_rejection, is_parameter_error
 from .monitor import Monitor
 from .options import SelectOptions
 from .pool_selector import RETRY_DELAY, PoolSelector, UnconfirmedServer
+from .pooler_modes import psycopg_defaults
 from .retry import is_retryable, mark
 from .statement_errors import cut_error, handle_error
 
@@ -120,7 +121,7 @@ class Route:
         """Stores the error of a connection attempt."""
         self.last_error, self.is_temporary = str(error), is_retryable(error)
         self.is_lasting = error.is_lasting if isinstance(error, PatroniError) else is_parameter_error(error)
-        if is_wrong_password(error):  # After a change of the password, clients can still wait for the older connections.
+        if is_final_rejection(error):  # After a change of the password, clients can still wait for the older connections.
             self.is_lasting = not self.has_connections()
         self.is_cancelled = isinstance(error, PatroniError) and error.kind == "cancelled"
 
@@ -146,7 +147,7 @@ class Route:
     def parameters(self, guard: Guard, conninfo: str, given: Parameters) -> dict[str, Any]:
         """Returns the parameters of the user, with the address of the member."""
         timeout = {} if "connect_timeout" in psycopg.conninfo.conninfo_to_dict(conninfo) else {"connect_timeout": CONNECT_TIMEOUT}
-        return {**timeout, **given, **guard.selection.parameters}
+        return {**timeout, **psycopg_defaults(guard.selection), **given, **guard.selection.parameters}
 
 
 class Connection(psycopg.Connection[Any]):

@@ -65,7 +65,8 @@ class SingleServer(Channel):
         if question["ask"] == "select":
             if question["target"] not in get_args(Target):
                 raise ConfigurationError(f"target: expected {' or '.join(get_args(Target))}", "config")
-            return {"scope": self._scope, "group": None, "postgres": self._member.postgres, "generation": 1, "member": self._member}
+            address = self._member.postgres
+            return {"scope": self._scope, "group": None, "postgres": address, "address": address, "generation": 1, "member": self._member}
         if question["ask"] == "status":
             member = MemberStatus(self._member.name, postgres=self._member.postgres)
             problem = SourceProblem("unsupported", member.name, "a single server has no Patroni, so its health is unknown")

@@ -27,6 +27,7 @@ from .driver_state import is_in_transaction
 from .errors import sqlstate_of
 from .guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
 from .pool_selector import PoolSelector
+from .pooler_modes import psycopg_defaults, sqlalchemy_asyncpg_defaults
 from .retry import mark_connection, mark_connection_lost
 from .statement_errors import handle_error
 
@@ -52,6 +53,7 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
     engine = getattr(engine, "sync_engine", engine)
     check_arguments(monitor, select, is_async=engine.dialect.is_async)
     is_asyncpg = engine.dialect.driver == "asyncpg"
+    is_psycopg2 = engine.dialect.driver.startswith("psycopg2")
     if not is_asyncpg and not engine.dialect.driver.startswith("psycopg"):
         raise TypeError(f"{engine.dialect.driver}: only engines with psycopg, psycopg2 or asyncpg can follow a cluster")
     # The function that fires `do_connect` is defined within create_engine.
@@ -82,8 +84,10 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         def connect_to(selection: Selection) -> Any:
             # A new dictionary, because before SQLAlchemy 2.0.48 all threads share `parameters`.
             if is_asyncpg:
-                return dialect.connect(*arguments, **{"timeout": CONNECT_TIMEOUT, **parameters, **asyncpg_address(selection)})
-            return dialect.connect(*arguments, **{"connect_timeout": CONNECT_TIMEOUT, **parameters, **selection.parameters})
+                defaults = {"timeout": CONNECT_TIMEOUT, **sqlalchemy_asyncpg_defaults(selection, parameters)}
+                return dialect.connect(*arguments, **{**defaults, **parameters, **asyncpg_address(selection)})
+            defaults = {"connect_timeout": CONNECT_TIMEOUT, **({} if is_psycopg2 else psycopg_defaults(selection))}
+            return dialect.connect(*arguments, **{**defaults, **parameters, **selection.parameters})
 
         guard, connection = connect_to_member(monitor, select_member, wait, connect_to, admit, dialect.loaded_dbapi.OperationalError, sleep)
         record.info[KEY] = guard

@@ -313,7 +313,7 @@ class FakeCluster:
                         key = ("primary" if target == "primary" else "replica", member.postgres)
                         client.generations[key] = client.generations.get(key, 0) + 1
                         client.send("answer", id=number, answer={"scope": self._scope, "group": None, "postgres": member.postgres,
-                                                                 "generation": client.generations[key], "member": member})
+                                                                 "address": member.postgres, "generation": client.generations[key], "member": member})
                     elif time.monotonic() >= deadline:
                         client.fail(number, "timeout", f'no member of {question.get("scope", self._scope)} matches "{target}"')
                     else:

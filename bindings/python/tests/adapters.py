@@ -28,20 +28,17 @@ from libpatroni.asyncpg import create_pool
 from libpatroni.psycopg_pool import AsyncConnectionPool, ConnectionPool
 from libpatroni.sqlalchemy import follow
 
-LOGIN = "postgres:super-pass@:1/postgres"  # The port is ignored.
 SYNC = ["psycopg", "engine+psycopg", "engine+psycopg2", "session+psycopg", "django", *(["django+pool"] if django.VERSION >= (5, 1) else [])]
 ASYNC = ["async_psycopg", "asyncpg", "async_engine+psycopg", "async_engine+asyncpg", "async_session+asyncpg"]
 KINDS = SYNC + ASYNC
-#: PgBouncer before 1.21 keeps no prepared statements.
-UNPREPARED: dict[str, dict[str, Any]] = {
-    "psycopg": {"prepare_threshold": None}, "psycopg2": {},
-    "asyncpg": {"statement_cache_size": 0, "prepared_statement_cache_size": 0, "prepared_statement_name_func": lambda: f"s{uuid.uuid4().hex}"}}
 
 
 class Adapter:
     """Use it in one thread. `database` is the first argument of `run_transaction`, and `handle` is the last argument of its function."""
 
-    def __init__(self, kind: str, source: str, patctl: str | None = None, **select: Any) -> None:
+    def __init__(self, kind: str, source: str, patctl: str | None = None, *, dbname: str = "postgres", **select: Any) -> None:
+        self._dbname = dbname
+        self._login = f"postgres:super-pass@:1/{dbname}"  # The port is ignored.
         self.family, _, self.variant = kind.partition("+")
         self.is_async = kind in ASYNC
         self.loop = asyncio.new_event_loop()
@@ -50,7 +47,10 @@ class Adapter:
         self.engine: Any = None
         self.calls = 0
         self._cleanup = contextlib.ExitStack()
-        self.database = self.loop.run_until_complete(self._open_async(select)) if self.is_async else self._open(select)
+        with contextlib.ExitStack() as on_error:
+            on_error.callback(self.close)
+            self.database = self.loop.run_until_complete(self._open_async(select)) if self.is_async else self._open(select)
+            on_error.pop_all()
 
     def run(self, work: Callable[[Callable[[str], Any]], Any], **options: Any) -> Any:
         def call(handle: Any) -> Any:
@@ -121,11 +121,11 @@ class Adapter:
 
     def _open(self, select: dict[str, Any]) -> Any:
         if self.family == "psycopg":
-            pool = ConnectionPool(self.monitor, f"postgresql://{LOGIN}", select=select, kwargs=UNPREPARED["psycopg"], min_size=2, open=True)
+            pool = ConnectionPool(self.monitor, f"postgresql://{self._login}", select=select, min_size=2, open=True)
             return self._cleanup.enter_context(pool)
         if self.family == "django":
             return self._open_django(select)
-        self.engine = sqlalchemy.create_engine(f"postgresql+{self.variant}://{LOGIN}", connect_args=UNPREPARED[self.variant])
+        self.engine = sqlalchemy.create_engine(f"postgresql+{self.variant}://{self._login}")
         follow(self.engine, self.monitor, **select)
         self._cleanup.callback(self.engine.dispose)
         return self.engine if self.family == "engine" else sessionmaker(self.engine)
@@ -133,7 +133,7 @@ class Adapter:
     def _open_django(self, select: dict[str, Any]) -> Any:
         configure_django()
         alias = uuid.uuid4().hex
-        database = {"ENGINE": "libpatroni.django", "NAME": "postgres", "USER": "postgres", "PASSWORD": "super-pass", "PORT": 1,
+        database = {"ENGINE": "libpatroni.django", "NAME": self._dbname, "USER": "postgres", "PASSWORD": "super-pass", "PORT": 1,
                     "PATRONI": {"select": select}, "OPTIONS": {"pool": {"min_size": 2}} if self.variant else {}, "CONN_HEALTH_CHECKS": True}
         connections[alias] = connection = ConnectionHandler({"default": {}, alias: database})[alias]
         connection.monitor = self.monitor
@@ -143,13 +143,12 @@ class Adapter:
 
     async def _open_async(self, select: dict[str, Any]) -> Any:
         if self.family == "asyncpg":
-            database = await create_pool(self.monitor, "postgresql://postgres:super-pass@/postgres", port=1, select=select, min_size=2,
-                                         statement_cache_size=0)
+            database = await create_pool(self.monitor, f"postgresql://postgres:super-pass@/{self._dbname}", port=1, select=select, min_size=2)
         elif self.family == "async_psycopg":
-            database = AsyncConnectionPool(self.monitor, f"postgresql://{LOGIN}", select=select, kwargs=UNPREPARED["psycopg"], min_size=2, open=False)
+            database = AsyncConnectionPool(self.monitor, f"postgresql://{self._login}", select=select, min_size=2, open=False)
             await database.open()
         else:
-            self.engine = create_async_engine(f"postgresql+{self.variant}://{LOGIN}", connect_args=UNPREPARED[self.variant])
+            self.engine = create_async_engine(f"postgresql+{self.variant}://{self._login}")
             follow(self.engine, self.monitor, **select)
             database = self.engine if self.family == "async_engine" else async_sessionmaker(self.engine)
         self._cleanup.callback(lambda: self.loop.run_until_complete(self.engine.dispose() if self.engine else database.close()))

@@ -1,17 +1,22 @@
 """Failed logins, by the texts of libpq."""
 
+import types
+
 import pytest
+from conftest import REPOSITORY
 
 from libpatroni import PatroniTimeout
-from libpatroni.login import is_wrong_password, may_be_full, sqlstate_of_login
+from libpatroni.login import is_final_rejection, may_be_full, sqlstate_of_login
 
 BEGIN = 'connection to server at "10.0.0.1", port 5432 failed: '
 
 
 @pytest.mark.parametrize(("text", "sqlstate"), [
     ('FATAL:  no pg_hba.conf entry for host "10.0.0.9", user "app", database "app", no encryption', "28000"),
-    ('FATAL:  database "app" does not exist', "28000"),
+    ('FATAL:  database "app" does not exist', "3D000"),
     ('ВАЖНО:  в pg_hba.conf нет записи для компьютера "10.0.0.9"', "28000"),
+    ('FATAL:  Ident authentication failed for user "app"', "28000"),
+    ('FATAL:  server login has been failing, cached error: password authentication failed for user "app" (server_login_retry)', "08006"),
     ("fe_sendauth: no password supplied", "28000"),
     ("FATAL:  sorry, too many clients already", "53300"),
     ("FATAL:  remaining connection slots are reserved for roles with the SUPERUSER attribute", "53300"),
@@ -33,12 +38,23 @@ def test_the_text_decides(text, sqlstate):
     assert sqlstate_of_login(Exception(BEGIN + text)) == sqlstate
 
 
-@pytest.mark.parametrize(("text", "sqlstate"), [("password authentication failed", "28000"), ("no more connections allowed (max_client_conn)", "53300"),
-                                                ("query_wait_timeout", "08P01")])
-def test_pgbouncer_has_one_sqlstate_for_everything(text, sqlstate):
-    error = Exception(text)
-    error.sqlstate = "08P01"
-    assert sqlstate_of_login(error) == sqlstate
+POOLER_ROWS = [row.split(maxsplit=1) for row in (REPOSITORY / "conformance" / "pooler_logins.txt").read_text().splitlines()[1:]]
+
+
+@pytest.mark.parametrize(("sqlstate", "pattern"), POOLER_ROWS)
+def test_pgbouncer_has_one_sqlstate_for_everything(sqlstate, pattern):
+    text = pattern.replace("*", "x")
+    of_asyncpg, of_libpq = Exception(text), Exception(f"{BEGIN}FATAL:  {text}\n")
+    of_asyncpg.sqlstate = "08P01"
+    assert sqlstate_of_login(of_asyncpg) == sqlstate_of_login(of_libpq) == sqlstate
+    assert is_final_rejection(of_libpq) == (sqlstate != "53300")
+
+
+def test_any_other_message_of_a_pooler_is_tried_again():
+    of_asyncpg, of_libpq = Exception("query_wait_timeout"), Exception(BEGIN + "FATAL:  query_wait_timeout")
+    of_asyncpg.sqlstate = "08P01"
+    of_libpq.pgconn = types.SimpleNamespace(used_password=True)
+    assert [sqlstate_of_login(one, is_behind_pooler=True) for one in (of_asyncpg, of_libpq)] == ["08P01", "53000"]
 
 
 @pytest.mark.parametrize(("text", "expected"), [
@@ -51,5 +67,5 @@ def test_a_translated_rejection_may_mean_a_full_server(text, expected):
 
 
 def test_only_postgresql_rejects_the_password_of_a_pool():
-    assert is_wrong_password(Exception(BEGIN + 'FATAL:  password authentication failed for user "app"'))
-    assert not is_wrong_password(PatroniTimeout("no primary. The source cannot be read: etcdserver: authentication failed", "timeout"))
+    assert is_final_rejection(Exception(BEGIN + 'FATAL:  password authentication failed for user "app"'))
+    assert not is_final_rejection(PatroniTimeout("no primary. The source cannot be read: etcdserver: authentication failed", "timeout"))

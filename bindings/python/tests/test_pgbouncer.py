@@ -1,9 +1,10 @@
-"""`backend_port`, with a real PgBouncer on each member of a real cluster."""
+"""`backend_port` and `pooler`, with a real PgBouncer on each member of a real cluster."""
 
 from __future__ import annotations
 
 import concurrent.futures
 import contextlib
+import functools
 import socket
 import sys
 import threading
@@ -16,8 +17,15 @@ from adapters import KINDS, Adapter, configure_django
 from conftest import REPOSITORY, wait_for
 from test_identity import KINDS as AUTOCOMMIT_KINDS
 from test_identity import Client, name_of
+from test_statement_errors import asyncpg
 
-from libpatroni import ConfigurationError, Guard, Monitor, UnknownCommitError
+from libpatroni import (
+    ConfigurationError,
+    Guard,
+    Monitor,
+    UnknownCommitError,
+    is_retryable,
+)
 from libpatroni.psycopg_pool import ConnectionPool
 from libpatroni.testing import FakeCluster
 
@@ -26,11 +34,13 @@ sys.path.insert(0, str(REPOSITORY / "tests" / "servers"))
 SETTINGS = """\
 [databases]
 postgres = host={host} port={postgres_port} pool_mode=transaction pool_size=12
+few = host={host} port={postgres_port} pool_mode=transaction pool_size=2 dbname=postgres
 statements = host={host} port={postgres_port} pool_mode=statement pool_size=2 dbname=postgres
 [pgbouncer]
 listen_addr = {host}
 listen_port = {port}
 unix_socket_dir =
+server_round_robin = 1
 auth_type = scram-sha-256
 auth_file = {users}
 """
@@ -78,6 +88,7 @@ def cluster() -> Iterator[Any]:
             members.source, members.backend_port = f"etcd3://{etcd.address}", ports.free_port()
             for number, member in enumerate(members.members, 2):
                 member.postgres_address = f"127.0.0.{number}:{member.postgres_port}"
+                member.variables["PATRONI_POSTGRESQL_PROXY_ADDRESS"] = f"127.0.0.{number}:{members.backend_port}"
                 member.pgbouncer = PgBouncer(member, members.backend_port)
                 member.pgbouncer.start()
                 stack.callback(member.pgbouncer.stop)
@@ -132,6 +143,89 @@ def test_reads_avoid_a_pgbouncer_that_is_down(cluster: Any, patctl: str, kind: s
             assert adapter.run(lambda execute: execute("SELECT pg_is_in_recovery()")) is False
     finally:
         replica.pgbouncer.start()
+
+
+def test_wrong_arguments_for_a_published_pooler() -> None:
+    with FakeCluster() as fake, Monitor(fake.source) as monitor:
+        assert monitor.select(pooler=True).port == 1
+        for wrong in ({"pooler": 6432}, {"pooler": True, "backend_port": 6432}):
+            with pytest.raises(ConfigurationError, match="pooler"):
+                ConnectionPool(monitor, select=wrong, open=False)
+
+
+def test_a_published_pooler_is_selected(cluster: Any, patctl: str) -> None:
+    with Monitor(cluster.source, program=patctl) as monitor:
+        direct, pooled = monitor.select(), monitor.select(pooler=True)
+    assert (pooled.host, pooled.port) == cluster.primary().pgbouncer.address
+    assert pooled._postgres == (direct.host, direct.port) != (pooled.host, pooled.port)
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("option", ["backend_port", "pooler"])
+def test_the_defaults_of_a_driver_misplace_no_row(cluster: Any, patctl: str, kind: str, option: str) -> None:
+    """Two clients share two sessions of the server, and repeat their statements often enough for every driver to prepare them."""
+    primary, tables = cluster.primary(), ("orders", "refunds")
+    primary.sql("DROP TABLE IF EXISTS orders, refunds; CREATE TABLE orders (meant_for text); CREATE TABLE refunds (meant_for text)")
+    select = {option: True if option == "pooler" else cluster.backend_port}
+    together = threading.Barrier(len(tables), timeout=60)
+    configure_django()
+
+    def write(table: str) -> None:
+        def insert(execute: Any) -> None:
+            execute(f"INSERT INTO {table} VALUES ('{table}') RETURNING 1")
+
+        with contextlib.closing(Adapter(kind, cluster.source, patctl, dbname="few", **select)) as adapter:
+            together.wait()
+            for _ in range(10):
+                adapter.run_without_helper(lambda execute: (insert(execute), together.wait()))
+            for _ in range(30):
+                adapter.run_without_helper(insert)
+            assert adapter.run(lambda execute: execute("SELECT count(*) FROM pg_prepared_statements")) == 0
+
+    with concurrent.futures.ThreadPoolExecutor(len(tables)) as threads:
+        assert [run.exception() for run in [threads.submit(write, table) for table in tables]] == [None, None]
+    for table in tables:
+        assert primary.sql(f"SELECT meant_for, count(*) FROM {table} GROUP BY 1") == f"{table}|40"
+
+
+def test_the_choice_of_the_user_takes_precedence(cluster: Any, patctl: str) -> None:
+    login = "user=postgres password=super-pass"
+    with Monitor(cluster.source, program=patctl) as monitor:
+        for select, kwargs, threshold in [({"pooler": True}, {"prepare_threshold": 3}, 3), ({"pooler": True}, {}, None), ({}, {}, 5)]:
+            with ConnectionPool(monitor, login, select=select, kwargs=kwargs, min_size=1, open=True) as pool, pool.connection() as connection:
+                assert connection.prepare_threshold == threshold
+
+
+def test_the_cursors_of_two_asyncpg_processes(cluster: Any, patctl: str, monkeypatch: Any) -> None:
+    async def read(connection: Any) -> list[int]:
+        monkeypatch.setattr("asyncpg.connection._uid", 0)  # Each process counts from here.
+        return [row[0] async for row in connection.cursor("SELECT generate_series(1, 3)")]
+
+    with contextlib.closing(Adapter("asyncpg", cluster.source, patctl, pooler=True)) as adapter:
+        for _ in range(30):
+            assert adapter.run(lambda _: adapter.awaited(read(adapter.handle))) == [1, 2, 3]
+
+
+def test_django_uses_no_cursor_of_the_server(cluster: Any, patctl: str) -> None:
+    for select, expected in [({"pooler": True}, True), ({}, None)]:
+        with contextlib.closing(Adapter("django", cluster.source, patctl, **select)) as adapter:
+            assert adapter.database.settings_dict.get("DISABLE_SERVER_SIDE_CURSORS") is expected
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("cause", ["no such database", "unsupported startup parameter"])
+def test_a_rejected_login_fails_at_once(cluster: Any, patctl: str, kind: str, cause: str, monkeypatch: Any) -> None:
+    """Each adapter would try for 30 s, and its error would then be retryable."""
+    if cause == "unsupported startup parameter":
+        monkeypatch.setenv("PGOPTIONS", "-cgeqo=off")
+        with_setting = functools.partial(asyncpg.connect, server_settings={"geqo": "off"})  # asyncpg ignores the variable.
+        monkeypatch.setattr(asyncpg, "connect", with_setting)
+    dbname = "unknown" if cause == "no such database" else "postgres"
+    started = time.monotonic()
+    with pytest.raises(Exception, match=cause) as caught, \
+            contextlib.closing(Adapter(kind, cluster.source, patctl, dbname=dbname, backend_port=cluster.backend_port)) as adapter:
+        adapter.run(lambda execute: execute("SELECT 1"))
+    assert not is_retryable(caught.value) and time.monotonic() - started < 30
 
 
 class Writer:

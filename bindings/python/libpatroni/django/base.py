@@ -20,6 +20,7 @@ from django.utils.functional import cached_property
 from django.views.decorators.debug import sensitive_variables
 
 from ..attempt import Attempt
+from ..base import may_use_pooler
 from ..driver_state import is_in_transaction
 from ..errors import ConfigurationError, RollbackError
 from ..guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
@@ -97,6 +98,12 @@ class DatabaseWrapper(base.DatabaseWrapper):
     client_class = DatabaseClient
     creation_class = DatabaseCreation
     guard: Guard | None = None
+
+    def __init__(self, settings_dict: dict[str, Any], *args: Any, **kwargs: Any) -> None:
+        super().__init__(settings_dict, *args, **kwargs)
+        # Django prepares no statements by default. But the cursor of `iterator` outlives its transaction, and with that its session.
+        if may_use_pooler(self._selector):
+            settings_dict.setdefault("DISABLE_SERVER_SIDE_CURSORS", True)
 
     # Django's error reports show local variables. Those of functools.cached_property would include all settings.
     @cached_property
@@ -222,7 +229,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     @property
     def _selector(self) -> dict[str, Any]:
-        return dict(self.settings_dict["PATRONI"].get("select", {}))
+        return dict((self.settings_dict.get("PATRONI") or {}).get("select", {}))
 
     def _is_stale(self) -> bool:
         return self.connection is not None and self.guard is not None and (bool(self.connection.closed) or not self.guard.is_current)
