@@ -27,6 +27,7 @@ import psycopg_pool
 
 from .async_monitor import AsyncMonitor
 from .attempt import Attempt
+from .cancellation import CancelRequest, cancel_running_statement
 from .errors import ConfigurationError, PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, POOLER_DELAY, SELECT_WAIT, Guard, check_arguments
 from .login import is_final_rejection, is_parameter_error
@@ -150,10 +151,43 @@ class Route:
         return {**timeout, **psycopg_defaults(guard.selection), **given, **guard.selection.parameters}
 
 
-class Connection(psycopg.Connection[Any]):
-    """The base class for your own `connection_class`. Reports its errors to the Monitor."""
+class _Guarded:
+    """The common part of both classes of connections."""
 
     guard: Guard | None = None
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self._cancel_request = CancelRequest()
+
+    def cancel(self) -> None:
+        with self._cancel_request.sending():
+            super().cancel()
+
+    def _before_wait(self) -> None:
+        if self.guard:
+            self.guard._before_statement()
+        self._cancel_request.on_call_started()
+
+    def _after_wait(self) -> None:
+        if self._cancel_request.on_call_succeeded(self):
+            raise psycopg.errors.TransactionResolutionUnknown(
+                "the server has confirmed a commit after a cancel request, so a synchronous standby may lack it. "
+                "Look for its changes on the primary before you repeat it")
+
+    def _after_failed_wait(self, error: BaseException) -> None:
+        self._cancel_request.on_call_failed()
+        if self.guard and isinstance(error, psycopg.Error):
+            if self.guard.is_cut:
+                raise cut_error(self.guard, psycopg.OperationalError) from error
+            handle_error(self.guard, error, self)
+
+
+class Connection(_Guarded, psycopg.Connection[Any]):
+    """The base class for your own `connection_class`. Reports its errors to the Monitor.
+
+    If a commit or a statement in autocommit mode succeeds after `cancel` or `cancel_safe`, it raises `TransactionResolutionUnknown`.
+    """
 
     @classmethod
     def connect(cls, conninfo: str = "", *, route: Route, **kwargs: Any) -> Self:  # type: ignore[override]
@@ -177,19 +211,25 @@ class Connection(psycopg.Connection[Any]):
 
     def wait(self, *args: Any, **kwargs: Any) -> Any:
         """Like in psycopg. Reports errors to the Monitor."""
-        if self.guard:
-            self.guard._before_statement()
+        self._before_wait()
         try:
-            return super().wait(*args, **kwargs)
-        except psycopg.Error as error:
-            _explain(self, error)
+            result = super().wait(*args, **kwargs)
+        except BaseException as error:
+            if not isinstance(error, psycopg.Error):
+                cancel_running_statement(self)
+            self._after_failed_wait(error)
             raise
+        self._after_wait()
+        return result
+
+    def cancel_safe(self, **options: Any) -> None:
+        """Like in psycopg."""
+        with self._cancel_request.sending():
+            super().cancel_safe(**options)
 
 
-class AsyncConnection(psycopg.AsyncConnection[Any]):
+class AsyncConnection(_Guarded, psycopg.AsyncConnection[Any]):
     """Like `Connection`."""
-
-    guard: Guard | None = None
 
     @classmethod
     async def connect(cls, conninfo: str = "", *, route: Route, **kwargs: Any) -> Self:  # type: ignore[override]
@@ -213,13 +253,19 @@ class AsyncConnection(psycopg.AsyncConnection[Any]):
 
     async def wait(self, *args: Any, **kwargs: Any) -> Any:
         """Like `Connection.wait`."""
-        if self.guard:
-            self.guard._before_statement()
+        self._before_wait()
         try:
-            return await super().wait(*args, **kwargs)
-        except psycopg.Error as error:
-            _explain(self, error)
+            result = await super().wait(*args, **kwargs)
+        except BaseException as error:
+            self._after_failed_wait(error)
             raise
+        self._after_wait()
+        return result
+
+    async def cancel_safe(self, **options: Any) -> None:
+        """Like in psycopg."""
+        with self._cancel_request.sending():
+            await super().cancel_safe(**options)
 
 
 class ConnectionPool(psycopg_pool.ConnectionPool[Connection]):
@@ -417,11 +463,3 @@ def _has_failed(pool: Any) -> bool:
 
 def _is_current(connection: Connection | AsyncConnection) -> bool:
     return connection.guard is not None and connection.guard.is_current
-
-
-def _explain(connection: Connection | AsyncConnection, error: psycopg.Error) -> None:
-    guard = connection.guard
-    if guard and guard.is_cut:
-        raise cut_error(guard, psycopg.OperationalError) from error
-    if guard:
-        handle_error(guard, error, connection)

@@ -23,6 +23,7 @@ from sqlalchemy import create_engine, event, exc
 from sqlalchemy.util import await_only
 
 from .asyncpg_address import asyncpg_address
+from .cancellation import cancel_running_statement
 from .driver_state import is_in_transaction
 from .errors import sqlstate_of
 from .guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
@@ -122,6 +123,9 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         guard, error = context.connection.info.get(KEY), context.original_exception
         if guard:
             guard._after_error()
+        may_be_interrupted = not engine.dialect.is_async and not isinstance(error, context.dialect.loaded_dbapi.Error)
+        if may_be_interrupted and cancel_running_statement(context.connection.connection.driver_connection):
+            context.is_disconnect, context.invalidate_pool_on_disconnect = True, False
         if guard and guard.is_cut and context.sqlalchemy_exception:
             context.sqlalchemy_exception.add_detail(guard.why_cut)
             mark_connection(error, guard)

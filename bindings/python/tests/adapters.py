@@ -60,7 +60,7 @@ class Adapter:
 
         self.calls = 0
         if self.is_async:
-            return self.loop.run_until_complete(run_async_transaction(self.database, lambda handle: greenlet_spawn(call, handle), **options))
+            return self._complete(run_async_transaction(self.database, lambda handle: greenlet_spawn(call, handle), **options))
         return run_transaction(self.database, call, **options)
 
     def run_without_helper(self, work: Callable[[Callable[[str], Any]], Any]) -> Any:
@@ -77,7 +77,11 @@ class Adapter:
                     self.handle = stack.enter_context(self._entered(self.database.begin() if self.engine else self.database.connection()))
                 return work(self.execute)
 
-        return self.loop.run_until_complete(greenlet_spawn(call)) if self.is_async else call()
+        return self._complete(greenlet_spawn(call)) if self.is_async else call()
+
+    def _complete(self, call: Any) -> Any:
+        self.task = self.loop.create_task(call)
+        return self.loop.run_until_complete(self.task)
 
     def execute(self, statement: str) -> Any:
         if self.family == "asyncpg":

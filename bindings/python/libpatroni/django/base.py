@@ -21,6 +21,7 @@ from django.views.decorators.debug import sensitive_variables
 
 from ..attempt import Attempt
 from ..base import may_use_pooler
+from ..cancellation import cancel_running_statement
 from ..driver_state import is_in_transaction
 from ..errors import ConfigurationError, RollbackError
 from ..guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
@@ -60,8 +61,10 @@ class ReportingErrorWrapper(DatabaseErrorWrapper):
         if guard and error is not None:
             guard._after_error()
         is_reported = hasattr(connection, "guard")  # A connection of the pool does that itself.
-        if guard and connection is not None and not is_reported and error is not None and isinstance(error, self.wrapper.Database.Error):
-            if guard.is_cut:
+        if guard and connection is not None and not is_reported and error is not None:
+            if not isinstance(error, self.wrapper.Database.Error):
+                cancel_running_statement(connection)
+            elif guard.is_cut:
                 explained = cut_error(guard, self.wrapper.Database.OperationalError)
                 explained.__cause__ = error
                 kind, error = type(explained), explained
