@@ -88,13 +88,7 @@ class Watched:
 
     def check_link(self) -> None:
         """Ends the connection if its host no longer acknowledges data. TCP_USER_TIMEOUT would also end a batch that waits for a lock."""
-        with contextlib.suppress(OSError):
-            # The number may now be that of a file. Closing a duplicate of it would release the program's locks on that file.
-            if os.fstat(self._file).st_ino == self._inode:
-                self._end_if_stalled()
-
-    def _end_if_stalled(self) -> None:
-        with self._connection() as connection:
+        with contextlib.suppress(OSError), self._connection() as connection:
             if _name_of(connection) != self._name or not _needs_limits(connection) or not _misses_acknowledgement(connection):
                 self._stalled_checks = 0
                 return
@@ -107,7 +101,15 @@ class Watched:
 
     def _connection(self) -> socket.socket:
         """Returns a socket with its own descriptor. AF_INET6 also works for IPv4, because its addresses are longer."""
-        return socket.fromfd(self._file, socket.AF_INET6, socket.SOCK_STREAM)
+        # The number may now be that of a file. Closing a duplicate of it would release the program's locks on that file.
+        if os.fstat(self._file).st_ino != self._inode:
+            raise OSError(errno.EBADF, "the driver has closed the connection")
+        duplicate = os.dup(self._file)
+        try:
+            return socket.socket(socket.AF_INET6, socket.SOCK_STREAM, fileno=duplicate)
+        except OSError:  # Another thread has just reused the number. `socket.fromfd` would leak the duplicate.
+            os.close(duplicate)
+            raise
 
 
 def _needs_limits(connection: socket.socket) -> bool:

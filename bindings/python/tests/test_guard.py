@@ -60,3 +60,18 @@ def test_closes_stale_connections_after_a_restart_of_the_process(fake, connectio
     guard.watch(connection.fileno())
     os.kill(int((tmp_path / "log").read_text()), signal.SIGKILL)
     assert connection.recv(1) == b""
+
+
+def test_a_reused_descriptor_is_not_kept_open(fake):
+    """The reader of a pipe would wait indefinitely for its end, as `subprocess` does when patctl restarts."""
+    monitor = fake("works")
+    guard = Guard(monitor, monitor.select())
+    reader, writer = os.pipe()
+    with socket.create_server(("127.0.0.1", 0)) as server, socket.create_connection(server.getsockname()) as connection:
+        guard.watch(connection.fileno())
+        os.dup2(writer, connection.fileno())
+        assert not guard._watched.cut("the test") and guard._watched.silence is None
+    os.close(writer)
+    os.set_blocking(reader, False)
+    with open(reader, "rb", buffering=0) as pipe:
+        assert pipe.read() == b""

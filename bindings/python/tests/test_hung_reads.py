@@ -73,7 +73,7 @@ def test_a_lack_of_descriptors_does_not_end_the_check(cluster, monkeypatch):
     with Monitor(cluster.source, hung_read_limit=LIMIT) as monitor:
         _guard, connection = connect(monitor, "replica")
         with monkeypatch.context() as patch:
-            patch.setattr(socket, "fromfd", fail)
+            patch.setattr("os.dup", fail)
             time.sleep(2 * LIMIT)
         assert connection.recv(1) == b""
 
