@@ -23,6 +23,10 @@ def python_tools(title: str, directory: str, requirements: str) -> Job:
     return Job(f"install {title}", f"scripts/lib/python_tools {directory} {requirements}", Load.INSTALLS)
 
 
+def python_drivers(age: str) -> Job:
+    return Job(f"install the {age} drivers for Python", f"bindings/python/tests/install_drivers {age}", Load.INSTALLS)
+
+
 UNIT_TESTS = "test_unit test_descriptors"
 # The labs with several hosts use no sanitizer, which would take the time of their servers. This build is short, so they start early.
 PROGRAMS = build("dev", "programs", "test_programs test_descriptors")

@@ -96,20 +96,31 @@ def simulation(options: Options) -> list[Step]:
 
 # ---------------------------------------------------------------- the parts of CI
 
+BINDING_FILES = ("bindings/*", "tests/support/*", "tests/unit/*", *INTEGRATION_FILES)
+
+
+def variables_for_bindings(options: Options) -> str:
+    tree = f'"$PWD"/build/{options.preset}'
+    return f"PATCTL={tree}/bin/patctl SIMULATED_ETCD={tree}/bin/simulated-etcd FOLLOW_STORIES={tree}/follow-stories.jsonl"
+
+
+def follow_stories(options: Options) -> Job:
+    record = f"build/{options.preset}/tests/test_unit --gtest_filter=Conformance.ThroughFollow"
+    return Job(f"record the stories of follow, {options.preset}", f"{OFFLINE} env {variables_for_bindings(options)} {record}", options.load,
+               (options.whole_build,))
+
+
 def bindings(options: Options) -> list[Step]:
     """the packages for Python and Go, with a simulated cluster and during a failover of a real one"""
     tree = f'"$PWD"/build/{options.preset}'
-    variables = f"PATCTL={tree}/bin/patctl SIMULATED_ETCD={tree}/bin/simulated-etcd FOLLOW_STORIES={tree}/follow-stories.jsonl"
-    stories = Job("record the stories of follow", f"{OFFLINE} env {variables} {tree}/tests/test_unit --gtest_filter=Conformance.ThroughFollow",
-                  options.load, (options.whole_build,))
-    files = ("bindings/*", "tests/support/*", "tests/unit/*", *INTEGRATION_FILES)
+    variables, stories = variables_for_bindings(options), follow_stories(options)
     print_plan = '"$PWD"/bindings/python/tests/print_plan'
     plans = f"env {variables} PLAN_PROGRAMS={print_plan}:{tree}/bin/printplan {tree}/tests/test_unit '--gtest_filter=*SameDecision*'"
     return [Step("bindings/decisions", f"go -C bindings/go build -o {tree}/bin/printplan ./internal/printplan && {OFFLINE} {plans}", options.load,
-                 (options.whole_build,), files),
+                 (options.whole_build,), BINDING_FILES),
             Step("bindings/python", f"{OFFLINE} env {variables} build/python-tests/bin/pytest -q -rs bindings/python", options.load,
-                 (stories, needs.SERVERS, needs.PYTEST), files),
-            Step("bindings/go", f"env {variables} bindings/go/check --real", options.load, (stories, needs.SERVERS), files)]
+                 (stories, needs.SERVERS, needs.PYTEST), BINDING_FILES),
+            Step("bindings/go", f"env {variables} bindings/go/check --real", options.load, (stories, needs.SERVERS), BINDING_FILES)]
 
 
 def demo(options: Options) -> list[Step]:
@@ -177,6 +188,18 @@ def places(_options: Options) -> list[Step]:
 
 # ---------------------------------------------------------------- parts that wait
 
+def drivers(options: Options) -> list[Step]:
+    """the packages for Python and Go, with the oldest version of each driver and with today's newest; needs micromamba"""
+    options = options.for_long_tests
+    variables, required = variables_for_bindings(options), (follow_stories(options), needs.SERVERS)
+    steps = []
+    for age in ("oldest", "newest"):
+        steps += [Step(f"drivers/python-{age}", f"{OFFLINE} env {variables} build/python-{age}/bin/pytest -q -rs bindings/python", options.load,
+                       (*required, needs.python_drivers(age)), BINDING_FILES),
+                  Step(f"drivers/go-{age}", f"env {variables} bindings/go/check --drivers={age}", options.load, required, BINDING_FILES)]
+    return steps
+
+
 def day(_options: Options) -> list[Step]:
     """alerts of patctl serve during failures of sixty simulated clusters"""
     return [Step("day", f"{OFFLINE} build/dev/bin/console_day", Load.LAB, (needs.PROGRAMS,))]
@@ -187,4 +210,4 @@ DEFAULT: list[Part] = [source, unit, story, recorded, predictions, simulation, p
 CI: list[Part] = [source, unit, bindings, products, recorded, predictions, simulation, postmortem, story, demo, manual, lint]
 FULL: list[Part] = [descriptors, source, unit, bindings, recorded, predictions, simulation, postmortem, demo, manual, lint,  # one_host includes story and products
                     sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, places,
-                    one_host, browser, day, hosts, status_reports, write_checks, leader_lock, pods, failover, patronis, incidents, systemd, chaos]
+                    one_host, drivers, browser, day, hosts, status_reports, write_checks, leader_lock, pods, failover, patronis, incidents, systemd, chaos]

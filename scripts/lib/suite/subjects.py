@@ -39,6 +39,7 @@ SUBJECTS = {
     "headers/*": (),
     "fuzz": CLIENT + DIAGNOSTICS + PATCTL + DROP_INS + ROUTER,
     "installs": FOLLOW,
+    "drivers/*": FOLLOW,
     "toolchains": LIBRARIES,
     "places/*": (),
     "one_host/test_incidents_kubernetes": DIAGNOSTICS + PATCTL,
