@@ -35,9 +35,15 @@ def run_transaction(database: Any, work: Callable[[Any], T], *, max_attempts: in
     the case after a serialization failure, a deadlock, or the loss of the connection or the primary before the commit. So `work` must not
     commit, and must have no effect outside of the transaction.
 
-    Raises UnknownCommitError if the transaction may be committed, and never repeats it. Raises RollbackError if `work` has returned although
-    the transaction had failed. Any other exception is that of `work`, the driver or the pool, and nothing was committed. Only a hook that
-    runs after the commit, such as Django's `on_commit`, can raise an exception for a committed transaction.
+    Just before the commit, the call checks that the member is still known to be the primary. That sends no request. So a program that was
+    frozen during a failover repeats its transaction on the new primary.
+
+    Raises UnknownCommitError if the transaction may be committed, and never repeats it. That includes a `work` that has ended the transaction
+    itself. The driver's state does not show a `COMMIT` statement of `work` whose response is lost, or one that begins the next transaction.
+
+    Raises RollbackError if `work` has returned although the transaction had failed. Any other exception is that of `work`, the driver or the
+    pool, and nothing was committed. Only a hook that runs after the commit, such as Django's `on_commit`, can raise an exception for a
+    committed transaction.
 
     The transaction has begun when `work` is called. Set its isolation level on the pool or engine, or with `SET TRANSACTION`.
 
@@ -45,6 +51,7 @@ def run_transaction(database: Any, work: Callable[[Any], T], *, max_attempts: in
 
     - It runs within Django's `atomic`, or its session joins an outer transaction. The outer transaction commits.
     - The error is that of another connection.
+    - It has lost the connection in a direct call of the driver, past SQLAlchemy or Django. That call may have been a commit.
     - It has committed another `run_transaction` on a primary.
     - It has added a detached object with changes to its session. A rollback discards those changes, so use `merge` instead of `add`.
     """
