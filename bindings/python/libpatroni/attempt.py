@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator, Iterator
 from types import TracebackType
 from typing import Any
 
-from .driver_state import is_asyncpg, is_closed, is_in_transaction
+from .driver_state import is_asyncpg, is_closed, is_in_transaction, transaction_status
 from .errors import PatroniError, RollbackError, UnknownCommitError, sqlstate_of
 from .guard import Guard
 from .log import log
@@ -113,7 +113,7 @@ class Attempt:
             reason = self._guard.why_cut if self._guard.is_cut else f"The connection to {self._guard.selection.member.name} has ended."
             self._error, self._was_broken = PatroniError(f"the transaction was not committed. {reason}", "reset"), True
             raise self._error
-        if not is_asyncpg(self._connection) and self._connection.info.transaction_status == IN_ERROR:
+        if not is_asyncpg(self._connection) and transaction_status(self._connection) == IN_ERROR:
             raise RollbackError._after_caught_error()
         if not self._is_nested:
             self._forbid_outer_repetition()

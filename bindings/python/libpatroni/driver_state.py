@@ -19,6 +19,9 @@ def is_in_transaction(connection: Any) -> bool:
     """Whether the server has reported an open or failed transaction, even one that the driver did not begin."""
     if is_closed(connection):
         return False
-    if is_asyncpg(connection):
-        return bool(connection.is_in_transaction())
-    return bool(connection.info.transaction_status)
+    return bool(connection.is_in_transaction() if is_asyncpg(connection) else transaction_status(connection))
+
+
+def transaction_status(connection: Any) -> int:
+    """That of libpq, for psycopg and psycopg2. The `info` of psycopg is slow, because it is a new object each time."""
+    return int((connection.pgconn if hasattr(connection, "pgconn") else connection.info).transaction_status)

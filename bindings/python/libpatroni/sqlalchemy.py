@@ -17,7 +17,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Callable
 
 from sqlalchemy import create_engine, event, exc
 from sqlalchemy.util import await_only
@@ -33,7 +33,7 @@ from .retry import mark_connection, mark_connection_lost
 from .statement_errors import handle_error
 
 if TYPE_CHECKING:
-    from sqlalchemy import Engine
+    from sqlalchemy import Connection, Engine
     from sqlalchemy.ext.asyncio import AsyncEngine
     from typing_extensions import Unpack
 
@@ -44,6 +44,8 @@ if TYPE_CHECKING:
 
 #: Where a connection keeps its guard.
 KEY = "libpatroni"
+#: What `run_transaction` calls before the COMMIT of a connection. A listener for each transaction would be slow.
+commit_checks: dict[Connection, Callable[[], None]] = {}
 
 
 def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **select: Unpack[WaitingSelectOptions]) -> None:
@@ -110,11 +112,10 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         if connection is not None and guard and not guard.is_inherited and is_in_transaction(record.driver_connection):
             record.invalidate()
 
-    @event.listens_for(engine, "before_cursor_execute")
-    @event.listens_for(engine, "commit")
-    def before_statement(connection: Any, *_: Any) -> None:
-        if not connection.invalidated and (guard := connection.info.get(KEY)):
-            guard._before_statement()
+    event.listen(engine, "before_cursor_execute", _before_statement)
+    event.listen(engine, "after_cursor_execute", _after_statement)
+    event.listen(engine, "commit", _before_commit)
+    event.listen(engine, "rollback", _before_rollback)
 
     @event.listens_for(engine, "handle_error")
     def report(context: Any) -> None:
@@ -136,3 +137,29 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
             has_ended = handle_error(guard, error, context.connection.connection.driver_connection)
             if sqlstate_of(error) and not has_ended:
                 context.is_disconnect = False  # SQLAlchemy judges the message, which can be about a foreign server.
+
+
+def _guard_of(connection: Connection) -> Guard | None:
+    return None if connection.invalidated else connection.info.get(KEY)
+
+
+def _before_statement(connection: Connection, *_: object) -> None:
+    if guard := _guard_of(connection):
+        guard._before_statement()
+
+
+def _after_statement(connection: Connection, _cursor: object, _statement: str, _parameters: object, _context: object, is_many: bool) -> None:
+    if not is_many and (guard := _guard_of(connection)):  # Without rows, psycopg2 sends nothing for `executemany`.
+        guard._after_statement()
+
+
+def _before_commit(connection: Connection) -> None:
+    if check := commit_checks.get(connection):
+        check()
+    else:
+        _before_statement(connection)
+
+
+def _before_rollback(connection: Connection) -> None:
+    if guard := _guard_of(connection):
+        guard._before_rollback()

@@ -17,7 +17,7 @@ from sqlalchemy.orm import Session, sessionmaker
 from .attempt import Attempt, Stage
 from .errors import RollbackError
 from .guard import Guard
-from .sqlalchemy import KEY
+from .sqlalchemy import KEY, commit_checks
 
 
 def block_of(database: object, *, is_async: bool) -> Callable[[Attempt], Any] | None:
@@ -69,7 +69,7 @@ def _transaction(handle: Connection | Session, attempt: Attempt) -> Iterator[Non
             handle.expire_on_commit = False  # The session is closed afterwards, so a returned object could never be loaded again.
             event.listen(handle, "after_begin", partial(_refuse_other_connection, connection))
             event.listen(handle, "detached_to_persistent", partial(_notice_earlier_changes, attempt))
-        with _observing(connection, guard, attempt):
+        with _observing_commit(connection, guard, attempt):
             yield
             if not transaction.is_active:
                 raise RollbackError._after_caught_error()
@@ -105,10 +105,10 @@ def _notice_earlier_changes(attempt: Attempt, session: Session, added: object) -
 
 
 @contextlib.contextmanager
-def _observing(connection: Connection, guard: Guard, attempt: Attempt) -> Iterator[None]:
+def _observing_commit(connection: Connection, guard: Guard, attempt: Attempt) -> Iterator[None]:
     """A session flushes and runs hooks before it sends COMMIT. An error up to that point has a known outcome."""
 
-    def before_commit(_: Connection) -> None:
+    def before_commit() -> None:
         try:
             if attempt.stage is not Stage.RETURNED:
                 raise TypeError("the function of run_transaction must not commit. Remove the call, or use flush() in a session")
@@ -118,16 +118,12 @@ def _observing(connection: Connection, guard: Guard, attempt: Attempt) -> Iterat
             connection.invalidate()  # SQLAlchemy sends no ROLLBACK after a failed commit.
             raise
 
-    def after_statement(_connection: Connection, _cursor: object, _statement: str, _parameters: object, _context: object, is_many: bool) -> None:
-        if not is_many:  # Without rows, psycopg2 sends nothing for `executemany`.
-            guard._after_statement()
-
-    listeners: dict[str, Callable[..., None]] = {
-        "commit": before_commit, "rollback": lambda _: guard._before_rollback(), "after_cursor_execute": after_statement}
-    for name, listener in listeners.items():
-        event.listen(connection, name, listener)
+    outer = commit_checks.get(connection)
+    commit_checks[connection] = before_commit
     try:
         yield
     finally:
-        for name, listener in listeners.items():
-            event.remove(connection, name, listener)
+        if outer:
+            commit_checks[connection] = outer
+        else:
+            del commit_checks[connection]

@@ -72,8 +72,12 @@ class WritePermission:
 
     def seconds_left(self, selection: Selection, at: Moment) -> float:
         """Zero or less if the permission has ended."""
-        end = self._ends.get((selection.scope, selection.group), NEVER) if selection.is_for_writes else NEVER
-        return at.seconds_until(end)
+        return at.seconds_until(self._end(selection))
 
     def has_ended(self, selection: Selection) -> bool:
-        return self.seconds_left(selection, Moment.now()) <= 0
+        """It runs before each statement, so it creates no Moment."""
+        end = self._end(selection)
+        return time.monotonic() >= end.monotonic or time.time() >= end.date
+
+    def _end(self, selection: Selection) -> Moment:
+        return self._ends.get((selection.scope, selection.group), NEVER) if selection.is_for_writes else NEVER
