@@ -1,12 +1,9 @@
 #include "virtual_clock/virtual_clock.hpp"
 
-#include "virtual_clock/other_threads.hpp"
 #include "virtual_clock/real_time.hpp"
 
 #include <algorithm>
 #include <csignal>
-#include <cstdio>
-#include <cstdlib>
 #include <poll.h>
 #include <pthread.h>
 #include <sys/syscall.h>
@@ -84,10 +81,6 @@ VirtualClock* VirtualClock::current() {
 }
 
 void VirtualClock::start() {
-    if (::access("/proc/self/task", R_OK) != 0) {
-        std::perror("the virtual clock needs /proc/self/task");
-        std::abort();
-    }
     auto* clock = new VirtualClock;  // Never destroyed, because threads use it during `exit`.
     clock->reset_date();
     current_clock = clock;
@@ -146,8 +139,7 @@ void VirtualClock::run() {
 
 /// Returns false if a thread was busy.
 bool VirtualClock::pass_time_if_all_sleep() {
-    const OtherThreads threads;
-    if (!threads.are_asleep()) {
+    if (!threads_.are_asleep()) {
         return false;
     }
     const int speed = RealTime::is_wanted() || has_child_process() ? 1 : k_max_speed;
@@ -155,7 +147,7 @@ bool VirtualClock::pass_time_if_all_sleep() {
     if (step >= k_shortest_pause) {
         pause_for(step / speed);
     }
-    if (threads.have_run()) {
+    if (threads_.have_run()) {
         return false;
     }
     advance(step);

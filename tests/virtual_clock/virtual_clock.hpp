@@ -1,5 +1,7 @@
 #pragma once
 
+#include "virtual_clock/other_threads.hpp"
+
 #include <atomic>
 #include <chrono>
 #include <ctime>
@@ -61,6 +63,7 @@ private:
 
     std::atomic<Time::rep> now_ = real_time(CLOCK_MONOTONIC).count();
     std::atomic<Time::rep> date_offset_ = 0;
+    OtherThreads threads_;  ///< Only the thread of the clock uses it.
     std::mutex mutex_;
     std::map<const Alarm*, Wait> alarms_;
     std::map<int, Time> timers_;
