@@ -126,7 +126,6 @@ public:
     Operation operation;
 };
 
-/// A busy machine needs longer for the same number of requests.
 void wait_for_requests(Watched& watched, const Agent& agent, std::size_t count) {
     for (int turn = 0; turn < 1000 && agent.targets().size() < count; ++turn) {
         watched.run_for(milliseconds(10));

@@ -62,7 +62,6 @@ protected:
 };
 
 TEST_F(PodRouteTest, AfterADirectConnectionTheApiServerGetsNothing) {
-    proxy_status = 403;  // A slow machine may try it first.
     EXPECT_EQ(send(pod.address())->body, "direct");
     const std::size_t before = api_server.requests().size();
     const Error error = send(closed).error();

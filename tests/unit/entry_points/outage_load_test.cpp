@@ -131,11 +131,7 @@ TEST_P(LoadWithoutDcsSource, AHungMemberGetsOneRequest) {
     member_.is_hung = true;
     const auto start = std::chrono::steady_clock::now();
     for (int round = 0; round < 5; ++round) {
-        try {
-            client_.status(200ms);
-        } catch (const Failure&) {
-            continue;  // On a busy machine no time may be left for the member.
-        }
+        client_.status(200ms);
     }
     const auto allowed = 1 + (std::chrono::steady_clock::now() - start) / 12s;
     EXPECT_LE(member_.count("/patroni") - before, allowed);

@@ -77,13 +77,10 @@ protected:
         return server;
     }
 
-    /// After this time, a slot may have expired on a slow machine.
     bool is_within(std::chrono::seconds limit) const { return Clock::now() - began_at_ < limit; }
 
-    void expect_waiting(const std::future<BlockingSocket>& server) const {
-        const auto status = server.wait_for(std::chrono::milliseconds(200));
-        EXPECT_TRUE(status == std::future_status::timeout ||
-                    !is_within(route::k_client_turn_limit));
+    static void expect_waiting(const std::future<BlockingSocket>& server) {
+        EXPECT_EQ(server.wait_for(std::chrono::milliseconds(200)), std::future_status::timeout);
     }
 
     BlockingSocket first_{port_};
@@ -137,10 +134,7 @@ TEST_F(RouterWithOneSlot, ALateStartupMessageWaitsForAnotherSlot) {
     const BlockingSocket other = connect(second_, k_startup_message);
     auto next = next_server(k_startup_message);
     first_.send(k_startup_message);
-    if (!server.receive(1).empty()) {
-        EXPECT_FALSE(is_within(route::k_login_limit)) << "the message has passed without a slot";
-        return;
-    }
+    ASSERT_EQ(server.receive(1), "") << "the message has passed without a slot";
     other.send(k_logged_in);
     pass(accepted(next), first_, k_logged_in);
 }
@@ -148,8 +142,7 @@ TEST_F(RouterWithOneSlot, ALateStartupMessageWaitsForAnotherSlot) {
 TEST_F(RouterWithOneSlot, AClientKeepsItsPlaceAfterItsWait) {
     const BlockingSocket server = connect(first_, k_startup_message);
     auto next = queue_second();
-    const auto status = next.wait_for(std::chrono::seconds(2));
-    EXPECT_TRUE(status == std::future_status::timeout || !is_within(route::k_login_limit));
+    EXPECT_EQ(next.wait_for(std::chrono::seconds(2)), std::future_status::timeout);
     server.send(k_logged_in);
     pass(accepted(next), second_, k_logged_in);
 }

@@ -106,14 +106,7 @@ TEST_F(ClientsInAnOutage, ARepeatedStatusLeavesAHungReplicaAThread) {
     client.status(60s);
     lose_dcs();
     sim_.hang_postgres("pg2");
-    const auto status = [&] {
-        try {
-            client.status(100ms);
-        } catch (const Failure&) {
-            return;  // A busy machine can be too slow for every member.
-        }
-    };
-    until_requests("pg1", 8, status);
+    until_requests("pg1", 8, [&] { client.status(100ms); });
     EXPECT_TRUE(primary_survives());
 }
 

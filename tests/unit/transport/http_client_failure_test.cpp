@@ -18,7 +18,7 @@ protected:
         const auto elapsed = Clock::now() - start;
         EXPECT_FALSE(outcome.has_value());
         EXPECT_GE(elapsed, limit - milliseconds(2));
-        EXPECT_LT(elapsed, limit + milliseconds(1500));  // A loaded machine.
+        EXPECT_LT(elapsed, limit + milliseconds(100));
         EXPECT_EQ(outcome.error().kind, ErrorKind::timeout);
         return outcome.error();
     }
