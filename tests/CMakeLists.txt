@@ -49,7 +49,7 @@ endfunction()
 # unit/ mirrors src/ and apps/.
 file(GLOB folders CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/unit" "unit/*")
 list(REMOVE_ITEM folders faults descriptors allocation)
-patroni_tests(test_unit unit 32 ${folders}) # Most of them wait for timers.
+patroni_tests(test_unit unit 32 ${folders})
 # Every fault of a server, and of doctor's reads.
 patroni_tests(test_faults unit-sweep 4 faults)
 target_sources(tests_faults PRIVATE unit/dcs/zookeeper_server.cpp)

@@ -23,6 +23,8 @@ using Time = VirtualClock::Time;
 constexpr int k_max_speed = 50;
 constexpr Time k_shortest_pause = 50us;
 constexpr Time k_longest_pause = 4ms;
+/// Frequent checks would take the processor from the thread that is waiting for it.
+constexpr Time k_longest_pause_while_busy = 32ms;
 /// After this processor time without a rest, computing takes time. So a thread that spins until a
 /// timer expires does not hang, and a limit still catches a computation that is far too slow.
 constexpr Time k_free_computing = 500ms;
@@ -129,7 +131,7 @@ void VirtualClock::run() {
             continue;
         }
         pause_for(pause);
-        pause = std::min(2 * pause, k_longest_pause);
+        pause = std::min(2 * pause, k_longest_pause_while_busy);
         if (const Time used = processor_time(); used > free_until) {
             advance(used - std::exchange(free_until, used));
             end_next_wait();
