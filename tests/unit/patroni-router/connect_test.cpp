@@ -3,6 +3,7 @@
 #include "base/stall_detector.hpp"
 #include "daemon_support/listener.hpp"
 #include "support/event_loop.hpp"
+#include "virtual_clock/real_time.hpp"
 
 #include <boost/asio/post.hpp>
 #include <gmock/gmock.h>
@@ -125,6 +126,7 @@ TEST_F(Connect, LimitsTheTimeOfNameResolution) {
 
 /// Returns true if the detector reports a stall within this time.
 bool is_stalled(const Descriptor& socket, std::chrono::milliseconds time) {
+    const RealTime real_time;  // The kernel retransmits with its own timers.
     StallDetector detector;
     const auto end = std::chrono::steady_clock::now() + time;
     while (std::chrono::steady_clock::now() < end) {
