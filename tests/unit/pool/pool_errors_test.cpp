@@ -1,5 +1,6 @@
 // What a pool concludes from an error, with a driver that has only the required functions.
 #include "unit/pool/pool_fixture.hpp"
+#include "virtual_clock/real_time.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -136,6 +137,7 @@ struct TcpDriver : FakeDriver {
 };
 
 TEST_F(PoolTest, EndsAConnectionWithoutALinkButNotOneWhoseServerReadsNothing) {
+    const RealTime real_time;  // The kernel ends the connection.
     Pool pool(*monitor_, TcpDriver{{&database_}});
     const auto waiting = pool.acquire();
     const auto cut = pool.acquire();
