@@ -1,4 +1,4 @@
-"""The pool of asyncpg 0.30 or newer, connected to the selected member.
+"""The pool of asyncpg 0.32 or newer, connected to the selected member.
 
     async with AsyncMonitor("etcd3://10.0.0.1", "demo") as monitor, create_pool(monitor, user="app", database="app") as pool:
         await pool.execute("INSERT INTO visits DEFAULT VALUES")

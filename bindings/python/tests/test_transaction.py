@@ -99,8 +99,8 @@ def outcome(adapter: Adapter, work: Any = insert) -> str:
 def test_every_error_of_a_commit(stage: Stage, adapter: Adapter) -> None:
     outcomes = {"failed": "failed after 1", "conflict": "committed after 2", "rolled_back": "committed after 2", "unknown": "unknown after 1",
                 "no_login": "unknown after 1", "read_only": "failed after 1"}  # The server is still the primary.
-    # These drivers report only the end of the connection, without the SQLSTATE of a FATAL error.
-    if adapter.variant == "psycopg2" or ("asyncpg" in (adapter.family, adapter.variant) and version("asyncpg").startswith("0.30.")):
+    # psycopg2 reports only the end of the connection, without the SQLSTATE of a FATAL error.
+    if adapter.variant == "psycopg2":
         outcomes["rolled_back"] = outcomes["unknown"]
     found, expected = {}, {}
     for sqlstate, severity, meaning in ROWS:
@@ -272,8 +272,10 @@ def test_a_cancelled_call_is_not_repeated(stage: Stage, adapter: Adapter, moment
             await asyncio.sleep(60)
 
     async def call() -> Any:
-        with pytest.raises(asyncio.CancelledError) as caught:
+        with pytest.raises((asyncio.CancelledError, UnknownCommitError)) as caught:
             await run_async_transaction(adapter.database, work)
+        if version("psycopg").startswith("3.2.") and caught.type is UnknownCommitError:  # Its error replaces the cancellation.
+            return caught.value
         return caught.value.__cause__
 
     def cancel() -> None:
