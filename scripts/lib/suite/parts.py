@@ -193,9 +193,10 @@ def drivers(options: Options) -> list[Step]:
     options = options.for_long_tests
     variables, required = variables_for_bindings(options), (follow_stories(options), needs.SERVERS)
     steps = []
-    for age in ("oldest", "newest"):
+    needs_newer_driver = ("*test_django_pool.py*", "*since psycopg-pool 3.3")
+    for age, may_skip in (("oldest", needs_newer_driver), ("newest", ())):
         steps += [Step(f"drivers/python-{age}", f"{OFFLINE} env {variables} build/python-{age}/bin/pytest -q -rs bindings/python", options.load,
-                       (*required, needs.python_drivers(age)), BINDING_FILES),
+                       (*required, needs.python_drivers(age)), BINDING_FILES, may_skip),
                   Step(f"drivers/go-{age}", f"env {variables} bindings/go/check --drivers={age}", options.load, required, BINDING_FILES)]
     return steps
 
