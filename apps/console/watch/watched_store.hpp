@@ -9,7 +9,7 @@
 #include "dcs/backend.hpp"
 #include "entry_points/call_loop.hpp"
 #include "entry_points/store_watcher.hpp"
-#include "status/replica_samples.hpp"
+#include "status/progress_questions.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/client.hpp>

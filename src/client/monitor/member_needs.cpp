@@ -309,7 +309,7 @@ void MemberNeeds::start_polls(const Facts& facts, Time now) {
 }
 
 void MemberNeeds::add_samples(const Facts& facts, Time now, Needs& needs) {
-    const topology::ReplicaWatch& replicas = facts.live.replicas();
+    const topology::LiveReplicas& replicas = facts.live.replicas();
     due_ = earlier(due_, replicas.due());
     for (const TopologyMember& member : facts.live.topology()->members) {
         if (!member.api || !topology::serves_reads(member)) {

@@ -18,7 +18,7 @@ namespace patroni::monitoring {
 /// - It *searches* the other members while the leader is in doubt, unless it watches the DCS.
 /// - It *polls* them for a program that observes the cluster, unless it watches the DCS.
 /// - It *measures* the members that a selection may return.
-/// - It *samples* the position of a replica for a program that reads, when ReplicaWatch lacks it.
+/// - It *samples* the position of a replica for a program that reads, when LiveReplicas lacks it.
 ///
 /// No I/O and no clock: call `update` after each event, and at `due`.
 class MemberNeeds {

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "observe/live_replicas.hpp"
 #include "observe/observed_cluster.hpp"
-#include "observe/replica_watch.hpp"
 #include "routing/announced_stops.hpp"
 #include "routing/key_grace.hpp"
 #include "routing/pod_evidence.hpp"
@@ -53,7 +53,7 @@ public:
     void set_source(RouteRules::Source source, Time now);
     /// From now on the leader is probed in time, so that its silence holds writes.
     void protect_writes(Time now);
-    /// See `ReplicaWatch::set_lag_limit`.
+    /// See `LiveReplicas::set_lag_limit`.
     void set_lag_limit(std::optional<std::uint64_t> bytes, Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
     /// Why the DCS does not show the leader lock; empty: it does. It takes effect with the next
@@ -91,7 +91,7 @@ public:
     std::optional<Time> due() const;
     const LockExpiry& lock_expiry() const noexcept { return rules_.lock_expiry(); }
     bool awaits_confirmation() const { return rules_.awaits_confirmation(); }
-    const ReplicaWatch& replicas() const noexcept { return replicas_; }
+    const LiveReplicas& replicas() const noexcept { return replicas_; }
     /// nullopt unless the DCS is Kubernetes.
     const std::optional<PodEvidence>& pods() const noexcept { return pods_; }
     RouteRules::Source source() const noexcept { return source_; }
@@ -126,7 +126,7 @@ private:
     std::optional<int> group_;
     RouteRules rules_;
     AnnouncedStops stops_;
-    ReplicaWatch replicas_;
+    LiveReplicas replicas_;
     KeyGrace key_grace_;
     std::optional<PodEvidence> pods_;
     RouteRules::Source source_ = RouteRules::Source::store;

@@ -2,7 +2,7 @@
 
 #include "postgres/connection.hpp"
 #include "sql_check/evidence.hpp"
-#include "sql_check/stall_watch.hpp"
+#include "sql_check/stalls.hpp"
 
 #include <patroni/sql_options.hpp>
 

@@ -7,7 +7,7 @@
 #include "observe/grouping.hpp"
 #include "requests/dispatcher.hpp"
 #include "rest/member_access.hpp"
-#include "status/replica_samples.hpp"
+#include "status/progress_questions.hpp"
 
 #include <patroni/callback.hpp>
 

@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 #include "change_steps/catch_up_wait.hpp"
-#include "observe/replica_positions.hpp"
+#include "observe/replica_sampler.hpp"
 #include "observe/wal_position.hpp"
 #include "report/standby_progress.hpp"
 #include "requests/request_budget.hpp"

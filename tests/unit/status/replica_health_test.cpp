@@ -1,5 +1,5 @@
 // The health of a replica whose positions change over time.
-#include "status/replica_samples.hpp"
+#include "status/progress_questions.hpp"
 #include "unit/report/picture.hpp"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-#include "status/replica_samples.hpp"
+#include "status/progress_questions.hpp"
 
 #include "base/text.hpp"
 #include "cluster_settings/dynamic_config.hpp"

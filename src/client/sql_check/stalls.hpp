@@ -1,6 +1,6 @@
 #pragma once
 
-#include "observe/replica_positions.hpp"
+#include "observe/replica_sampler.hpp"
 #include "postgres/row_reader.hpp"
 #include "sql_check/evidence.hpp"
 

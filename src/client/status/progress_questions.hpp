@@ -3,7 +3,7 @@
 #include "codec/roster_types.hpp"
 #include "observe/grouping.hpp"
 #include "observe/replica_judgement.hpp"
-#include "observe/replica_positions.hpp"
+#include "observe/replica_sampler.hpp"
 
 #include <cstddef>
 #include <cstdint>

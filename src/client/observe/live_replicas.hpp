@@ -5,7 +5,7 @@
 #include "observe/leader_history.hpp"
 #include "observe/observed_cluster.hpp"
 #include "observe/replica_judgement.hpp"
-#include "observe/replica_positions.hpp"
+#include "observe/replica_sampler.hpp"
 
 #include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
@@ -28,7 +28,7 @@ inline constexpr std::chrono::milliseconds k_sample_interval{5000};
 /// Member keys and responses arrive at different times. So each position of a replica is compared
 /// with the position that its leader was known to have at that time. A standby leader counts as its
 /// own replica: it must replay the WAL that it has received. No I/O and no clock.
-class ReplicaWatch {
+class LiveReplicas {
 public:
     using Time = SampleTime;
 

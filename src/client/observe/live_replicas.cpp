@@ -1,4 +1,4 @@
-#include "observe/replica_watch.hpp"
+#include "observe/live_replicas.hpp"
 
 #include "base/earlier.hpp"
 #include "cluster_settings/dynamic_config.hpp"
@@ -39,7 +39,7 @@ void confirm(SampledPosition& position, SampleTime time) {
 
 }  // namespace
 
-bool ReplicaWatch::Replica::stays_diverged() const {
+bool LiveReplicas::Replica::stays_diverged() const {
     if (!diverged) {
         return false;
     }
@@ -50,12 +50,12 @@ bool ReplicaWatch::Replica::stays_diverged() const {
 
 // Events
 
-void ReplicaWatch::set_config(const Value& config) {
+void LiveReplicas::set_config(const Value& config) {
     loop_wait_ = settings::loop_wait(config);
     failover_lag_ = settings::maximum_lag_on_failover(config);
 }
 
-void ReplicaWatch::set_watched(bool is_watched, Time now) {
+void LiveReplicas::set_watched(bool is_watched, Time now) {
     if (!is_watched) {
         watched_since_.reset();
     } else if (!watched_since_) {
@@ -63,12 +63,12 @@ void ReplicaWatch::set_watched(bool is_watched, Time now) {
     }
 }
 
-void ReplicaWatch::on_cluster_replaced() {
+void LiveReplicas::on_cluster_replaced() {
     leader_ = LeaderHistory();
     replicas_.clear();
 }
 
-void ReplicaWatch::on_keys(const Cluster& cluster, Time now) {
+void LiveReplicas::on_keys(const Cluster& cluster, Time now) {
     leader_.on_keys(cluster, now);
     for (const PublishedMember& key : cluster.members) {
         if (is_standby(key.role)) {
@@ -77,7 +77,7 @@ void ReplicaWatch::on_keys(const Cluster& cluster, Time now) {
     }
 }
 
-void ReplicaWatch::on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now) {
+void LiveReplicas::on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now) {
     Replica& replica = replicas_[key.name];
     const Report report{key.timeline, key.position, key.replay_lsn, kind_of(key, cluster)};
     const Report before = std::exchange(replica.report, report);
@@ -89,7 +89,7 @@ void ReplicaWatch::on_replica_key(const PublishedMember& key, const Cluster& clu
     }
 }
 
-void ReplicaWatch::on_status(const ObservedCluster& status, const Contacts& contacts) {
+void LiveReplicas::on_status(const ObservedCluster& status, const Contacts& contacts) {
     for (const MemberHealth* row : one_row_for_each_name(status)) {
         if (row->holds_lock == true && row->role == Role::primary) {
             leader_.on_listed(row->name, row->timeline);
@@ -104,14 +104,14 @@ void ReplicaWatch::on_status(const ObservedCluster& status, const Contacts& cont
     }
 }
 
-void ReplicaWatch::on_leader_response(const std::string& name, const Contact& contact) {
+void LiveReplicas::on_leader_response(const std::string& name, const Contact& contact) {
     leader_.on_response(name, contact);
     if (is_standby(contact.response()->role)) {
         on_replica_response(name, contact);
     }
 }
 
-void ReplicaWatch::on_replica_response(const std::string& name, const Contact& contact) {
+void LiveReplicas::on_replica_response(const std::string& name, const Contact& contact) {
     Replica& replica = replicas_[name];
     replica.has_responded = true;
     const SampledPosition& received = replica.positions.received;
@@ -124,7 +124,7 @@ void ReplicaWatch::on_replica_response(const std::string& name, const Contact& c
 
 // The judgement
 
-void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, Time now) {
+void LiveReplicas::judge(std::vector<TopologyMember>& members, bool has_leader, Time now) {
     auto earlier_replicas = std::exchange(replicas_, {});
     for (const TopologyMember& member : members) {
         if (is_standby(member.role)) {
@@ -164,16 +164,16 @@ void ReplicaWatch::judge(std::vector<TopologyMember>& members, bool has_leader, 
     }
 }
 
-bool ReplicaWatch::publishes_replay(const Replica& replica) const {
+bool LiveReplicas::publishes_replay(const Replica& replica) const {
     return watched_since_ && replica.report.replayed;
 }
 
-milliseconds ReplicaWatch::max_key_age() const {
+milliseconds LiveReplicas::max_key_age() const {
     return loop_wait_ + k_late_ha_loop;
 }
 
 /// Patroni writes a member key only if its content has changed.
-void ReplicaWatch::confirm_unchanged_key(Replica& replica, Time now) const {
+void LiveReplicas::confirm_unchanged_key(Replica& replica, Time now) const {
     const Time confirmed_at = now - max_key_age();
     if (!watched_since_ || confirmed_at < *watched_since_ || !replica.report.received) {
         return;
@@ -185,7 +185,7 @@ void ReplicaWatch::confirm_unchanged_key(Replica& replica, Time now) const {
     }
 }
 
-ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
+ReplicaEvidence LiveReplicas::evidence_of(const Replica& replica) const {
     const Report& report = replica.report;
     const Time reported_at = replica.reported_at;
     const ReplicaPositions& positions = replica.positions;
@@ -216,7 +216,7 @@ ReplicaEvidence ReplicaWatch::evidence_of(const Replica& replica) const {
     return evidence;
 }
 
-void ReplicaWatch::update_own_judgement(Replica& replica, const Value& tags,
+void LiveReplicas::update_own_judgement(Replica& replica, const Value& tags,
                                         bool has_leader) const {
     if (replica.stays_diverged()) {
         return;
@@ -232,7 +232,7 @@ void ReplicaWatch::update_own_judgement(Replica& replica, const Value& tags,
     }
 }
 
-ReplicaProgress ReplicaWatch::progress_in_cascade(const Replica& replica) const {
+ReplicaProgress LiveReplicas::progress_in_cascade(const Replica& replica) const {
     ReplicaProgress progress = replica.judgement.progress;
     auto upstream = replicas_.find(replica.report.kind.upstream);
     for (int depth = 0; upstream != replicas_.end() && depth < k_max_cascade_depth; ++depth) {
@@ -242,7 +242,7 @@ ReplicaProgress ReplicaWatch::progress_in_cascade(const Replica& replica) const 
     return progress;
 }
 
-std::optional<ConfirmedLag::Sample> ReplicaWatch::sample_of(std::optional<Lsn> position,
+std::optional<ConfirmedLag::Sample> LiveReplicas::sample_of(std::optional<Lsn> position,
                                                             std::optional<Lsn> end,
                                                             Time time) const {
     const auto bytes = bytes_between(position, end);
@@ -252,7 +252,7 @@ std::optional<ConfirmedLag::Sample> ReplicaWatch::sample_of(std::optional<Lsn> p
     return ConfirmedLag::Sample{*bytes, time, limit_exceeded_at(*position)};
 }
 
-std::optional<ReplicaWatch::Time> ReplicaWatch::limit_exceeded_at(Lsn position) const {
+std::optional<LiveReplicas::Time> LiveReplicas::limit_exceeded_at(Lsn position) const {
     if (!lag_limit_) {
         return std::nullopt;
     }
@@ -260,7 +260,7 @@ std::optional<ReplicaWatch::Time> ReplicaWatch::limit_exceeded_at(Lsn position) 
 }
 
 /// The larger of the replay lag and the receive lag.
-std::optional<ConfirmedLag::Sample> ReplicaWatch::lag_of(const Replica& replica, Time now) const {
+std::optional<ConfirmedLag::Sample> LiveReplicas::lag_of(const Replica& replica, Time now) const {
     const SampledPosition& received = replica.positions.received;
     const SampledPosition& replayed = replica.positions.replayed;
     if (lag_limit_ && !replayed.lsn) {
@@ -286,24 +286,24 @@ std::optional<ConfirmedLag::Sample> ReplicaWatch::lag_of(const Replica& replica,
 // Requests
 
 /// The first keys have an unknown age, so they can show too much lag.
-bool ReplicaWatch::lacks_first_sample(const TopologyMember& member) const {
+bool LiveReplicas::lacks_first_sample(const TopologyMember& member) const {
     const auto found = replicas_.find(member.name);
     return lag_limit_ && found != replicas_.end() && !found->second.has_responded &&
            (!member.lag || member.lag > lag_limit_);
 }
 
 /// At this rate, a budget that a failover has used up still recovers.
-milliseconds ReplicaWatch::max_sample_interval() const {
+milliseconds LiveReplicas::max_sample_interval() const {
     return k_sample_interval * 5 / 4 * std::max(static_cast<int>(replicas_.size()), 2);
 }
 
-std::optional<ReplicaWatch::Time> ReplicaWatch::second_sample_due(
+std::optional<LiveReplicas::Time> LiveReplicas::second_sample_due(
     const TopologyMember& member) const {
     const auto found = replicas_.find(member.name);
     return found != replicas_.end() ? found->second.lag.second_sample_due() : std::nullopt;
 }
 
-std::optional<ReplicaWatch::Time> ReplicaWatch::sample_due(const TopologyMember& member) const {
+std::optional<LiveReplicas::Time> LiveReplicas::sample_due(const TopologyMember& member) const {
     const auto found = replicas_.find(member.name);
     if (found == replicas_.end() || publishes_replay(found->second)) {
         return std::nullopt;

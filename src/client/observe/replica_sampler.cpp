@@ -1,4 +1,4 @@
-#include "observe/replica_positions.hpp"
+#include "observe/replica_sampler.hpp"
 
 namespace patroni::topology {
 

@@ -1,4 +1,4 @@
-#include "sql_check/stall_watch.hpp"
+#include "sql_check/stalls.hpp"
 
 #include "base/clock.hpp"
 
