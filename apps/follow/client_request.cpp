@@ -24,6 +24,14 @@ constexpr std::array k_targets{Selector::Target::primary,        Selector::Targe
                                Selector::Target::standby_leader, Selector::Target::any};
 constexpr double k_max_wait_seconds = 86'400;
 
+/// Negative if the value is no number.
+double number_of(const Value& value) {
+    if (value.if_int() != nullptr) {
+        return static_cast<double>(*value.if_int());
+    }
+    return value.if_number() != nullptr ? value.if_number()->as_double() : -1;
+}
+
 /// Reads the fields of an object one after the other, and keeps the first error. A field that is
 /// left over is an error, too.
 class Fields {
@@ -57,12 +65,19 @@ public:
         expect(value.is_null(), name, "a whole number");
         return std::nullopt;
     }
+    /// JSON has no infinity.
+    std::optional<double> seconds_or_off(std::string_view name) {
+        const Value value = pop(name);
+        if (value.is_null()) {
+            return std::nullopt;
+        }
+        const double number = value == Value("off") ? INFINITY : number_of(value);
+        expect(number >= 0, name, R"(seconds, or "off")");
+        return number;
+    }
     std::chrono::milliseconds seconds(std::string_view name, double fallback) {
         const Value value = pop(name);
-        const double number = value.if_int() != nullptr      ? static_cast<double>(*value.if_int())
-                              : value.if_number() != nullptr ? value.if_number()->as_double()
-                              : value.is_null()              ? fallback
-                                                             : -1;
+        const double number = value.is_null() ? fallback : number_of(value);
         expect(number >= 0 && number <= k_max_wait_seconds, name, "seconds, 86400 at most");
         return std::chrono::milliseconds(
             std::llround(std::clamp(number, 0.0, k_max_wait_seconds) * 1000));
@@ -160,6 +175,7 @@ Select parse_select(Fields& fields) {
     if (const auto most = fields.natural("max_lag_bytes")) {
         select.selector.max_lag_bytes = static_cast<std::uint64_t>(*most);
     }
+    select.selector.max_lag_seconds = fields.seconds_or_off("max_lag_seconds");
     select.selector.tags = fields.tags("tags");
     select.selector.names = fields.texts("names");
     select.selector.or_primary = fields.boolean("or_primary", true);

@@ -141,7 +141,7 @@ int follow(const Options& options, const patctl::ResolvedSource& source, Termina
         terminal.err("patctl: warning: " + event.message + "\n");  // print_warning would keep it.
     };
     followed.monitor.impl()->set_identity_log({patroni::LogLevel::warning, warn});
-    followed.monitor.impl()->watcher().set_rest_api_log({patroni::LogLevel::warning, warn});
+    followed.monitor.impl()->watcher().set_warning_log({patroni::LogLevel::warning, warn});
     patroni::keep_known_members(runtime, followed.monitor, source.seeds, terminal.environment);
     patroni::transport::LoopTimer first_member_timer(runtime.impl().context);
     first_member_timer.start(k_first_member_wait,

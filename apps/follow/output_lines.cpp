@@ -53,6 +53,8 @@ Value member_value(const TopologyMember& member) {
          {"writable", member.writable},
          {"timeline", or_null(member.timeline)},
          {"lag_bytes", or_null(member.lag)},
+         {"lag_seconds", or_null(member.lag_seconds)},
+         {"lag_seconds_at_least", member.lag_seconds_at_least},
          {"tags", member.tags},
          {"round_trip_us",
           member.round_trip ? Value(std::int64_t{member.round_trip->count()}) : Value()},

@@ -16,4 +16,4 @@ phases:
     expect: {select: {replica: [pg4]}}
   - at: 20s
     keys: {pg4: gone}
-    expect: {select: {replica: [pg2, pg3]}}
+    expect: {select: {replica: [pg1], replica or_primary=false: [pg2, pg3]}}

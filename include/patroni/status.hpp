@@ -62,7 +62,14 @@ struct MemberHealth {
     /// The WAL of the primary that it has not replayed.
     std::optional<std::uint64_t> replay_lag_bytes;
     FactSource lag_source = FactSource::none;  ///< Where the positions of the lags come from.
-    /// The commit time of the last replayed transaction. On an idle primary, it ages without a lag.
+    /// The age of its data: how long ago the primary wrote the oldest WAL that this standby has not
+    /// replayed. 0 if it has everything. It is an upper bound, which can be far too high in the
+    /// first status after the primary was idle. nullopt if it is unknown.
+    std::optional<double> lag_seconds = {};
+    /// The lower bound: for how long this Client has seen the standby without that WAL.
+    double lag_seconds_at_least = 0;
+    /// The commit time of the last replayed transaction. It is no lag: it also ages while the
+    /// primary is idle.
     std::optional<Timestamp> replayed_at;
     std::optional<bool> replay_paused;
     /// "streaming" or "in archive recovery". Patroni >= 3.0.4.

@@ -47,6 +47,15 @@ struct TopologyMember {
     /// be one HA loop old (`loop_wait`, 10 s by default). nullopt if a position is unknown, or the
     /// member has diverged.
     std::optional<std::uint64_t> lag;
+    /// The age of its data at its last sample; see `MemberHealth::lag_seconds`. Before Patroni 4.1,
+    /// it is known only to a Monitor that selects replicas, or that has no DCS.
+    std::optional<double> lag_seconds = {};
+    /// The lower bound of that age, right to one sample. A limit refuses by this one.
+    double lag_seconds_at_least = 0;
+    /// It lacks WAL from before this Monitor began. So it can be much older than the lower bound.
+    bool lacks_earlier_wal = false;
+    /// No WAL arrives, although it has had the time to connect to the leader.
+    bool has_lost_stream = false;
     Value tags;  ///< An object, or null.
     /// The average response time of its REST API. If that does not respond, it is the time to
     /// connect to PostgreSQL. nullopt until a client has requested such a member.
@@ -162,6 +171,12 @@ struct Selector {
     /// The maximum lag of a replica or standby leader in bytes, including WAL that it has not
     /// replayed. Those with unknown lag are excluded. nullopt: no limit.
     std::optional<std::uint64_t> max_lag_bytes = std::nullopt;
+    /// The maximum age of the data on a replica or standby leader. Those with an unknown age are
+    /// excluded. `INFINITY` means no limit.
+    ///
+    /// Without it, a standby that is known to be more than 60 s behind is selected only if no other
+    /// member matches. That default does not apply with `names`.
+    std::optional<double> max_lag_seconds = std::nullopt;
     /// The member must have all of these tags, compared as text.
     std::vector<std::pair<std::string, std::string>> tags = {};
     /// Only these members, by either of their names; empty: all.
@@ -175,6 +190,8 @@ struct Selector {
     /// Connects to the pooler that the member publishes (`postgresql.proxy_address`), if it has
     /// one. Only a DCS has that address, and an entry in `Seeds::addresses` takes precedence.
     bool pooler = false;
+    /// Connects to this port of the member, on which a pooler listens. 0: the published port.
+    std::uint16_t backend_port = 0;
 };
 
 /// "primary", "replica", "sync", "async", "standby_leader", "any".
@@ -186,7 +203,7 @@ struct Selection {
     TopologyMember member;                     ///< The selected member.
     HostPort postgres;                         ///< Its PostgreSQL; see `HostPort::ip`.
     std::shared_ptr<const Topology> topology;  ///< The cluster at the time of the selection.
-    /// Where to connect. It differs from `postgres` only with `Selector::pooler`.
+    /// Where to connect. It differs from `postgres` only with `Selector::pooler` or `backend_port`.
     HostPort address = {};
 };
 

@@ -8,6 +8,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/cluster_access.hpp"
+#include "routing/selection.hpp"
 
 #include <patroni/monitor.hpp>
 
@@ -27,8 +28,8 @@ using std::chrono::steady_clock;
 /// Long enough to notice that the DCS does not respond, and to query known members.
 constexpr milliseconds k_default_limit{2500};
 
-/// One WAL segment.
-constexpr std::uint64_t k_segment = 16'777'216;
+/// For a request whose result only improves the output.
+constexpr milliseconds k_short_limit{500};
 
 Selector selector_of(const Options& options, const patroni::ClusterName& cluster) {
     const std::string role =
@@ -38,7 +39,7 @@ Selector selector_of(const Options& options, const patroni::ClusterName& cluster
                       : role == "standby-leader" ? Selector::Target::standby_leader
                                                  : Selector::Target::primary,
             .names = options.members_named,
-            .or_primary = false,
+            .or_primary = options.or_primary || options.uri,
             .scope = cluster.scope,
             .group = cluster.group};
 }
@@ -86,21 +87,12 @@ Result<Selection> wait_for(patroni::Monitor& monitor, const Selector& selector, 
     }
 }
 
-/// Prefers a replica that is less than a segment behind. In a standby cluster the leader is the
-/// standby leader, and `selector` is changed to it.
+/// In a standby cluster the leader is the standby leader, and `selector` is changed to it.
 Result<Selection> select_member(patroni::Monitor& monitor, Selector& selector,
                                 const Options& options, const Reporter& reporter) {
     const milliseconds limit =
         options.patience.value_or(options.has_timeout ? options.timeout : k_default_limit);
     auto selection = wait_for(monitor, selector, limit, reporter);
-    if (selection && selector.target == Selector::Target::replica &&
-        selection->member.lag.value_or(0) > k_segment) {
-        Selector fresh = selector;
-        fresh.max_lag_bytes = k_segment;
-        if (auto better = wait_for(monitor, fresh, milliseconds(500), reporter)) {
-            return better;
-        }
-    }
     if (!selection && selection.error().kind == patroni::ErrorKind::unsupported &&
         options.role.value_or("leader") == "leader") {
         selector.target = Selector::Target::standby_leader;
@@ -127,9 +119,8 @@ void warn_of_hung_patroni(const patroni::TopologyMember& member, const ResolvedS
     if (!member.api || patroni::is_behind_proxy(member.api)) {
         return;
     }
-    constexpr milliseconds k_limit{500};
     try {
-        patroni::read_member_status(*member.api, source.client, k_limit);
+        patroni::read_member_status(*member.api, source.client, k_short_limit);
     } catch (const patroni::Failure& failure) {
         print_warning(terminal, "Patroni on " + render::safe(member.name) +
                                     " does not respond, but its PostgreSQL accepts connections: " +
@@ -137,20 +128,39 @@ void warn_of_hung_patroni(const patroni::TopologyMember& member, const ResolvedS
     }
 }
 
+/// Only its response shows how old the data of a replica is, and a selection needs just one.
+std::shared_ptr<const patroni::Topology> with_all_responses(patroni::Monitor& monitor,
+                                                            const Selection& selection,
+                                                            Selector selector) {
+    const auto matching = patroni::topology::matching_members(*selection.topology, selector);
+    const auto deadline = steady_clock::now() + k_short_limit;
+    for (const patroni::TopologyMember* member : matching) {
+        selector.names = {member->name};
+        try {
+            monitor.select(selector,
+                           std::chrono::ceil<milliseconds>(deadline - steady_clock::now()));
+        } catch (const patroni::Failure&) {
+            continue;  // An unknown age refuses nothing.
+        }
+    }
+    const auto newest = monitor.topology(selector.scope, selector.group);
+    return newest ? newest : selection.topology;
+}
+
 /// libpq tries the hosts in their order until the role is right, so the URI is correct after a
 /// failover.
-std::string uri(const Selection& selection, const Selector& selector, bool is_pooler) {
+std::string uri(patroni::Monitor& monitor, const Selection& selection, const Selector& selector,
+                bool is_pooler) {
+    const auto cluster = selector.target == Selector::Target::primary
+                             ? selection.topology
+                             : with_all_responses(monitor, selection, selector);
     std::vector<std::string> hosts;
     std::vector<std::string> ips;  // Each can be empty.
-    for (const patroni::TopologyMember& member : selection.topology->members) {
-        // A former primary may still accept writes.
-        const auto& address = is_pooler ? member.pooler : member.postgres;
-        const bool is_other_primary = member.role == patroni::Role::primary && !member.holds_lock &&
-                                      member.name != selection.member.name;
-        if (address && member.role != patroni::Role::gone && !is_other_primary) {
-            const bool is_first = member.name == selection.member.name;
-            hosts.insert(is_first ? hosts.begin() : hosts.end(), address->text());
-            ips.insert(is_first ? ips.begin() : ips.end(), address->ip);
+    for (const patroni::TopologyMember* member :
+         patroni::topology::members_to_try(*cluster, selection.member, selector)) {
+        if (const auto& address = is_pooler ? member->pooler : member->postgres) {
+            hosts.push_back(address->text());
+            ips.push_back(address->ip);
         }
     }
     return "postgresql://" + patroni::joined(hosts, ",") + "/?target_session_attrs=" +
@@ -214,7 +224,7 @@ int run_dsn(const Options& options, Terminal& terminal) {
     }
     const patroni::HostPort& address =
         options.pooler ? *selection->member.pooler : selection->postgres;
-    terminal.out(options.uri ? uri(*selection, selector, options.pooler) + "\n"
+    terminal.out(options.uri ? uri(monitor, *selection, selector, options.pooler) + "\n"
                              : "host=" + address.host +
                                    (address.ip.empty() ? "" : " hostaddr=" + address.ip) +
                                    " port=" + std::to_string(address.port) + "\n");

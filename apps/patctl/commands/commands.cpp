@@ -62,10 +62,11 @@ constexpr std::array k_commands = {
         run_wait},
     CommandRow{"dsn", "[SOURCE] [SCOPE] [MEMBER...]", "print a libpq connection string",
                "Prints host and port of the primary, or with --role replica of a nearby replica.\n"
-               "Replicas that are at most 16 MB behind are preferred. --role any also accepts the\n"
-               "leader. With --uri, prints a URI that stays correct after a failover.",
+               "Replicas that are at most a minute behind are preferred. --role any also accepts\n"
+               "the leader. With --uri, prints a URI that stays correct after a failover. For\n"
+               "--role replica, it has the replicas that may get reads now, and the leader.",
                "patctl dsn batman --uri\n"
-               "patctl dsn batman --role replica --wait 30",
+               "patctl dsn batman --role replica --or-primary --wait 30",
                run_dsn},
     CommandRow{"psql", "[SOURCE] [SCOPE] [MEMBER] [-- ARGUMENT...]",
                "open psql in a pod (Kubernetes)",

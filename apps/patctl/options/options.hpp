@@ -94,6 +94,7 @@ struct QueryOptions {
     std::optional<std::size_t> min_members;
     bool sql = false;
     bool test_write = false;
+    bool or_primary = false;
     bool uri = false;
     bool pooler = false;
     std::optional<std::string> data;     ///< File of the body; "-": standard input.

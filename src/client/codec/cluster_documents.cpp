@@ -28,6 +28,8 @@ void set_replication(Value& row, const MemberHealth& member) {
     row.set("lag_bytes", or_null(member.lag_bytes));
     row.set("receive_lag_bytes", or_null(member.receive_lag_bytes));
     row.set("replay_lag_bytes", or_null(member.replay_lag_bytes));
+    row.set("lag_seconds", or_null(member.lag_seconds));
+    row.set("lag_seconds_at_least", member.lag_seconds_at_least);
     row.set("lag_source", or_null(std::string(to_string(member.lag_source))));
     row.set("replayed_at", member.replayed_at ? Value(member.replayed_at->iso()) : Value());
     row.set("replay_paused", or_null(member.replay_paused));

@@ -120,8 +120,8 @@ public:
     std::string source_problem(const Selector& selector);
     /// See `discovery::label_hint`.
     std::string label_hint() const;
-    /// Receives the RestApiWarnings.
-    void set_rest_api_log(Log log) { rest_api_log_ = std::move(log); }
+    /// Receives the RestApiWarnings, and those about reads that go to the leader.
+    void set_warning_log(Log log) { warning_log_ = std::move(log); }
     /// Returns nullptr if the cluster is not known yet.
     Result<monitoring::WatchedCluster*> find_cluster(const Selector& selector);
     std::optional<Error> doubt_of_scope(const Selector& selector) const;
@@ -216,7 +216,7 @@ private:
     transport::LoopTimer renewal_timer_;
     std::optional<monitoring::MemberWatcher> members_;  ///< From `start` on.
     std::size_t kept_contacts_ = 0;
-    Log rest_api_log_;
+    Log warning_log_;
     monitoring::RestApiWarnings rest_api_warnings_;
     bool is_complete_ = false;  ///< The initial state of all clusters is known.
 

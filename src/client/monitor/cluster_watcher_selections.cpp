@@ -13,6 +13,7 @@
 #include "routing/selection.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 #include <utility>
 
@@ -126,6 +127,9 @@ std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pendin
     if (refuses_selections_) {
         return monitor_closed();
     }
+    if (const double limit = selector.max_lag_seconds.value_or(0); limit < 0 || std::isnan(limit)) {
+        return Error{.kind = ErrorKind::config, .message = "max_lag_seconds must be 0 or more"};
+    }
     if (watch_error_) {
         return *watch_error_;
     }
@@ -191,8 +195,12 @@ const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, PendingSel
         return nullptr;
     }
     const TopologyMember* chosen = choice.choose(selector, facts);
-    if (chosen != nullptr) {
-        measure_unused(cluster, choice, selector);
+    if (chosen == nullptr) {
+        return nullptr;
+    }
+    measure_unused(cluster, choice, selector);
+    if (std::string warning = choice.note_choice(selector, *chosen, facts); !warning.empty()) {
+        write_log(warning_log_, LogLevel::warning, std::move(warning));
     }
     return chosen;
 }
@@ -306,13 +314,13 @@ std::string ClusterWatcher::source_problem(const Selector& selector) {
 }
 
 void ClusterWatcher::warn_of_rest_apis(const Topology& now) {
-    if (is_stopped_ || !rest_api_log_.is_enabled(LogLevel::warning)) {
+    if (is_stopped_ || !warning_log_.is_enabled(LogLevel::warning)) {
         return;
     }
     std::string warning =
         rest_api_warnings_.review(now, dispatcher_->contacts(), source_ == Source::store);
     if (!warning.empty()) {
-        write_log(rest_api_log_, LogLevel::warning, std::move(warning));
+        write_log(warning_log_, LogLevel::warning, std::move(warning));
     }
 }
 

@@ -89,7 +89,7 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
             }
         });
     watcher_->store_warning().add(store_log_);
-    watcher_->set_rest_api_log(warnings);
+    watcher_->set_warning_log(warnings);
     notice_log_ = std::make_shared<monitoring::NoticeLog>(warnings);
     post([warnings](ClusterWatcher& watcher) { watcher.start(warnings); });
     if (own_) {

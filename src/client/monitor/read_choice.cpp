@@ -1,11 +1,14 @@
 #include "monitor/read_choice.hpp"
 
 #include "base/random_engine.hpp"
+#include "base/text.hpp"
 #include "observe/member_kind.hpp"
+#include "routing/freshness.hpp"
 #include "routing/selection.hpp"
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 namespace patroni::monitoring {
 namespace {
@@ -34,7 +37,8 @@ void keep_only(std::set<std::string>& names, const ReadChoice::Members& members)
 
 bool SelectorOrder::operator()(const Selector& left, const Selector& right) const {
     const auto fields = [](const Selector& one) {
-        return std::tie(one.target, one.max_lag_bytes, one.tags, one.names, one.or_primary);
+        return std::tie(one.target, one.max_lag_bytes, one.max_lag_seconds, one.tags, one.names,
+                        one.or_primary);
     };
     return fields(left) < fields(right);
 }
@@ -48,6 +52,21 @@ const TopologyMember* ReadChoice::choose(const Selector& selector, const Facts& 
         members = nearest(topology::matching_members(facts.cluster, selector), rotation, facts);
     }
     return members.empty() ? nullptr : members[rotation.turn++ % members.size()];
+}
+
+std::string ReadChoice::note_choice(const Selector& selector, const TopologyMember& chosen,
+                                    const Facts& facts) {
+    const bool is_fallback = topology::has_fallback(selector) && topology::is_leader(chosen.role);
+    const std::string reason =
+        is_fallback ? topology::outranked_replica(facts.cluster, selector) : "";
+    const bool was_reported =
+        std::exchange(rotation_of(selector, facts.now).has_left_replicas, !reason.empty());
+    if (was_reported || reason.empty()) {
+        return {};
+    }
+    return "reads of " + in_quotes(facts.cluster.scope) + " go to the leader " +
+           shown_word(chosen.name) + ", because " + reason +
+           ". Repair that replica. To accept older data, set max_lag_seconds";
 }
 
 Destinations ReadChoice::destinations(const Selector& selector, const Facts& facts) {
@@ -155,9 +174,13 @@ ReadChoice::Members ReadChoice::with_room(const Rotation& rotation, const Select
     }
     Selector next = selector;
     next.or_primary = selector.or_primary && rotation.on_primary_at > facts.now - k_move_time;
+    // A full server is no reason to read older data.
+    const bool accepts_old =
+        topology::read_rank(*matching.front(), selector) > topology::ReadRank::leader;
     matching.clear();
     for (const TopologyMember* copy : topology::matching_members(rest, next)) {
-        if (!is_full(*copy, facts.now)) {
+        const bool is_old = topology::read_rank(*copy, selector) > topology::ReadRank::leader;
+        if (!is_full(*copy, facts.now) && (accepts_old || !is_old)) {
             matching.push_back(facts.cluster.find(copy->name));
         }
     }

@@ -45,6 +45,9 @@ public:
     /// Returns nullptr if no matching member is measured. If all are full, it returns one anyway,
     /// so that the caller gets the error of the server.
     const TopologyMember* choose(const Selector& selector, const Facts& facts);
+    /// Returns a warning when old data on the replicas begins to send reads to the leader.
+    std::string note_choice(const Selector& selector, const TopologyMember& chosen,
+                            const Facts& facts);
     Destinations destinations(const Selector& selector, const Facts& facts);
     /// The matching members that get no connections, and should be measured (again) now.
     Members members_to_measure(const Selector& selector, const Facts& facts);
@@ -66,6 +69,7 @@ private:
         std::optional<std::set<std::string>> supplied;
         std::optional<Time> widened_at;
         std::optional<Time> on_primary_at;
+        bool has_left_replicas = false;  ///< Because of their age.
         Time used_at{};
     };
     struct Full {

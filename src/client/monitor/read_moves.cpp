@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "monitor/read_servers.hpp"
 #include "observe/member_kind.hpp"
+#include "routing/freshness.hpp"
 #include "routing/selection.hpp"
 
 #include <algorithm>
@@ -40,6 +41,9 @@ bool has_wrong_data(const Topology& cluster, const TopologyMember& member,
     }
     if (selector.target == Selector::Target::sync && member.role == Role::replica) {
         return cluster.writable.has_value();
+    }
+    if (selector.max_lag_seconds && topology::is_outdated(member, selector)) {
+        return true;
     }
     return topology::is_standby(member.role) && selector.max_lag_bytes &&
            member.lag > selector.max_lag_bytes;

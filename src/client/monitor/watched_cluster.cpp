@@ -35,8 +35,8 @@ void WatchedCluster::set_interest(Interest interest) {
     }
     interest_.is_observed = interest.is_observed;
     interest_.reads = interest.reads;
-    if (std::exchange(interest_.lag_limit, interest.lag_limit) != interest.lag_limit) {
-        live.set_lag_limit(interest.lag_limit, steady_now());
+    if (std::exchange(interest_.limits, interest.limits) != interest.limits) {
+        live.set_limits(interest.limits, steady_now());
     }
 }
 
@@ -121,7 +121,7 @@ bool WatchedCluster::is_ready_for(const Selector& selector) const {
     if (selector.target == Selector::Target::primary) {
         return true;
     }
-    if (selector.max_lag_bytes && needs_.awaits_first_samples()) {
+    if (topology::LagLimits::of(selector).is_strict() && needs_.awaits_first_samples()) {
         Selector without_primary = selector;
         without_primary.or_primary = false;
         if (topology::matching_members(*live.topology(), without_primary).empty()) {

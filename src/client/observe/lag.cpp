@@ -1,6 +1,7 @@
 #include "observe/lag.hpp"
 
 #include "observe/member_kind.hpp"
+#include "observe/member_notes.hpp"
 
 #include <algorithm>
 
@@ -46,6 +47,9 @@ void set_live_lag(MemberHealth& member, Lsn position, Lsn end) {
     }
     if (member.replayed_lsn) {
         member.replay_lag_bytes = lag_bytes(end, *member.replayed_lsn);
+    }
+    if (const MemberNotes notes = notes_of(member); !notes.is_ahead_of_primary) {
+        set_age(member, notes.age);
     }
 }
 

@@ -8,10 +8,6 @@
 namespace patroni::topology {
 
 void LeaderHistory::on_keys(const Cluster& cluster, Time now) {
-    if (cluster.leader_lsn > Lsn() && cluster.leader_lsn != published_) {
-        published_ = cluster.leader_lsn;
-        trail_.add(*published_, now);
-    }
     if (const auto key = cluster.keys.find("history");
         key != cluster.keys.end() && key->second != history_key_) {
         history_key_ = key->second;
@@ -41,18 +37,10 @@ void LeaderHistory::on_response(const std::string& name, const Contact& contact)
                contact.ended_at);
     end_of_wal_ = status.location;
     asked_at_ = contact.sent_at;
-    if (const auto position = std::max(status.location, status.standby_position())) {
-        trail_.add(*position, contact.ended_at);
-    }
+    clock_lag_ = status.clock_lag;
     const auto before = std::exchange(standbys_, standbys_of(status));
     if (before && before != standbys_) {
         standbys_changed_at_ = contact.ended_at;
-    }
-}
-
-void LeaderHistory::on_replica_advanced(Lsn position, Time now) {
-    if (now - asked_at_ > k_leader_silence && position > trail_.at(now)) {
-        trail_.add(position, now);
     }
 }
 

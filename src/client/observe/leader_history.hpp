@@ -14,7 +14,7 @@
 
 namespace patroni::topology {
 
-/// What a Monitor has seen of the WAL of a cluster's leaders. No I/O and no clock.
+/// What a Monitor has seen of the timelines of a cluster's leaders. No I/O and no clock.
 class LeaderHistory {
 public:
     using Time = SampleTime;
@@ -24,10 +24,11 @@ public:
     void on_listed(const std::string& name, std::optional<std::int64_t> timeline);
     /// The contact must have a response of the lock holder, running as leader.
     void on_response(const std::string& name, const Contact& contact);
-    /// The leader has written at least as much. That counts while its own REST API is silent.
-    void on_replica_advanced(Lsn position, Time now);
 
-    const LeaderTrail& trail() const noexcept { return trail_; }
+    /// True if its own REST API has not reported a position for a while.
+    bool is_silent(Time now) const { return now - asked_at_ > k_leader_silence; }
+    /// See `MemberStatus::clock_lag`. nullopt until a leader has responded.
+    std::optional<std::chrono::seconds> clock_lag() const noexcept { return clock_lag_; }
     /// nullopt for a standby leader: Patroni can report the timeline of its last restart point.
     std::optional<std::int64_t> timeline() const noexcept { return timeline_; }
     /// When this client saw a new leader or timeline. nullopt: it has seen only one.
@@ -44,9 +45,6 @@ private:
                     std::optional<Lsn> position, Time now);
     std::optional<Lsn> end_of(std::int64_t timeline) const;
 
-    LeaderTrail trail_;
-    std::optional<Lsn> published_;
-
     std::string name_;
     std::optional<std::int64_t> timeline_;
     std::optional<Lsn> first_on_timeline_;  ///< All earlier timelines end before it.
@@ -57,6 +55,7 @@ private:
     // Of the last response
     std::optional<Lsn> end_of_wal_;
     Time asked_at_{};
+    std::optional<std::chrono::seconds> clock_lag_;
     std::optional<std::set<Standby>> standbys_;
     std::optional<Time> standbys_changed_at_;
 };

@@ -7,7 +7,6 @@
 #include "observe/member_notes.hpp"
 
 #include <algorithm>
-#include <limits>
 
 namespace patroni::topology {
 namespace {
@@ -19,22 +18,12 @@ constexpr milliseconds k_late_ha_loop{2000};
 /// While a replica seems to lack WAL, time alone can change its judgement.
 constexpr milliseconds k_judgement_interval{1000};
 
-std::optional<std::uint64_t> bytes_between(std::optional<Lsn> position, std::optional<Lsn> end) {
-    if (!position || !end) {
-        return std::nullopt;
-    }
-    return lag_bytes(*end, *position);
-}
+/// A longer limit would overflow a time.
+constexpr double k_longest_limit_seconds = 86'400.0 * 365;
 
-Lsn beyond_by(Lsn position, std::uint64_t bytes) {
-    const std::uint64_t room = std::numeric_limits<std::uint64_t>::max() - position.bytes();
-    return Lsn(position.bytes() + std::min(bytes, room));
-}
-
-void confirm(SampledPosition& position, SampleTime time) {
-    if (position.lsn && position.accepts(time)) {
-        position.add(*position.lsn, time);
-    }
+milliseconds time_of(double limit_seconds) {
+    return std::chrono::ceil<milliseconds>(
+        std::chrono::duration<double>(std::min(limit_seconds, k_longest_limit_seconds)));
 }
 
 }  // namespace
@@ -65,10 +54,39 @@ void LiveReplicas::set_watched(bool is_watched, Time now) {
 
 void LiveReplicas::on_cluster_replaced() {
     leader_ = LeaderHistory();
+    published_position_.reset();
+    newcomer_ = {};
     replicas_.clear();
 }
 
+LiveReplicas::Replica& LiveReplicas::entry(const std::string& name) {
+    const auto [found, is_new] = replicas_.try_emplace(name);
+    if (is_new) {
+        found->second.samples = newcomer_;
+    }
+    return found->second;
+}
+
+/// The leader publishes its position in each HA loop, but only if that has changed.
+void LiveReplicas::add_leader_position(Lsn position, Time now) {
+    const auto unchanged_at = leader_state_ == Leader::none ? std::nullopt : keys_confirmed_at(now);
+    const auto add_to = [&](ReplicaSampler& samples) {
+        if (unchanged_at) {
+            samples.confirm_leader(*unchanged_at);
+        }
+        samples.add_leader(position, now);
+    };
+    add_to(newcomer_);
+    for (auto& [name, replica] : replicas_) {
+        add_to(replica.samples);
+    }
+}
+
 void LiveReplicas::on_keys(const Cluster& cluster, Time now) {
+    if (cluster.leader_lsn > Lsn() && cluster.leader_lsn != published_position_) {
+        published_position_ = cluster.leader_lsn;
+        add_leader_position(*published_position_, now);
+    }
     leader_.on_keys(cluster, now);
     for (const PublishedMember& key : cluster.members) {
         if (is_standby(key.role)) {
@@ -78,14 +96,14 @@ void LiveReplicas::on_keys(const Cluster& cluster, Time now) {
 }
 
 void LiveReplicas::on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now) {
-    Replica& replica = replicas_[key.name];
+    Replica& replica = entry(key.name);
     const Report report{key.timeline, key.position, key.replay_lsn, kind_of(key, cluster)};
     const Report before = std::exchange(replica.report, report);
     if (report != before) {
         replica.reported_at = now;
     }
     if (report.received != before.received || report.replayed != before.replayed) {
-        replica.positions.add({report.received, report.replayed}, now);
+        replica.samples.add({report.received, report.replayed}, now);
     }
 }
 
@@ -97,7 +115,7 @@ void LiveReplicas::on_status(const ObservedCluster& status, const Contacts& cont
         if (!is_standby(row->role) || row->role_source != FactSource::live) {
             continue;
         }
-        Replica& replica = replicas_[row->name];
+        Replica& replica = entry(row->name);
         replica.report = {own_timeline(*row), std::max(row->received_lsn, row->replayed_lsn),
                           row->replayed_lsn, kind_of(*row, status)};
         replica.reported_at = contacts.at(row->discovered.api).responded_at;
@@ -106,32 +124,44 @@ void LiveReplicas::on_status(const ObservedCluster& status, const Contacts& cont
 
 void LiveReplicas::on_leader_response(const std::string& name, const Contact& contact) {
     leader_.on_response(name, contact);
-    if (is_standby(contact.response()->role)) {
+    const MemberStatus& status = *contact.response();
+    if (const auto position = std::max(status.location, status.standby_position())) {
+        add_leader_position(*position, contact.ended_at);
+    }
+    if (is_standby(status.role)) {
         on_replica_response(name, contact);
     }
 }
 
 void LiveReplicas::on_replica_response(const std::string& name, const Contact& contact) {
-    Replica& replica = replicas_[name];
-    replica.has_responded = true;
-    const SampledPosition& received = replica.positions.received;
-    const auto before = received.lsn;
-    replica.positions.add(ReplicaSample::of(*contact.response()), contact.sent_at);
-    if (!watched_since_ && !replica.diverged && before && received.lsn > before) {
-        leader_.on_replica_advanced(*received.lsn, contact.ended_at);
+    Replica& replica = entry(name);
+    const MemberStatus& status = *contact.response();
+    const auto clock_lag = leader_.clock_lag() ? leader_.clock_lag() : status.clock_lag;
+    const auto before = replica.samples.received();
+    replica.samples.add(
+        ReplicaSample::of(status, contact.seen.at - clock_lag.value_or(std::chrono::seconds(0))),
+        contact.sent_at);
+    // The leader has written at least as much. That counts while its own REST API is silent.
+    const auto received = replica.samples.received();
+    if (!watched_since_ && !replica.diverged && before && received > before &&
+        leader_.is_silent(contact.ended_at) && received > newcomer_.leader().at(contact.ended_at)) {
+        add_leader_position(*received, contact.ended_at);
     }
 }
 
 // The judgement
 
-void LiveReplicas::judge(std::vector<TopologyMember>& members, bool has_leader, Time now) {
+void LiveReplicas::judge(std::vector<TopologyMember>& members, Leader leader, Time now) {
+    if (std::exchange(leader_state_, leader) != Leader::works && leader == Leader::works) {
+        leader_returned_at_ = leader_returned_at_ ? now : Time();
+    }
     auto earlier_replicas = std::exchange(replicas_, {});
     for (const TopologyMember& member : members) {
         if (is_standby(member.role)) {
             replicas_.insert(earlier_replicas.extract(member.name));
-            Replica& replica = replicas_[member.name];
+            Replica& replica = entry(member.name);
             confirm_unchanged_key(replica, now);
-            update_own_judgement(replica, member.tags, has_leader);
+            update_own_judgement(replica, member.tags);
         }
     }
     due_.reset();
@@ -139,26 +169,13 @@ void LiveReplicas::judge(std::vector<TopologyMember>& members, bool has_leader, 
         if (!is_standby(member.role)) {
             continue;
         }
-        Replica& replica = replicas_[member.name];
-        member.progress = progress_in_cascade(replica);
-        if (member.progress == ReplicaProgress::diverged) {
-            member.lag.reset();
-            replica.lag = {};
-            continue;
-        }
-        const auto sample = lag_of(replica, now);
-        const ReplicaSample& last = replica.positions.last_replay;
-        if (lag_limit_) {
-            member.lag = replica.lag.update(sample, *lag_limit_, now);
-            due_ = earlier(due_, replica.lag.due());
-        } else if (sample) {
-            member.lag = sample->bytes;
-        } else if (has_wal_to_replay(last.received, last.replayed)) {
-            // The published lag stays, but it may not cover the replay.
-            member.lag = std::max(member.lag, bytes_between(last.replayed, last.received));
-        }
-        if (replica.report.position() < leader_.trail().at(now) ||
-            replica.report.timeline != leader_.timeline()) {
+        Replica& replica = entry(member.name);
+        set_progress(member, replica);
+        set_lag(member, replica, now);
+        set_age(member, replica, now);
+        const bool may_lack_wal = replica.report.position() < newcomer_.leader().at(now) ||
+                                  replica.report.timeline != leader_.timeline();
+        if (may_lack_wal && member.progress != ReplicaProgress::diverged) {
             due_ = earlier(due_, std::optional(now + k_judgement_interval));
         }
     }
@@ -168,30 +185,28 @@ bool LiveReplicas::publishes_replay(const Replica& replica) const {
     return watched_since_ && replica.report.replayed;
 }
 
-milliseconds LiveReplicas::max_key_age() const {
-    return loop_wait_ + k_late_ha_loop;
+/// Patroni writes a key only if its content has changed. Returns when an unchanged one was true.
+std::optional<LiveReplicas::Time> LiveReplicas::keys_confirmed_at(Time now) const {
+    const Time confirmed_at = now - loop_wait_ - k_late_ha_loop;
+    return watched_since_ && confirmed_at >= *watched_since_ ? std::optional(confirmed_at)
+                                                             : std::nullopt;
 }
 
-/// Patroni writes a member key only if its content has changed.
 void LiveReplicas::confirm_unchanged_key(Replica& replica, Time now) const {
-    const Time confirmed_at = now - max_key_age();
-    if (!watched_since_ || confirmed_at < *watched_since_ || !replica.report.received) {
+    const auto confirmed_at = keys_confirmed_at(now);
+    if (!confirmed_at || !replica.report.received) {
         return;
     }
-    replica.reported_at = std::max(replica.reported_at, confirmed_at);
-    confirm(replica.positions.received, confirmed_at);
+    replica.reported_at = std::max(replica.reported_at, *confirmed_at);
+    replica.samples.confirm_received(*confirmed_at);
     if (publishes_replay(replica)) {
-        confirm(replica.positions.replayed, confirmed_at);
+        replica.samples.confirm_replayed(*confirmed_at);
     }
 }
 
 ReplicaEvidence LiveReplicas::evidence_of(const Replica& replica) const {
     const Report& report = replica.report;
     const Time reported_at = replica.reported_at;
-    const ReplicaPositions& positions = replica.positions;
-    const SampledPosition& received = positions.received;
-    const SampledPosition& replayed = positions.replayed;
-    const LeaderTrail& trail = leader_.trail();
     auto changed_at = leader_.changed_at();
     if (changed_at) {  // A DCS that responds again first repeats the keys from before that change.
         changed_at = std::max(changed_at, watched_since_);
@@ -205,24 +220,17 @@ ReplicaEvidence LiveReplicas::evidence_of(const Replica& replica) const {
     }
     // An unchanged key has already taken one of the two HA loops.
     const milliseconds receipt_time = watched_since_ ? loop_wait_ : 2 * loop_wait_;
-    // Newer WAL can be in transit to a replica that keeps pace.
-    evidence.receipt = {bytes_between(received.lsn, trail.at(received.seen_at - k_pace_time)),
-                        positions.receipt(trail, receipt_time)};
-    evidence.replay.movement = positions.replay(trail, 2 * loop_wait_);
-    if (positions.lacks_replay()) {
-        const auto available = std::min(received.lsn, trail.at(replayed.seen_at - k_pace_time));
-        evidence.replay.pending_bytes = bytes_between(replayed.lsn, available);
-    }
+    evidence.receipt = replica.samples.receipt(receipt_time);
+    evidence.replay = replica.samples.replay(2 * loop_wait_);
     return evidence;
 }
 
-void LiveReplicas::update_own_judgement(Replica& replica, const Value& tags,
-                                        bool has_leader) const {
+void LiveReplicas::update_own_judgement(Replica& replica, const Value& tags) const {
     if (replica.stays_diverged()) {
         return;
     }
     ReplicaEvidence evidence = evidence_of(replica);
-    if (!has_leader && !is_stream(evidence.kind.wal_source)) {
+    if (leader_state_ == Leader::none && !is_stream(evidence.kind.wal_source)) {
         evidence.kind.wal_source = WalSource::unknown;  // No replica can stream.
     }
     replica.judgement = judge_replica(evidence, tags, failover_lag_);
@@ -232,55 +240,56 @@ void LiveReplicas::update_own_judgement(Replica& replica, const Value& tags,
     }
 }
 
-ReplicaProgress LiveReplicas::progress_in_cascade(const Replica& replica) const {
-    ReplicaProgress progress = replica.judgement.progress;
+void LiveReplicas::set_progress(TopologyMember& member, const Replica& replica) const {
+    member.progress = replica.judgement.progress;
+    bool lacks_stream = has_lost_stream(replica.judgement);
     auto upstream = replicas_.find(replica.report.kind.upstream);
     for (int depth = 0; upstream != replicas_.end() && depth < k_max_cascade_depth; ++depth) {
-        progress = limited_by_upstream(progress, upstream->second.judgement);
+        member.progress = limited_by_upstream(member.progress, upstream->second.judgement);
+        lacks_stream = lacks_stream || has_lost_stream(upstream->second.judgement);
         upstream = replicas_.find(upstream->second.report.kind.upstream);
     }
-    return progress;
+    // Each replica must connect again after a failover, or a restart of the leader.
+    const bool had_time = leader_returned_at_.value_or(Time()) == Time() ||
+                          replica.reported_at >= *leader_returned_at_ + 2 * loop_wait_;
+    member.has_lost_stream = lacks_stream && had_time;
 }
 
-std::optional<ConfirmedLag::Sample> LiveReplicas::sample_of(std::optional<Lsn> position,
-                                                            std::optional<Lsn> end,
-                                                            Time time) const {
-    const auto bytes = bytes_between(position, end);
-    if (!bytes) {
-        return std::nullopt;
+void LiveReplicas::set_lag(TopologyMember& member, Replica& replica, Time now) {
+    ReplicaSampler& samples = replica.samples;
+    if (member.progress == ReplicaProgress::diverged) {
+        member.lag.reset();
+        samples.forget_confirmed_lag();
+    } else if (limits_.bytes) {
+        // Without a response, it may have stopped.
+        const Time unchanged_until =
+            publishes_replay(replica) ? Time() : now - max_sample_interval() - k_sample_interval;
+        member.lag = samples.confirm_lag(*limits_.bytes, unchanged_until, now);
+        due_ = earlier(due_, samples.confirmed_lag().due());
+    } else if (const auto lag = samples.lag()) {
+        member.lag = lag;
+    } else {  // The published lag stays, but it may not cover the replay.
+        member.lag = std::max(member.lag, samples.unreplayed_bytes());
     }
-    return ConfirmedLag::Sample{*bytes, time, limit_exceeded_at(*position)};
 }
 
-std::optional<LiveReplicas::Time> LiveReplicas::limit_exceeded_at(Lsn position) const {
-    if (!lag_limit_) {
-        return std::nullopt;
+void LiveReplicas::set_age(TopologyMember& member, Replica& replica, Time now) const {
+    ReplicaAge age;
+    if (member.progress != ReplicaProgress::diverged) {
+        age = replica.samples.age();
     }
-    return leader_.trail().passed_at(beyond_by(position, *lag_limit_));
-}
-
-/// The larger of the replay lag and the receive lag.
-std::optional<ConfirmedLag::Sample> LiveReplicas::lag_of(const Replica& replica, Time now) const {
-    const SampledPosition& received = replica.positions.received;
-    const SampledPosition& replayed = replica.positions.replayed;
-    if (lag_limit_ && !replayed.lsn) {
-        return std::nullopt;
+    // The lower bound of a constant delay varies by one sample. Its reads must not come and go.
+    if (age.at_most) {
+        age.at_least = std::max(age.at_least, std::min(replica.proven_age, *age.at_most));
     }
-    Time replayed_at = replayed.seen_at;
-    if (lag_limit_ && !publishes_replay(replica)) {  // It may no longer respond.
-        replayed_at = std::max(replayed_at, now - max_sample_interval() - k_sample_interval);
+    replica.proven_age = age.at_least;
+    const auto due = sample_due(replica);
+    const Time overdue = now - max_sample_interval() - k_sample_interval;
+    if (due && *due < overdue && replica.samples.replay_seen_at() < overdue) {
+        age.at_most.reset();
     }
-    std::optional<Lsn> end = leader_.trail().at(replayed_at);
-    if (end) {  // The replica can have seen a newer position of the leader than this client.
-        end = std::max(end, replica.positions.last_replay.received);
-    }
-    const auto replay = sample_of(replayed.lsn, end, replayed_at);
-    const auto receipt =
-        sample_of(received.lsn, leader_.trail().at(received.seen_at), received.seen_at);
-    if (!replay || (receipt && receipt->bytes > replay->bytes)) {
-        return receipt;
-    }
-    return replay;
+    topology::set_age(member, age);
+    member.lacks_earlier_wal = age.lacks_earlier_wal;
 }
 
 // Requests
@@ -288,8 +297,11 @@ std::optional<ConfirmedLag::Sample> LiveReplicas::lag_of(const Replica& replica,
 /// The first keys have an unknown age, so they can show too much lag.
 bool LiveReplicas::lacks_first_sample(const TopologyMember& member) const {
     const auto found = replicas_.find(member.name);
-    return lag_limit_ && found != replicas_.end() && !found->second.has_responded &&
-           (!member.lag || member.lag > lag_limit_);
+    if (found == replicas_.end() || found->second.samples.responded_at()) {
+        return false;
+    }
+    return (limits_.bytes && (!member.lag || member.lag > limits_.bytes)) ||
+           (limits_.needs_known_age && !member.lag_seconds);
 }
 
 /// At this rate, a budget that a failover has used up still recovers.
@@ -300,28 +312,54 @@ milliseconds LiveReplicas::max_sample_interval() const {
 std::optional<LiveReplicas::Time> LiveReplicas::second_sample_due(
     const TopologyMember& member) const {
     const auto found = replicas_.find(member.name);
-    return found != replicas_.end() ? found->second.lag.second_sample_due() : std::nullopt;
+    return found != replicas_.end() ? found->second.samples.confirmed_lag().second_sample_due()
+                                    : std::nullopt;
 }
 
 std::optional<LiveReplicas::Time> LiveReplicas::sample_due(const TopologyMember& member) const {
     const auto found = replicas_.find(member.name);
-    if (found == replicas_.end() || publishes_replay(found->second)) {
+    if (found == replicas_.end()) {
         return std::nullopt;
     }
-    const SampledPosition& replayed = found->second.positions.replayed;
-    if (!replayed.lsn) {
-        return lag_limit_ ? std::optional(Time()) : std::nullopt;
+    return earlier(sample_due(found->second), timestamp_due(found->second));
+}
+
+std::optional<LiveReplicas::Time> LiveReplicas::sample_due(const Replica& replica) const {
+    const ReplicaSampler& samples = replica.samples;
+    const auto seen_at = samples.replay_seen_at();
+    if (publishes_replay(replica)) {
+        return std::nullopt;
     }
-    std::optional<Time> due;
-    if (const auto passed_at = leader_.trail().passed_at(*replayed.lsn)) {
-        due = std::max(*passed_at, replayed.seen_at) + 2 * loop_wait_;
+    if (!seen_at) {
+        return limits_.is_strict() ? std::optional(Time()) : std::nullopt;
     }
     // A position only grows, so the last one is enough until the leader is too far beyond it.
-    due = earlier(due, limit_exceeded_at(*replayed.lsn));
-    if (!watched_since_ && leader_.standbys_changed_at() > replayed.seen_at) {
+    std::optional<Time> due;
+    if (const auto passed_at = samples.replay_passed_at()) {
+        due = std::max(*passed_at, *seen_at) + 2 * loop_wait_;
+        if (limits_.seconds && *passed_at + time_of(*limits_.seconds) >= *seen_at) {
+            due = std::min(*due, *passed_at + time_of(*limits_.seconds));
+        }
+    }
+    if (limits_.bytes) {
+        due = earlier(due, samples.replay_passed_at(*limits_.bytes));
+    }
+    if (!watched_since_ && leader_.standbys_changed_at() > seen_at) {
         due = earlier(due, leader_.standbys_changed_at());
     }
     return due;
+}
+
+/// Only a response has the time of the last commit, which dates WAL from before this client began.
+std::optional<LiveReplicas::Time> LiveReplicas::timestamp_due(const Replica& replica) const {
+    const ReplicaAge age = replica.samples.age();
+    if (!limits_.seconds || !age.lacks_earlier_wal) {
+        return std::nullopt;
+    }
+    const bool may_be_too_old = !age.at_most || *age.at_most > time_of(*limits_.seconds);
+    const bool needs_second_sample = may_be_too_old && age.at_least < k_pace_time;
+    return replica.samples.responded_at().value_or(Time()) +
+           (needs_second_sample ? k_pace_time : 2 * loop_wait_);
 }
 
 }  // namespace patroni::topology

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "observe/confirmed_lag.hpp"
 #include "observe/contacts.hpp"
+#include "observe/lag_limits.hpp"
 #include "observe/leader_history.hpp"
 #include "observe/observed_cluster.hpp"
 #include "observe/replica_judgement.hpp"
@@ -23,17 +23,17 @@ namespace patroni::topology {
 /// The budget of a client allows about one request in this time beside the probes of the leader.
 inline constexpr std::chrono::milliseconds k_sample_interval{5000};
 
-/// Collects a Monitor's evidence about the replicas of one cluster, for `judge_replica`.
+/// The replicas of one cluster in a Monitor. It passes member keys and responses to a
+/// ReplicaSampler for each, judges them, and says when a reader needs the next sample.
 ///
-/// Member keys and responses arrive at different times. So each position of a replica is compared
-/// with the position that its leader was known to have at that time. A standby leader counts as its
-/// own replica: it must replay the WAL that it has received. No I/O and no clock.
+/// A standby leader counts as its own replica: it must replay the WAL that it has received. No I/O
+/// and no clock.
 class LiveReplicas {
 public:
     using Time = SampleTime;
 
-    /// The lowest `Selector::max_lag_bytes` of the program.
-    void set_lag_limit(std::optional<std::uint64_t> bytes) { lag_limit_ = bytes; }
+    /// The lowest ones of the program.
+    void set_limits(const LagLimits& limits) { limits_ = limits; }
     void set_config(const Value& config);
     /// While the DCS is watched, a key that does not change shows a position that does not.
     void set_watched(bool is_watched, Time now);
@@ -45,12 +45,13 @@ public:
     void on_leader_response(const std::string& name, const Contact& contact);
     void on_replica_response(const std::string& name, const Contact& contact);
 
-    /// Sets `progress` and `lag` of the replicas, and forgets those that are not among `members`.
-    void judge(std::vector<TopologyMember>& members, bool has_leader, Time now);
+    enum class Leader { none, holds_lock, works };
+    /// Sets the progress and the lags of the replicas, and forgets those that are not in `members`.
+    void judge(std::vector<TopologyMember>& members, Leader leader, Time now);
     /// When `judge` can have another result without any event.
     std::optional<Time> due() const noexcept { return due_; }
 
-    /// True if only the first response of this replica can show that it is within the lag limit.
+    /// True if only the first response of this replica can show that it is within the limits.
     bool lacks_first_sample(const TopologyMember& member) const;
     /// See ConfirmedLag.
     std::optional<Time> second_sample_due(const TopologyMember& member) const;
@@ -73,9 +74,8 @@ private:
     struct Replica {
         Report report;
         Time reported_at{};
-        ReplicaPositions positions;
-        bool has_responded = false;
-        ConfirmedLag lag;            ///< Used only with a lag limit.
+        ReplicaSampler samples;
+        std::chrono::milliseconds proven_age{0};
         ReplicaJudgement judgement;  ///< Without regard to the replica that it streams from.
         /// A diverged replica reports `streaming` at each attempt to connect, and its leader passes
         /// it. So the judgement stays until it has another position or timeline.
@@ -84,23 +84,29 @@ private:
         bool stays_diverged() const;
     };
 
+    Replica& entry(const std::string& name);
+    void add_leader_position(Lsn position, Time now);
     void on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now);
     bool publishes_replay(const Replica& replica) const;
-    std::chrono::milliseconds max_key_age() const;
+    std::optional<Time> keys_confirmed_at(Time now) const;
     void confirm_unchanged_key(Replica& replica, Time now) const;
     ReplicaEvidence evidence_of(const Replica& replica) const;
-    void update_own_judgement(Replica& replica, const Value& tags, bool has_leader) const;
-    ReplicaProgress progress_in_cascade(const Replica& replica) const;
-    std::optional<ConfirmedLag::Sample> sample_of(std::optional<Lsn> position,
-                                                  std::optional<Lsn> end, Time time) const;
-    std::optional<Time> limit_exceeded_at(Lsn position) const;
-    std::optional<ConfirmedLag::Sample> lag_of(const Replica& replica, Time now) const;
+    void update_own_judgement(Replica& replica, const Value& tags) const;
+    void set_progress(TopologyMember& member, const Replica& replica) const;
+    void set_lag(TopologyMember& member, Replica& replica, Time now);
+    void set_age(TopologyMember& member, Replica& replica, Time now) const;
+    std::optional<Time> sample_due(const Replica& replica) const;
+    std::optional<Time> timestamp_due(const Replica& replica) const;
 
-    std::optional<std::uint64_t> lag_limit_;
+    LagLimits limits_;
     std::chrono::milliseconds loop_wait_{10'000};
     std::uint64_t failover_lag_ = 0;
     std::optional<Time> watched_since_ = Time();
     LeaderHistory leader_;
+    Leader leader_state_ = Leader::none;
+    std::optional<Time> leader_returned_at_;  ///< `Time()` for the first leader that has worked.
+    std::optional<Lsn> published_position_;   ///< Of the leader.
+    ReplicaSampler newcomer_;  ///< It has only the leader's positions, for the next new replica.
     std::map<std::string, Replica> replicas_;
     std::optional<Time> due_;
 };

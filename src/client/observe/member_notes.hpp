@@ -1,5 +1,6 @@
 #pragma once
 
+#include "observe/replica_age.hpp"
 #include "observe/wal_movement.hpp"
 
 #include <patroni/status.hpp>
@@ -26,6 +27,8 @@ struct MemberNotes {
 
     // Of a replica
     bool has_published_timeline = false;  ///< Its own response had none.
+    bool is_awaited = false;              ///< Commits may wait for it.
+    ReplicaAge age = {};                  ///< It means nothing if the replica has diverged.
     Movement receipt = Movement::unknown;
     Movement replay = Movement::unknown;
     bool is_progress_in_doubt = false;  ///< The samples have ended before they could decide.

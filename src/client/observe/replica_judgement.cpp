@@ -5,7 +5,7 @@
 namespace patroni::topology {
 namespace {
 
-ReplicaProgress judge_step(const ReplicaEvidence::Step& step, std::uint64_t tolerated_bytes) {
+ReplicaProgress judge_step(const WalStep& step, std::uint64_t tolerated_bytes) {
     if (step.movement == Movement::stands_still) {
         return ReplicaProgress::stands_still;
     }
@@ -61,7 +61,7 @@ ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tag
     ReplicaJudgement found;
     found.is_on_other_timeline = evidence.timeline && evidence.leader_timeline &&
                                  evidence.timeline != evidence.leader_timeline;
-    ReplicaEvidence::Step receipt = evidence.receipt;
+    WalStep receipt = evidence.receipt;
     const WalSource source = evidence.kind.wal_source;
     if (may_read_archive(evidence.kind, tags)) {
         receipt.movement = Movement::unknown;  // It waits for whole segments.
@@ -82,10 +82,11 @@ ReplicaProgress limited_by_upstream(ReplicaProgress progress, const ReplicaJudge
         return ReplicaProgress::diverged;
     }
     // A standby passes on the WAL that it has received, even if its replay is stuck.
-    if (upstream.lacks_stream || upstream.receipt == ReplicaProgress::stands_still) {
-        return ReplicaProgress::stands_still;
-    }
-    return progress;
+    return has_lost_stream(upstream) ? ReplicaProgress::stands_still : progress;
+}
+
+bool has_lost_stream(const ReplicaJudgement& found) {
+    return found.lacks_stream || found.receipt == ReplicaProgress::stands_still;
 }
 
 bool is_faulty(ReplicaProgress progress) {

@@ -1,5 +1,5 @@
-// The one judgement of a replica. A status and a Monitor both derive its evidence from
-// ReplicaPositions.
+// The one judgement of a replica. A status and a Monitor both derive its evidence from a
+// ReplicaSampler.
 #pragma once
 
 #include "observe/member_kind.hpp"
@@ -17,12 +17,6 @@ namespace patroni::topology {
 inline constexpr std::uint64_t k_tolerated_replay_bytes = 16'777'216;
 
 struct ReplicaEvidence {
-    /// The receipt or the replay of WAL.
-    struct Step {
-        std::optional<std::uint64_t> pending_bytes = std::nullopt;
-        Movement movement = Movement::unknown;
-    };
-
     MemberKind kind = {};
     std::optional<std::int64_t> timeline = std::nullopt;
     std::optional<std::int64_t> leader_timeline = std::nullopt;
@@ -30,8 +24,8 @@ struct ReplicaEvidence {
     std::optional<bool> has_foreign_wal = std::nullopt;
     /// The replicas may not have had the time to follow a new leader.
     bool is_leader_new = false;
-    Step receipt = {};
-    Step replay = {};
+    WalStep receipt = {};
+    WalStep replay = {};
 };
 
 struct ReplicaJudgement {
@@ -52,6 +46,9 @@ ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tag
 /// Streaming from another replica is only as good as that replica. Call it for each replica between
 /// a member and the leader.
 ReplicaProgress limited_by_upstream(ReplicaProgress progress, const ReplicaJudgement& upstream);
+
+/// True if no WAL arrives, even if it reports a stream.
+bool has_lost_stream(const ReplicaJudgement& found);
 
 /// Limits the walk along a cascade, because `replicatefrom` tags can form a cycle.
 inline constexpr int k_max_cascade_depth = 8;

@@ -33,16 +33,40 @@ void SampledPosition::add(Lsn position, SampleTime now) {
     seen_at = now;
 }
 
-void LeaderTrail::add(Lsn position, SampleTime now) {
+void LeaderTrail::add(Lsn position, SampleTime now, std::optional<Lsn> needed) {
     std::erase_if(stops_, [position](const Stop& stop) { return stop.lsn > position; });
     if (!stops_.empty() && stops_.back().lsn == position) {
         stops_.back().until = now;
         return;
     }
     if (stops_.size() == k_max_leader_stops) {
-        stops_.erase(stops_.begin());
+        thin_out(now, needed);
     }
     stops_.push_back({position, now, now});
+}
+
+void LeaderTrail::confirm(SampleTime time) {
+    if (!stops_.empty()) {
+        stops_.back().until = std::max(stops_.back().until, time);
+    }
+}
+
+/// Drops the position that leaves the smallest gap in proportion to its age.
+void LeaderTrail::thin_out(SampleTime now, std::optional<Lsn> needed) {
+    auto dropped = stops_.end();
+    double smallest = 0;
+    for (auto stop = stops_.begin() + 1; stop + 1 != stops_.end(); ++stop) {
+        const Stop& before = *(stop - 1);
+        const Stop& after = *(stop + 1);
+        const bool is_needed = needed >= before.lsn && needed < after.lsn;
+        const double gap = std::chrono::duration<double>(after.from - before.until) /
+                           (now - stop->from + k_stall_time);
+        if (!is_needed && (dropped == stops_.end() || gap < smallest)) {
+            dropped = stop;
+            smallest = gap;
+        }
+    }
+    stops_.erase(dropped);
 }
 
 std::optional<Lsn> LeaderTrail::at(SampleTime time) const {

@@ -5,6 +5,7 @@
 #include <patroni/lsn.hpp>
 
 #include <chrono>
+#include <cstdint>
 #include <optional>
 #include <vector>
 
@@ -34,11 +35,14 @@ struct SampledPosition {
     bool has_advanced_since(SampleTime time) const { return advanced_at > time; }
 };
 
-/// The recent positions of a leader.
+/// The positions of a leader. Old ones are thinned out, which only widens the times between them.
 class LeaderTrail {
 public:
     /// Drops higher positions: a failover or a restore has discarded them.
-    void add(Lsn position, SampleTime now);
+    /// The positions on both sides of `needed` stay.
+    void add(Lsn position, SampleTime now, std::optional<Lsn> needed = std::nullopt);
+    /// The leader was not beyond its last position at that time.
+    void confirm(SampleTime time);
 
     /// The last position that was seen until then, or else the first one.
     std::optional<Lsn> at(SampleTime time) const;
@@ -53,6 +57,8 @@ private:
         SampleTime from;
         SampleTime until;
     };
+    void thin_out(SampleTime now, std::optional<Lsn> needed);
+
     std::vector<Stop> stops_;  ///< Ascending.
 };
 
@@ -62,6 +68,12 @@ enum class Movement {
     advances,      ///< It may still do so within `k_pace_time`.
     too_slow,      ///< It advances, but has not done so.
     stands_still,  ///< It has lacked WAL for `still_time` without any progress.
+};
+
+/// The receipt or the replay of WAL.
+struct WalStep {
+    std::optional<std::uint64_t> pending_bytes = std::nullopt;
+    Movement movement = Movement::unknown;
 };
 
 Movement movement_of(const SampledPosition& position, const LeaderTrail& leader,

@@ -245,10 +245,11 @@ PoolEntry* PoolReads::find_standby(PoolCall& call, PoolQueue::Turn& turn, const 
     const auto now = cluster();
     Selector untried = selector;
     untried.or_primary = false;
-    const auto matching = topology::matching_members(*now, untried);
     untried.names.clear();
-    for (const TopologyMember* member : matching) {
-        if (topology::is_standby(member->role) && member->timeline == timeline) {
+    for (const TopologyMember* member : topology::matching_members(*now, selector)) {
+        const bool is_fallback =
+            topology::has_fallback(selector) && topology::is_leader(member->role);
+        if (topology::is_standby(member->role) && !is_fallback && member->timeline == timeline) {
             const bool needs_address =
                 member->api && !codec::check_unambiguous(now->members, member->name);
             untried.names.push_back(needs_address ? member->api->address.text() : member->name);

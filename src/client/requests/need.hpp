@@ -1,6 +1,6 @@
 #pragma once
 
-#include "base/earlier.hpp"
+#include "observe/lag_limits.hpp"
 
 #include <patroni/seeds.hpp>
 #include <patroni/topology.hpp>
@@ -78,12 +78,12 @@ struct Interest {
     bool is_selected = false;  ///< The program may have sessions there.
     bool is_observed = false;  ///< It reads from replicas, or uses the topology or its events.
     bool reads = false;
-    std::optional<std::uint64_t> lag_limit = std::nullopt;  ///< The lowest of its selectors.
+    topology::LagLimits limits = {};  ///< The lowest ones of its selectors.
 
     bool is_any() const noexcept { return is_selected || is_observed; }
     Interest operator|(Interest other) const noexcept {
         return {is_selected || other.is_selected, is_observed || other.is_observed,
-                reads || other.reads, earlier(lag_limit, other.lag_limit)};
+                reads || other.reads, limits | other.limits};
     }
     friend bool operator==(Interest, Interest) = default;
 };
@@ -95,7 +95,7 @@ inline Interest interest_of(const Selector& selector) {
     return {.is_selected = true,
             .is_observed = true,
             .reads = true,
-            .lag_limit = selector.max_lag_bytes};
+            .limits = topology::LagLimits::of(selector)};
 }
 
 }  // namespace patroni::monitoring

@@ -77,8 +77,8 @@ void LiveCluster::protect_writes(Time now) {
     set_source(source_, now);
 }
 
-void LiveCluster::set_lag_limit(std::optional<std::uint64_t> bytes, Time now) {
-    replicas_.set_lag_limit(bytes);
+void LiveCluster::set_limits(const LagLimits& limits, Time now) {
+    replicas_.set_limits(limits);
     update(now);
 }
 
@@ -489,7 +489,8 @@ void LiveCluster::update(Time now) {
         is_standby_cluster_ && lock ? lock->holder : rules_.route().writable.value_or("");
     stops_.update(leader, now);
     key_grace_.update(members_, now);
-    replicas_.judge(members_, lock.has_value() || !leader.empty(), now);
+    using enum LiveReplicas::Leader;
+    replicas_.judge(members_, !leader.empty() ? works : lock ? holds_lock : none, now);
     update_topology();
 }
 

@@ -53,8 +53,7 @@ public:
     void set_source(RouteRules::Source source, Time now);
     /// From now on the leader is probed in time, so that its silence holds writes.
     void protect_writes(Time now);
-    /// See `LiveReplicas::set_lag_limit`.
-    void set_lag_limit(std::optional<std::uint64_t> bytes, Time now);
+    void set_limits(const LagLimits& limits, Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
     /// Why the DCS does not show the leader lock; empty: it does. It takes effect with the next
     /// event.

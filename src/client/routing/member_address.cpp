@@ -15,7 +15,11 @@ bool is_same_server(const std::optional<HostPort>& one, const std::optional<Host
 
 HostPort session_address(const TopologyMember& member, const Selector& selector) {
     const bool uses_pooler = selector.pooler && member.pooler && !has_mapped_postgres(member.api);
-    return uses_pooler ? *member.pooler : *member.postgres;
+    HostPort address = uses_pooler ? *member.pooler : *member.postgres;
+    if (selector.backend_port != 0) {
+        address.port = selector.backend_port;
+    }
+    return address;
 }
 
 }  // namespace patroni::topology

@@ -1,10 +1,9 @@
 #include "routing/selection.hpp"
 
-#include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "observe/member_kind.hpp"
+#include "routing/freshness.hpp"
 #include "routing/member_address.hpp"
 
 #include <algorithm>
@@ -47,8 +46,7 @@ std::string role_mismatch(const TopologyMember& member, Target target) {
 }
 
 /// Of any member but the primary, whose evidence is newer than its published state.
-std::string state_mismatch(const TopologyMember& member,
-                           const std::optional<std::uint64_t>& max_lag_bytes) {
+std::string state_mismatch(const TopologyMember& member, const Selector& selector) {
     if (!serves_queries(member.state)) {
         return member.state.empty() ? "is not running" : "is " + shown_word(member.state);
     }
@@ -65,13 +63,7 @@ std::string state_mismatch(const TopologyMember& member,
     if (member.progress == ReplicaProgress::diverged) {
         return "has diverged from the leader";
     }
-    if (max_lag_bytes && !member.lag) {
-        return "has an unknown lag";
-    }
-    if (max_lag_bytes && *member.lag > *max_lag_bytes) {
-        return "is " + byte_size_text(*member.lag) + " behind";
-    }
-    return "";
+    return limit_mismatch(member, selector);
 }
 
 std::string own_mismatch(const Topology& topology, const TopologyMember& member,
@@ -93,13 +85,25 @@ std::string own_mismatch(const Topology& topology, const TopologyMember& member,
             return "does not have the tag " + name + "=" + wanted;
         }
     }
-    return selector.target == Target::primary ? "" : state_mismatch(member, selector.max_lag_bytes);
+    return selector.target == Target::primary ? "" : state_mismatch(member, selector);
 }
 
-/// A replica that has fallen back to its archive stands still too. An archive is late by a segment.
-bool is_second_choice(const TopologyMember& member) {
-    return is_replica(member.role) && (member.progress == ReplicaProgress::stands_still ||
-                                       settings::is_archive_replica(member.tags));
+/// True if another member that meets the selector has a better rank.
+bool is_outranked(const Topology& topology, const TopologyMember& member,
+                  const Selector& selector) {
+    const ReadRank rank = read_rank(member, selector);
+    if (rank == ReadRank::first) {
+        return false;
+    }
+    return std::ranges::any_of(topology.members, [&](const TopologyMember& other) {
+        if (is_replica(other.role)) {
+            return read_rank(other, selector) < rank &&
+                   own_mismatch(topology, other, selector).empty();
+        }
+        const Selector wanted = has_fallback(selector) ? fallback_of(selector, topology) : selector;
+        return std::max(read_rank(other, selector), ReadRank::leader) < rank &&
+               !other.unreachable && own_mismatch(topology, other, wanted).empty();
+    });
 }
 
 }  // namespace
@@ -117,18 +121,31 @@ std::string mismatch_reason(const Topology& topology, const TopologyMember& memb
     if (auto reason = own_mismatch(topology, member, selector); !reason.empty()) {
         return reason;
     }
-    const auto is_better = [&](const TopologyMember& other) {
-        return is_replica(other.role) && !is_second_choice(other) &&
-               own_mismatch(topology, other, selector).empty();
-    };
-    if (is_second_choice(member) && std::ranges::any_of(topology.members, is_better)) {
-        return "does not follow the leader closely, unlike another replica";
+    return is_outranked(topology, member, selector) ? rank_reason(member, selector) : "";
+}
+
+bool is_left_behind(const Topology& topology, const TopologyMember& member,
+                    const Selector& selector) {
+    if (!member.has_lost_stream || !is_outdated(member, selector)) {
+        return false;
+    }
+    const auto matching = matching_members(topology, selector);
+    return !matching.empty() &&
+           std::ranges::count(matching, member.name, &TopologyMember::name) == 0;
+}
+
+std::string outranked_replica(const Topology& topology, const Selector& selector) {
+    for (const TopologyMember& member : topology.members) {
+        if (own_mismatch(topology, member, selector).empty() &&
+            is_outranked(topology, member, selector)) {
+            return shown_word(member.name) + " " + rank_reason(member, selector);
+        }
     }
     return "";
 }
 
 bool serves_reads(const TopologyMember& member) {
-    return is_standby(member.role) && state_mismatch(member, std::nullopt).empty();
+    return is_standby(member.role) && state_mismatch(member, Selector()).empty();
 }
 
 const TopologyMember* member_at(const Topology& topology, const HostPort& postgres) {
@@ -152,6 +169,7 @@ bool has_fallback(const Selector& selector) {
 Selector fallback_of(const Selector& selector, const Topology& topology) {
     return {.target = topology.standby_cluster ? Target::standby_leader : Target::primary,
             .max_lag_bytes = selector.max_lag_bytes,
+            .max_lag_seconds = selector.max_lag_seconds,
             .names = selector.names,
             .scope = selector.scope,
             .group = selector.group};
@@ -169,6 +187,33 @@ std::vector<const TopologyMember*> matching_members(const Topology& topology,
         return matching_members(topology, fallback_of(selector, topology));
     }
     return matching;
+}
+
+std::vector<const TopologyMember*> members_to_try(const Topology& topology,
+                                                  const TopologyMember& selected,
+                                                  const Selector& selector) {
+    Selector wanted = selector;
+    if (selector.target == Target::standby_leader) {  // Any replica can be the next one.
+        wanted.target = Target::any;
+    }
+    const auto is_to_try = [&](const TopologyMember& member) {
+        if (selector.target == Target::primary) {  // A former primary may still accept writes.
+            return member.role != Role::gone && (member.role != Role::primary || member.holds_lock);
+        }
+        return mismatch_reason(topology, member, wanted).empty() ||
+               (has_fallback(selector) &&
+                mismatch_reason(topology, member, fallback_of(selector, topology)).empty());
+    };
+    std::vector<const TopologyMember*> members{&selected};
+    for (const TopologyMember& member : topology.members) {
+        if (member.name != selected.name && is_to_try(member)) {
+            members.push_back(&member);
+        }
+    }
+    if (selector.target == Target::replica) {  // libpq takes a standby leader for a replica.
+        std::ranges::stable_partition(members, is_replica, &TopologyMember::role);
+    }
+    return members;
 }
 
 bool may_match_later(const Topology& topology, const Selector& selector) {

@@ -131,7 +131,7 @@ std::optional<PrimarySession::Identity> PrimarySession::log_in(const Target& tar
         return std::nullopt;
     }
     if (std::exchange(address_, target.address) != target.address) {
-        stalls_ = {};
+        standby_samples_ = {};
     }
     connection_->set_limit(time_until(deadline));
     evidence.login = LoginResult::accepted;
@@ -276,7 +276,7 @@ Statistics PrimarySession::read_statistics(const Identity& identity, const Targe
     if (identity.can_monitor) {
         found.commit_wait = postgres::read_commit_wait(reader);
         found.connections = postgres::read_connections(reader);
-        if (auto stalls = stalls_.check(reader, target.standbys, deadline)) {
+        if (auto stalls = find_stalls(reader, target.standbys, standby_samples_, deadline)) {
             found.stalls = *std::move(stalls);
         } else {
             found.gaps.push_back({"no time was left to watch the standbys. Allow at least 8 s"});

@@ -50,7 +50,7 @@ private:
     Time logged_in_at_{};
     Time next_login_at_{};
     std::string password_error_;  ///< Why there is no login until then.
-    StallWatch stalls_;
+    StandbySamples standby_samples_;
     Statistics statistics_;
 };
 

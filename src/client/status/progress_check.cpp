@@ -2,6 +2,7 @@
 
 #include "base/clock.hpp"
 #include "base/operation_of.hpp"
+#include "base/wall_now.hpp"
 #include "rest/member_api.hpp"
 #include "transport/connect_limit.hpp"
 
@@ -66,10 +67,11 @@ private:
         if (!response.standby_position()) {
             return;
         }
-        ReplicaSamples& samples = samples_[*members_[question.replica].api];
-        samples.add(response, steady_now());
-        samples.write_to(replica.notes);
-        if (samples.is_in_doubt()) {
+        topology::ReplicaSampler& samples = samples_[*members_[question.replica].api];
+        samples.add(topology::ReplicaSample::of(response, wall_now() - question.clock_lag),
+                    steady_now());
+        note_progress(replica, samples, question.lag_limit);
+        if (replica.notes.is_progress_in_doubt) {
             undecided_.push_back(question);
         }
     }

@@ -16,6 +16,8 @@ namespace {
 
 using topology::Movement;
 using topology::Observation;
+using topology::ReplicaSample;
+using topology::ReplicaSampler;
 
 using ScopeAndIdentifier = std::pair<std::string_view, std::optional<std::string_view>>;
 
@@ -55,27 +57,20 @@ bool may_wait_for(const MemberStatus& primary, const MemberStatus& standby,
 }
 
 bool may_be_streaming(const MemberStatus& standby) {
-    if (!standby.standby_position()) {
-        return false;
-    }
     const topology::WalSource source = topology::kind_of(standby).wal_source;
     return source == topology::WalSource::unknown || topology::is_stream(source);
 }
 
-bool has_fresh_commit(const Observation& standby, const MemberStatus& leader) {
-    const auto& commit = standby.answer->replayed_timestamp;
-    if (!commit || !commit->time) {
-        return false;
-    }
-    const auto age =
-        standby.at - *commit->time - leader.clock_lag.value_or(std::chrono::seconds(0));
-    return age > -rest::k_max_clock_error && age < topology::k_stall_time;
+bool has_fresh_commit(const ReplicaSample& sample) {
+    return sample.commit_age > -rest::k_max_clock_error &&
+           sample.commit_age < topology::k_stall_time;
 }
 
 /// Usually the primary has only responded first. Newer versions report whether they stream.
-bool seems_ahead(const Observation& replica, const MemberStatus& leader) {
+bool seems_ahead(const Observation& replica, const ReplicaSample& sample,
+                 const MemberStatus& leader) {
     return leader.location && replica.answer->standby_position() > leader.location &&
-           !replica.answer->replication_state && !has_fresh_commit(replica, leader);
+           !replica.answer->replication_state && !has_fresh_commit(sample);
 }
 
 /// Patroni's default while the configuration is unknown.
@@ -98,61 +93,55 @@ std::optional<bool> stands_still(Movement movement) {
     return movement == Movement::stands_still;
 }
 
-}  // namespace
-
-bool ReplicaSamples::Step::is_in_doubt() const {
+/// With more than `tolerated_bytes` pending, progress alone is not enough.
+bool is_in_doubt(Movement movement, std::uint64_t pending_bytes, std::uint64_t tolerated_bytes) {
     return movement == Movement::unknown ||
            (movement == Movement::advances && pending_bytes > tolerated_bytes);
 }
 
-void ReplicaSamples::start_round(const Observation& replica, const MemberStatus& leader,
-                                 bool is_awaited, topology::SampleTime now) {
-    const MemberStatus& status = *replica.answer;
-    const Lsn end = *leader_position(leader);
-    const Lsn received = *status.standby_position();
-    is_awaited_ = is_awaited;
-    leader_.add(end, now);
-    positions_.add(topology::ReplicaSample::of(status), now);
-    receipt_.pending_bytes = lag_bytes(end, received);
-    replay_.pending_bytes = lag_bytes(received, status.replayed_location.value_or(received));
-    receipt_.movement = replay_.movement = Movement::unknown;
-
-    const bool is_fresh = has_fresh_commit(replica, leader);
-    if (is_awaited) {
-        positions_.received.has_just_advanced = false;
-        positions_.replayed.has_just_advanced = is_fresh;
-    } else if (is_fresh) {
-        positions_.received.has_just_advanced = positions_.replayed.has_just_advanced = true;
+/// A commit that it has just replayed shows progress without a second sample. But if commits wait
+/// for the replica, only a receipt within this round counts.
+void begin_round(Observation& replica, ReplicaSampler& samples, bool has_fresh_commit) {
+    replica.notes.receipt = replica.notes.replay = Movement::unknown;
+    if (replica.notes.is_awaited) {
+        samples.set_advancing(false, has_fresh_commit);
+        return;
     }
-    if (!is_awaited && settings::may_be_delayed(status.tags)) {
-        replay_.movement = Movement::too_slow;  // As intended, so it is worth no request.
+    if (has_fresh_commit) {
+        samples.set_advancing(true, true);
     }
-    decide();
-}
-
-void ReplicaSamples::add(const MemberStatus& replica, topology::SampleTime now) {
-    positions_.add(topology::ReplicaSample::of(replica), now);
-    decide();
-}
-
-void ReplicaSamples::decide() {
-    if (receipt_.is_in_doubt()) {
-        receipt_.movement = positions_.receipt(leader_, topology::k_stall_time);
-    }
-    if (!positions_.lacks_replay()) {
-        replay_.movement = Movement::keeps_pace;
-    } else if (replay_.is_in_doubt()) {
-        replay_.movement = positions_.replay(leader_, topology::k_stall_time);
+    if (settings::may_be_delayed(replica.answer->tags)) {
+        replica.notes.replay = Movement::too_slow;  // As intended, so it is worth no request.
     }
 }
 
-void ReplicaSamples::write_to(topology::MemberNotes& notes) const {
-    notes.receipt = receipt_.movement;
-    notes.replay = replay_.movement;
-    notes.is_progress_in_doubt = is_in_doubt();
-    if (is_awaited_) {
-        notes.is_stalled = stands_still(receipt_.movement);
-        notes.is_replay_stalled = stands_still(replay_.movement);
+}  // namespace
+
+void note_progress(Observation& replica, const ReplicaSampler& samples, std::uint64_t lag_limit) {
+    topology::MemberNotes& notes = replica.notes;
+    const Lsn received = *replica.answer->standby_position();
+    const auto is_receipt_in_doubt = [&] {
+        const Lsn end = *samples.leader().at(topology::SampleTime::max());
+        return is_in_doubt(notes.receipt, lag_bytes(end, received), lag_limit);
+    };
+    const auto is_replay_in_doubt = [&] {
+        const Lsn replayed = replica.answer->replayed_location.value_or(received);
+        return is_in_doubt(notes.replay, lag_bytes(received, replayed),
+                           topology::k_tolerated_replay_bytes);
+    };
+    if (is_receipt_in_doubt()) {
+        notes.receipt = samples.receipt(topology::k_stall_time).movement;
+    }
+    if (!samples.lacks_replay()) {
+        notes.replay = Movement::keeps_pace;
+    } else if (is_replay_in_doubt()) {
+        notes.replay = samples.replay(topology::k_stall_time).movement;
+    }
+    notes.is_progress_in_doubt = is_receipt_in_doubt() || is_replay_in_doubt();
+    notes.age = samples.age();
+    if (notes.is_awaited) {
+        notes.is_stalled = stands_still(notes.receipt);
+        notes.is_replay_stalled = stands_still(notes.replay);
     }
 }
 
@@ -165,7 +154,7 @@ std::vector<ProgressQuestion> sample_replicas(const Census& census,
     std::vector<ProgressQuestion> questions;
     for (std::size_t index = 0; index < observations.size(); ++index) {
         Observation& replica = observations[index];
-        if (!replica.answer || !may_be_streaming(*replica.answer)) {
+        if (!replica.answer || !replica.answer->standby_position()) {
             continue;
         }
         const auto found = leaders.find(cluster_of(*replica.answer));
@@ -175,14 +164,22 @@ std::vector<ProgressQuestion> sample_replicas(const Census& census,
         const MemberStatus& leader = *observations[found->second].answer;
         const Origin& api = *members[index].api;
         samples.insert(earlier.extract(api));
-        ReplicaSamples& own = samples[api];
-        own.set_lag_limit(lag_limit_of(members[index], census));
-        own.start_round(replica, leader, may_wait_for(leader, *replica.answer, members[index]),
-                        now);
-        own.write_to(replica.notes);
-        if (own.is_in_doubt()) {
-            questions.push_back({.replica = index, .asked = index});
-        } else if (seems_ahead(replica, leader)) {
+        ReplicaSampler& own = samples[api];
+        const auto clock_lag = leader.clock_lag.value_or(std::chrono::seconds(0));
+        const auto sample = ReplicaSample::of(*replica.answer, replica.at - clock_lag);
+        own.add_leader(*leader_position(leader), now);
+        own.add(sample, now);
+        if (!may_be_streaming(*replica.answer)) {
+            replica.notes.age = own.age();
+            continue;
+        }
+        const std::uint64_t lag_limit = lag_limit_of(members[index], census);
+        replica.notes.is_awaited = may_wait_for(leader, *replica.answer, members[index]);
+        begin_round(replica, own, has_fresh_commit(sample));
+        note_progress(replica, own, lag_limit);
+        if (replica.notes.is_progress_in_doubt) {
+            questions.push_back({index, index, lag_limit, clock_lag});
+        } else if (seems_ahead(replica, sample, leader)) {
             questions.push_back({.replica = index, .asked = found->second});
         }
     }
@@ -199,15 +196,16 @@ std::vector<ProgressQuestion> apply_lag_limit(const Value& config,
     for (const std::size_t index : cluster) {
         const auto& api = members[index].api;
         const auto found = api ? samples.find(*api) : samples.end();
-        if (found == samples.end() || !observations[index].answer) {
+        Observation& replica = observations[index];
+        // Only a replica that was found to advance can be too far behind for that.
+        if (found == samples.end() || replica.notes.receipt != Movement::advances ||
+            replica.notes.is_progress_in_doubt) {
             continue;
         }
-        ReplicaSamples& own = found->second;
-        const bool was_in_doubt = own.is_in_doubt();
-        own.set_lag_limit(limit);
-        if (own.is_in_doubt() && !was_in_doubt) {
-            own.write_to(observations[index].notes);
-            questions.push_back({.replica = index, .asked = index});
+        note_progress(replica, found->second, limit);
+        if (replica.notes.is_progress_in_doubt) {
+            questions.push_back(
+                {index, index, limit, replica.answer->clock_lag.value_or(std::chrono::seconds(0))});
         }
     }
     return questions;

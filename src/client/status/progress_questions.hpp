@@ -1,3 +1,4 @@
+// Decides which replicas a status must query again. No I/O and no clock.
 #pragma once
 
 #include "codec/roster_types.hpp"
@@ -5,6 +6,7 @@
 #include "observe/replica_judgement.hpp"
 #include "observe/replica_sampler.hpp"
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -13,47 +15,22 @@
 
 namespace patroni {
 
-/// Decides whether a status needs another sample of one replica. It keeps the positions of earlier
-/// rounds. No I/O and no clock.
-class ReplicaSamples {
-public:
-    /// `maximum_lag_on_failover`. A replica that lacks more must prove that it keeps pace.
-    void set_lag_limit(std::uint64_t bytes) { receipt_.tolerated_bytes = bytes; }
-    /// `is_awaited`: commits may wait for it, so only progress within this round counts.
-    void start_round(const topology::Observation& replica, const MemberStatus& leader,
-                     bool is_awaited, topology::SampleTime now);
-    /// A further response within the round. It must have a position.
-    void add(const MemberStatus& replica, topology::SampleTime now);
-
-    bool is_in_doubt() const { return receipt_.is_in_doubt() || replay_.is_in_doubt(); }
-    void write_to(topology::MemberNotes& notes) const;
-
-private:
-    struct Step {
-        topology::Movement movement = topology::Movement::unknown;
-        std::uint64_t pending_bytes = 0;    ///< At the start of the round.
-        std::uint64_t tolerated_bytes = 0;  ///< With more pending, progress alone is not enough.
-
-        bool is_in_doubt() const;
-    };
-
-    void decide();
-
-    topology::ReplicaPositions positions_;
-    topology::LeaderTrail leader_;
-    bool is_awaited_ = false;
-    Step receipt_;
-    Step replay_{.tolerated_bytes = topology::k_tolerated_replay_bytes};
-};
-
-using SamplesByAddress = std::map<Origin, ReplicaSamples>;
+/// The positions of earlier rounds.
+using SamplesByAddress = std::map<Origin, topology::ReplicaSampler>;
 
 /// A request that can decide about a replica. The numbers are indices of members.
 struct ProgressQuestion {
     std::size_t replica = 0;
     /// The replica itself, or its primary if the replica seems to be ahead of it.
     std::size_t asked = 0;
+    /// `maximum_lag_on_failover`. A replica that lacks more must prove that it keeps pace.
+    std::uint64_t lag_limit = 0;
+    std::chrono::seconds clock_lag{0};  ///< Of the leader.
 };
+
+/// Notes in `replica` what its samples show. A finding stays for the rest of the round.
+void note_progress(topology::Observation& replica, const topology::ReplicaSampler& samples,
+                   std::uint64_t lag_limit);
 
 /// Adds the responses of a round to `samples`, and notes in `observations` what they show. That has
 /// one element for each member. Returns the remaining doubts.

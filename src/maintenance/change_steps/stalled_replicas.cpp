@@ -23,12 +23,13 @@ using topology::last_position;
 Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& now,
                                      const advice::MemberFilter& filter) {
     PolledMembers behind{.system_identifier = now.system_identifier.value_or("")};
-    std::map<std::string, topology::ReplicaPositions> positions;
+    std::map<std::string, topology::ReplicaSampler> samples;
     const auto began = steady_clock::now();
     for (const MemberHealth& member : now.members) {
         if (topology::lacks_wal(member, now) && member.discovered.api && filter(member)) {
             behind.apis.emplace(member.name, *member.discovered.api);
-            positions[member.name].add({.received = last_position(member)}, began);
+            samples[member.name].add_leader(*last_position(*now.leader()), began);
+            samples[member.name].add({.received = last_position(member).value_or(Lsn())}, began);
         }
     }
     std::set<std::string> responsive;
@@ -38,9 +39,8 @@ Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& no
     while (!behind.apis.empty() && !loop.is_cancelled()) {
         for (const auto& [name, status] : requests.poll(behind, k_member_poll_timeout)) {
             responsive.insert(name);
-            topology::ReplicaPositions& replica = positions[name];
-            replica.add(topology::ReplicaSample::of(status), steady_clock::now());
-            if (replica.received.has_advanced_since(began)) {
+            samples[name].add({.received = status.standby_position()}, steady_clock::now());
+            if (!samples[name].receives_nothing_since(began)) {
                 behind.apis.erase(name);
             }
         }

@@ -45,6 +45,8 @@ Selector parse_selector(const std::string& text) {
         if (key == "max_lag") {
             selector.max_lag_bytes =
                 static_cast<std::uint64_t>(settings::number_in(value, "B").value_or(0));
+        } else if (key == "max_lag_seconds") {
+            selector.max_lag_seconds = settings::number_in(value, "s");
         } else if (key == "or_primary") {
             selector.or_primary = value == "true";
         } else {

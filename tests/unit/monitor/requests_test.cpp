@@ -30,7 +30,7 @@ protected:
     RequestsWithMemberUrls() {
         change("{overview: {leader: pg1, timeline: 1}, config: {failsafe_mode: true}}");
         respond("pg1", "role: primary, replication: [{application_name: pg2}]");
-        respond("pg2", "role: replica");
+        respond("pg2", "role: replica, replication_state: streaming");
     }
 
     void change(const std::string& phase) {
@@ -179,7 +179,7 @@ TEST_F(RequestsWithMemberUrls, AFirstReadDoesNotTrustOldResponses) {
 }
 
 TEST_F(RequestsWithMemberUrls, AFirstReadSkipsAReplicaWithoutANewResponse) {
-    respond("pg3", "role: replica");
+    respond("pg3", "role: replica, replication_state: streaming");
     ASSERT_EQ(select(), "pg1");
     change("{answers: {pg2: silent}}");
     world_.run_for(10min);
@@ -193,7 +193,8 @@ TEST_F(RequestsWithMemberUrls, WalSinceTheResponseOfAReplicaIsNoLag) {
         const std::string position = std::to_string(second * 1'000'000);
         respond("pg1",
                 "role: primary, tags: {n: " + position + "}, xlog: {location: " + position + "}");
-        respond("pg2", "role: replica, xlog: {replayed_location: " + position + "}");
+        respond("pg2", "role: replica, replication_state: streaming, xlog: {replayed_location: " +
+                           position + "}");
         ASSERT_EQ(select({.target = Selector::Target::replica, .max_lag_bytes = 1000}), "pg2");
         world_.run_for(1s);
     }

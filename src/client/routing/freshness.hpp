@@ -1,0 +1,28 @@
+// Which standbys have data that is fresh enough for a selector.
+#pragma once
+
+#include <patroni/topology.hpp>
+
+#include <string>
+
+namespace patroni::topology {
+
+/// Among the members that meet a selector, only those of the best rank get reads.
+enum class ReadRank {
+    first,
+    second,    ///< It reads an archive, or a query may be delaying its replay.
+    leader,    ///< Where the leader comes if it competes with replicas.
+    doubtful,  ///< It has stopped replicating, or may be beyond the default limit.
+    outdated,  ///< It is known to be beyond the default limit.
+};
+
+ReadRank read_rank(const TopologyMember& member, const Selector& selector);
+/// Explains a rank other than `first`: "is 75 s behind".
+std::string rank_reason(const TopologyMember& member, const Selector& selector);
+
+/// True if the standby is known to be beyond the selector's limit in seconds, or the default one.
+bool is_outdated(const TopologyMember& member, const Selector& selector);
+/// Returns why the standby fails a limit that the selector sets itself. Empty: it does not.
+std::string limit_mismatch(const TopologyMember& member, const Selector& selector);
+
+}  // namespace patroni::topology
