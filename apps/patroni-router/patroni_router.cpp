@@ -5,6 +5,7 @@
 #include "daemon_support/process.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "patroni-router/control.hpp"
+#include "patroni-router/port_state.hpp"
 #include "patroni-router/router.hpp"
 
 #include <patroni/patroni_file.hpp>
@@ -13,6 +14,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cmath>
 #include <cstdlib>
 #include <ctime>
 #include <iostream>
@@ -210,6 +212,11 @@ std::string rules_of(const PortSettings& port) {
     }
     if (selector.max_lag_bytes) {
         rules += ", at most " + std::to_string(*selector.max_lag_bytes) + " bytes behind";
+    }
+    if (const auto limit = selector.max_lag_seconds) {
+        rules += std::isinf(*limit)
+                     ? ", however old its data is"
+                     : ", at most " + patroni::route::seconds_text(*limit) + " behind";
     }
     if (selector.target == patroni::Selector::Target::replica && selector.or_primary) {
         rules += ", or to the primary if no replica matches";

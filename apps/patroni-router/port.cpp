@@ -1,7 +1,9 @@
 #include "patroni-router/port.hpp"
 
 #include "base/text.hpp"
+#include "observe/replica_age.hpp"
 #include "routing/member_address.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -80,7 +82,7 @@ void Port::schedule_health_check() {
         update();  // A member's address and lag change without an event.
         wait_for_drivers();
         terminate_stalled_sessions();
-        terminate_diverged_sessions();
+        terminate_sessions_on_wrong_data();
         servers_.check_health();
         schedule_health_check();
     });
@@ -211,8 +213,8 @@ void Port::terminate_stalled_sessions() {
         "silent", "the server does not acknowledge data");
 }
 
-/// They would read discarded data until the replica is rebuilt.
-void Port::terminate_diverged_sessions() {
+/// They would read discarded or ever older data until the replica is repaired.
+void Port::terminate_sessions_on_wrong_data() {
     const auto cluster = route_.topology();
     if (!cluster) {
         return;
@@ -220,6 +222,10 @@ void Port::terminate_diverged_sessions() {
     for (const TopologyMember& member : cluster->members) {
         if (member.progress == ReplicaProgress::diverged && !member.writable) {
             sessions_.terminate_on(member.name, "diverged", "it has diverged from the primary");
+        } else if (topology::is_left_behind(*cluster, member, settings().selector)) {
+            sessions_.terminate_on(
+                member.name, "outdated",
+                "it has stopped replicating, and is " + topology::age_text(member) + " behind");
         }
     }
 }

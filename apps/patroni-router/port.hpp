@@ -70,7 +70,7 @@ private:
     void on_event(const TopologyEvent& event);
     void schedule_health_check();
     void terminate_stalled_sessions();
-    void terminate_diverged_sessions();
+    void terminate_sessions_on_wrong_data();
     void terminate_hung_sessions(const PoolClear& hung);
     void wait_for_drivers();
     void revalidate_sessions();

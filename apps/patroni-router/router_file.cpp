@@ -231,7 +231,8 @@ private:
 
     void read_ports(Section& section, const Value& value, ClusterSettings& cluster) {
         PortSettings shared;
-        shared.backend_port = section.has("backend_port") ? section.port("backend_port", 0) : 0;
+        shared.selector.backend_port =
+            section.has("backend_port") ? section.port("backend_port", 0) : 0;
         shared.selector.pooler = section.boolean("pooler").value_or(false);
         if (const Value* ports = value.find("ports")) {
             const std::string path = section.path("ports");
@@ -244,7 +245,7 @@ private:
         }
         cluster.ports = default_ports(cluster.name);
         for (PortSettings& port : cluster.ports) {
-            port.backend_port = shared.backend_port;
+            port.selector.backend_port = shared.selector.backend_port;
             port.selector.pooler = shared.selector.pooler;
             check_unique(section, port);
         }
@@ -252,8 +253,9 @@ private:
 
     /// `port`: the settings of the cluster.
     PortSettings read_port(const std::string& path, const Value& value, PortSettings port) {
-        static constexpr std::array<std::string_view, 8> known{
-            "listen", "role", "wait", "max_lag", "tags", "fallback", "on_promote", "group"};
+        static constexpr std::array<std::string_view, 9> known{
+            "listen", "role",     "wait",       "max_lag", "max_lag_seconds",
+            "tags",   "fallback", "on_promote", "group"};
         Section section = this->section(path, value);
         if (!section.has("listen")) {
             section.fail("",

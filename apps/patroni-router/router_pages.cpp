@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "codec/json.hpp"
 #include "daemon_support/embedded_http_server.hpp"
+#include "observe/replica_age.hpp"
 #include "routing/selection.hpp"
 
 #include <algorithm>
@@ -266,7 +267,9 @@ std::string why_text(const Port& port) {
         const std::string why_not =
             topology::mismatch_reason(*topology, member, port.settings().selector);
         text += "  " + shown_word(member.name) + "  " +
-                (why_not.empty() ? std::string("matches") : why_not) + "\n";
+                (why_not.empty() ? std::string("matches") : why_not);
+        const std::string age = topology::age_text(member);
+        text += age.empty() || contains(why_not, age) ? "\n" : "; data age " + age + "\n";
     }
     return text;
 }

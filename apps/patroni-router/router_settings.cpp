@@ -8,11 +8,7 @@
 namespace patroni::route {
 
 HostPort PortSettings::address_of(const TopologyMember& member) const {
-    HostPort address = topology::session_address(member, selector);
-    if (backend_port != 0) {
-        address.port = backend_port;
-    }
-    return address;
+    return topology::session_address(member, selector);
 }
 
 const PortSettings* RouterSettings::find_port(const std::string& name) const {

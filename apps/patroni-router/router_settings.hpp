@@ -25,7 +25,6 @@ struct PortSettings {
     std::chrono::milliseconds wait{30'000};
     /// Terminates the sessions on a replica a minute after its promotion.
     bool cut_promoted = false;
-    std::uint16_t backend_port = 0;  ///< Of a pooler on each member; 0: none.
 
     HostPort address_of(const TopologyMember& member) const;
 };

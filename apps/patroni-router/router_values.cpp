@@ -1,7 +1,10 @@
 #include "patroni-router/router_values.hpp"
 
+#include "base/text.hpp"
+
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <utility>
 
 namespace patroni::route {
@@ -21,6 +24,18 @@ void read_role(Section& section, Selector& selector) {
         return section.fail("role", "expected one of " + joined(roles, ", ", name_of));
     }
     selector.target = *found;
+}
+
+/// YAML reads `off` as false.
+double read_age_limit(Section& section, const std::string& text) {
+    if (equals_ignoring_case(text, "off") || equals_ignoring_case(text, "false")) {
+        return INFINITY;
+    }
+    const auto seconds = settings::number_in(text, "s");
+    if (!seconds || *seconds < 0) {
+        section.fail("max_lag_seconds", "expected seconds, such as 10, or off");
+    }
+    return seconds.value_or(0);
 }
 
 }  // namespace
@@ -50,6 +65,9 @@ void read_selector(Section& section, Selector& selector) {
         const auto bytes = settings::number_in(lag, "B");
         bytes && *bytes >= 0 ? void(selector.max_lag_bytes = static_cast<std::uint64_t>(*bytes))
                              : section.fail("max_lag", "expected a size, such as 16MB");
+    }
+    if (const std::string age = section.text("max_lag_seconds"); !age.empty()) {
+        selector.max_lag_seconds = read_age_limit(section, age);
     }
     selector.tags = section.map("tags");
     if (const std::string group = section.text("group"); !group.empty()) {

@@ -71,7 +71,7 @@ void WatchedClusters::use(ByName clusters) {
             cluster.on_store_warning = std::make_shared<monitoring::StoreWarning::Listener>(
                 std::bind_front(&WatchedClusters::on_store_warning, this, name));
             cluster.monitor->impl()->watcher().store_warning().add(cluster.on_store_warning);
-            cluster.monitor->impl()->watcher().set_rest_api_log(
+            cluster.monitor->impl()->watcher().set_warning_log(
                 {LogLevel::warning, [this, cluster_name = name](const LogEvent& event) {
                      log_(cluster_name + ": " + std::string(event.message));
                  }});

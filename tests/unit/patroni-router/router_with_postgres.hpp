@@ -75,7 +75,7 @@ protected:
         ports[0].selector.target = target_;
         ports[0].listen = {{{"127.0.0.1", port_}, ""}};
         ports[0].wait = std::chrono::milliseconds(1500);
-        ports[0].backend_port = postgres_.port();
+        ports[0].selector.backend_port = postgres_.port();
         settings.clusters.push_back({.name = "batman",
                                      .seeds = Seeds::etcd3(sim_.etcd().text(), "batman").value(),
                                      .monitor = {},
