@@ -45,8 +45,8 @@ std::uint64_t count(const ClusterStatus& status, Pick pick) {
 }
 
 template <class Pick>
-std::optional<std::uint64_t> furthest(const ClusterStatus& status, Pick pick) {
-    std::optional<std::uint64_t> worst;
+auto furthest(const ClusterStatus& status, Pick pick) {
+    std::invoke_result_t<Pick, const MemberHealth&> worst;
     for (const MemberHealth& member : status.members) {
         worst = std::max(worst, pick(member));
     }
@@ -91,7 +91,7 @@ public:
              std::string_view type = "gauge") {
         page_.begin("patroni_cluster_" + std::string(name), type, help);
         for (const auto& [labels, cluster, store] : clusters_) {
-            if (const std::optional<std::uint64_t> value = pick(*cluster)) {
+            if (const auto value = pick(*cluster)) {
                 page_.add(labels, *value);
             }
         }
@@ -262,6 +262,11 @@ void add_lags(ClusterMetrics& clusters) {
                      return furthest(one.status(),
                                      [](const auto& member) { return member.replay_lag_bytes; });
                  });
+    clusters.add(
+        "lag_seconds", "Age of the data on the oldest standby, at most; absent if unknown.",
+        [](const auto& one) {
+            return furthest(one.status(), [](const auto& member) { return member.lag_seconds; });
+        });
     clusters.add("upstream_lag_bytes",
                  "Receive lag of a standby cluster behind its partner; absent if unknown.",
                  [](const auto& one) { return upstream_lag(one.status()); });

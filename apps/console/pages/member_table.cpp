@@ -6,6 +6,7 @@
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "observe/member_health.hpp"
+#include "observe/replica_age.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
 
@@ -45,7 +46,9 @@ void add_lags(Html& html, const WatchedCluster& cluster, const MemberHealth& one
     if (const LagHistory* lags = cluster.lag_history(one.name)) {
         html << sparkline(lags->replay_lags());
     }
-    html << size_text(one.replay_lag_bytes);
+    const std::string age = patroni::topology::age_text(one);
+    html << size_text(one.replay_lag_bytes) << "<td class=r data-label=\"data age\">"_html
+         << (age.empty() ? "?" : age);
 }
 
 /// The member key of a lost host says "running" until it expires.
@@ -67,7 +70,7 @@ void add_member(Html& html, const Row& row, const MemberHealth& one, bool is_ope
          << "<td>"_html << state_label(one) << "<td data-label=timeline>"_html
          << (one.timeline ? std::to_string(*one.timeline) : "?");
     if (is_primary || sign == Sign::gone) {
-        html << "<td class=r><td class=r>"_html;
+        html << "<td class=r><td class=r><td class=r>"_html;
     } else {
         add_lags(html, *row.cluster, one);
     }
@@ -97,8 +100,8 @@ std::string role_label(const patroni::ClusterStatus& status, const MemberHealth&
 Html member_table(const Row& row, bool is_operator) {
     Html html;
     html << "<table class=members><thead><tr><th>Member<th>Address<th>Role<th>State<th>TL"
-            "<th class=r>Receive lag<th class=r>Replay lag<th>Patroni<th>PostgreSQL<td><td>"
-            "</thead><tbody>"_html;
+            "<th class=r>Receive lag<th class=r>Replay lag<th class=r>Data age"
+            "<th>Patroni<th>PostgreSQL<td><td></thead><tbody>"_html;
     for (const MemberHealth& one : row.cluster->status().members) {
         add_member(html, row, one, is_operator);
     }

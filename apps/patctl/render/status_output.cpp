@@ -9,6 +9,7 @@
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
 #include "codec/pod_text.hpp"
+#include "observe/replica_age.hpp"
 #include "patctl/render/next_steps.hpp"
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"
@@ -64,6 +65,14 @@ std::string lag(const MemberHealth& member, const std::optional<std::uint64_t>& 
     return size_text(exact || !fall_back ? exact : member.lag_bytes);
 }
 
+std::string age(const MemberHealth& member) {
+    if (member.role == Role::primary || member.role == Role::gone) {
+        return "-";
+    }
+    const std::string text = patroni::topology::age_text(member);
+    return text.empty() ? "?" : text;
+}
+
 /// "now" is the member's own response. Published values can be as old as the ttl.
 std::string as_of(const MemberHealth& member, const ClusterStatus& cluster,
                   const std::string& store) {
@@ -110,6 +119,7 @@ void add_columns(Table& table, bool details, bool has_pods) {
     table.add_column("TL", Table::Align::right);
     table.add_column("RECV LAG", Table::Align::right);
     table.add_column("REPLAY LAG", Table::Align::right);
+    table.add_column("DATA AGE", Table::Align::right);
     table.add_column("AS OF");
     if (details) {
         table.add_column("LSN");
@@ -145,6 +155,7 @@ std::string member_table(const ClusterStatus& cluster, const StatusStyle& style,
                                           number(member.timeline),
                                           lag(member, member.receive_lag_bytes, true),
                                           lag(member, member.replay_lag_bytes, false),
+                                          age(member),
                                           as_of(member, cluster, store)};
         if (style.details) {
             cells.push_back(position(member));
@@ -270,24 +281,50 @@ std::string pretty(const StatusReport& report, const StatusStyle& style) {
 }
 
 std::string tsv(const StatusReport& report) {
-    std::string text =
-        tsv_line({"scope", "system_identifier", "verdict", "name", "role", "role_source", "state",
-                  "healthy", "host", "port", "postgres", "timeline", "lag_bytes",
-                  "receive_lag_bytes", "replay_lag_bytes", "lag_source", "reasons", "error"});
+    std::string text = tsv_line({"scope",
+                                 "system_identifier",
+                                 "verdict",
+                                 "name",
+                                 "role",
+                                 "role_source",
+                                 "state",
+                                 "healthy",
+                                 "host",
+                                 "port",
+                                 "postgres",
+                                 "timeline",
+                                 "lag_bytes",
+                                 "receive_lag_bytes",
+                                 "replay_lag_bytes",
+                                 "lag_source",
+                                 "reasons",
+                                 "error",
+                                 "lag_seconds",
+                                 "lag_seconds_at_least"});
     for (const auto& cluster : report.clusters) {
         for (const auto& member : cluster.members) {
             const auto& api = member.discovered.api;
-            text += tsv_line(
-                {cluster.scope, cluster.system_identifier.value_or(""),
-                 std::string(to_string(cluster.verdict)), member.name,
-                 std::string(to_string(member.role)), std::string(to_string(member.role_source)),
-                 member.state, member.healthy ? "true" : "false", api ? api->address.host : "",
-                 api ? std::to_string(api->address.port) : "",
-                 member.postgres ? member.postgres->text() : "", cell_of(member.timeline),
-                 cell_of(member.lag_bytes), cell_of(member.receive_lag_bytes),
-                 cell_of(member.replay_lag_bytes), std::string(to_string(member.lag_source)),
-                 patroni::joined(member.reasons, ","),
-                 member.error ? std::string(to_string(member.error->kind)) : ""});
+            text +=
+                tsv_line({cluster.scope,
+                          cluster.system_identifier.value_or(""),
+                          std::string(to_string(cluster.verdict)),
+                          member.name,
+                          std::string(to_string(member.role)),
+                          std::string(to_string(member.role_source)),
+                          member.state,
+                          member.healthy ? "true" : "false",
+                          api ? api->address.host : "",
+                          api ? std::to_string(api->address.port) : "",
+                          member.postgres ? member.postgres->text() : "",
+                          cell_of(member.timeline),
+                          cell_of(member.lag_bytes),
+                          cell_of(member.receive_lag_bytes),
+                          cell_of(member.replay_lag_bytes),
+                          std::string(to_string(member.lag_source)),
+                          patroni::joined(member.reasons, ","),
+                          member.error ? std::string(to_string(member.error->kind)) : "",
+                          member.lag_seconds ? patroni::codec::to_json(*member.lag_seconds) : "",
+                          patroni::codec::to_json(member.lag_seconds_at_least)});
         }
     }
     return text;

@@ -25,10 +25,10 @@ TEST(StatusScreen, Ok) {
                                                       healthy("pg3", 3, Role::replica)})})),
               R"(
 OK  batman  primary pg1 is running; 2 of 2 replicas healthy; pg2 can take over with no data loss
-   MEMBER  ROLE          ADDRESS        STATE      TL  RECV LAG  REPLAY LAG  AS OF
-*  pg1     primary       10.0.0.1:5432  running     3         -           -  now
-   pg2     sync standby  10.0.0.2:5432  streaming   3         0           0  now
-   pg3     replica       10.0.0.3:5432  streaming   3         0           0  now
+   MEMBER  ROLE          ADDRESS        STATE      TL  RECV LAG  REPLAY LAG  DATA AGE  AS OF
+*  pg1     primary       10.0.0.1:5432  running     3         -           -         -  now
+   pg2     sync standby  10.0.0.2:5432  streaming   3         0           0       0 s  now
+   pg3     replica       10.0.0.3:5432  streaming   3         0           0       0 s  now
 )");
 }
 
@@ -47,6 +47,8 @@ TEST(StatusScreen, Degraded) {
     late.healthy = false;
     late.receive_lag_bytes = late.lag_bytes = 1363149;
     late.replay_lag_bytes = 2576980378;
+    late.lag_seconds = 200;
+    late.lag_seconds_at_least = 190;
     auto published = silent("pg4", 4, ErrorKind::timeout);
     published.role = Role::replica;
     published.role_source = FactSource::dcs;
@@ -59,10 +61,10 @@ TEST(StatusScreen, Degraded) {
                        {"no_answer", "pg4", "no connection in 1 s"}};
     EXPECT_EQ(pretty(report_of({status})), R"(
 DEGRADED  batman  primary pg1 is running; 0 of 2 replicas healthy; 2 problems
-   MEMBER  ROLE     ADDRESS            STATE      TL  RECV LAG  REPLAY LAG  AS OF
-*  pg1     primary  10.0.0.1:5432      running     3         -           -  now
-!  pg3     replica  10.0.0.3:5432      streaming   3    1.3 MB      2.4 GB  now
-!  pg4     replica  api 10.0.0.4:8008  streaming   3    200 kB           ?  etcd, < 30 s
+   MEMBER  ROLE     ADDRESS            STATE      TL  RECV LAG  REPLAY LAG  DATA AGE  AS OF
+*  pg1     primary  10.0.0.1:5432      running     3         -           -         -  now
+!  pg3     replica  10.0.0.3:5432      streaming   3    1.3 MB      2.4 GB     3 min  now
+!  pg4     replica  api 10.0.0.4:8008  streaming   3    200 kB           ?         ?  etcd, < 30 s
 ! pg3  replays 2.4 GB late  [replay_lag]
 ! pg4  no connection in 1 s  [no_answer]
 Next:  patctl doctor --etcd3 h:2379 batman
@@ -100,9 +102,9 @@ TEST(StatusScreen, Split) {
         {"two_primaries", "", "split brain: more than one member is running as primary: pg1, pg2"}};
     EXPECT_EQ(pretty(report_of({status})), R"(
 SPLIT  batman  primaries pg1, pg2; 2 of 2 members healthy; 1 problem
-  MEMBER  ROLE     ADDRESS        STATE    TL  RECV LAG  REPLAY LAG  AS OF
-  pg1     primary  10.0.0.1:5432  running   3         -           -  now
-  pg2     primary  10.0.0.2:5432  running   3         -           -  now
+  MEMBER  ROLE     ADDRESS        STATE    TL  RECV LAG  REPLAY LAG  DATA AGE  AS OF
+  pg1     primary  10.0.0.1:5432  running   3         -           -         -  now
+  pg2     primary  10.0.0.2:5432  running   3         -           -         -  now
 ! split brain: more than one member is running as primary: pg1, pg2  [two_primaries]
 Next:  patctl doctor --etcd3 h:2379 batman
 )");
@@ -111,6 +113,7 @@ Next:  patctl doctor --etcd3 h:2379 batman
 TEST(StatusScreen, WithoutALeaderTheLagIsUnknown) {
     auto survivor = healthy("pg2", 2, Role::replica);
     survivor.lag_bytes = survivor.receive_lag_bytes = survivor.replay_lag_bytes = std::nullopt;
+    survivor.lag_seconds.reset();
     survivor.lag_source = FactSource::none;
     survivor.replication_state.reset();
     survivor.timeline.reset();
@@ -120,9 +123,9 @@ TEST(StatusScreen, WithoutALeaderTheLagIsUnknown) {
     status.problems = {{"leader_unseen", "pg1", "holds the leader lock but is not responding"}};
     EXPECT_EQ(pretty(report_of({status})), R"(
 NO LEADER  batman  no running primary; pg1 has the leader lock; 1 of 2 members healthy; 1 problem
-   MEMBER  ROLE     ADDRESS            STATE    TL  RECV LAG  REPLAY LAG  AS OF
-!  pg1     ?        api 10.0.0.1:8008  ?         ?         ?           ?  ?
-   pg2     replica  10.0.0.2:5432      running   ?         ?           ?  now
+   MEMBER  ROLE     ADDRESS            STATE    TL  RECV LAG  REPLAY LAG  DATA AGE  AS OF
+!  pg1     ?        api 10.0.0.1:8008  ?         ?         ?           ?         ?  ?
+   pg2     replica  10.0.0.2:5432      running   ?         ?           ?         ?  now
 ! pg1  holds the leader lock but is not responding  [leader_unseen]
 Next:  patctl doctor --etcd3 h:2379 batman
 )");
@@ -152,9 +155,9 @@ TEST(StatusScreen, UnknownWithAGoneMember) {
     status.problems = {{"gone", "old", "has no member key any more"}};
     EXPECT_EQ(pretty(report_of({status})), R"(
 UNKNOWN  (unknown cluster)  no primary has responded; 0 of 2 members healthy; 1 problem
-   MEMBER  ROLE  ADDRESS            STATE  TL  RECV LAG  REPLAY LAG  AS OF
-!  old     gone  ?                  -       ?         -           -  etcd
-!  pg1     ?     api 10.0.0.1:8008  ?       ?         ?           ?  ?
+   MEMBER  ROLE  ADDRESS            STATE  TL  RECV LAG  REPLAY LAG  DATA AGE  AS OF
+!  old     gone  ?                  -       ?         -           -         -  etcd
+!  pg1     ?     api 10.0.0.1:8008  ?       ?         ?           ?         ?  ?
 ! old  has no member key any more  [gone]
 Next:  patctl status --etcd3 h:2379 -v    patctl discover --etcd3 h:2379
 )");
@@ -197,8 +200,8 @@ TEST(StatusScreen, DetailsShowPositionsVersionsAndTags) {
     style.details = true;
     EXPECT_EQ(pretty(report_of({cluster(Verdict::ok, {primary})}), style), R"(
 OK  batman  primary pg1 is running; no replica
-   MEMBER  ROLE     ADDRESS        STATE    TL  RECV LAG  REPLAY LAG  AS OF  LSN        PATRONI  POSTGRESQL  REST API              TAGS
-*  pg1     primary  10.0.0.1:5432  running   3         -           -  now    0/6000060  4.1.4    160004      http://10.0.0.1:8008  {"nofailover":true}
+   MEMBER  ROLE     ADDRESS        STATE    TL  RECV LAG  REPLAY LAG  DATA AGE  AS OF  LSN        PATRONI  POSTGRESQL  REST API              TAGS
+*  pg1     primary  10.0.0.1:5432  running   3         -           -         -  now    0/6000060  4.1.4    160004      http://10.0.0.1:8008  {"nofailover":true}
 )");
 }
 
@@ -271,7 +274,7 @@ TEST(StatusTsv, HasOneLineForEachMemberAndEscapesItsSeparators) {
     EXPECT_EQ(std::count(text.begin(), text.end(), '\t'), 3 * columns);
     EXPECT_THAT(text, HasSubstr("i\\nl\\t"));
     EXPECT_THAT(text, HasSubstr("\tpg2\tunknown\t"));
-    EXPECT_THAT(text, HasSubstr("no_answer\ttimeout\n"));
+    EXPECT_THAT(text, HasSubstr("no_answer\ttimeout\t\t0.0\n"));
 }
 
 }  // namespace

@@ -32,6 +32,7 @@ inline MemberHealth healthy(const std::string& name, int number, Role role) {
         member.replication_state = "streaming";
         member.received_lsn = member.replayed_lsn = Lsn(0x6000060);
         member.lag_bytes = member.receive_lag_bytes = member.replay_lag_bytes = 0;
+        member.lag_seconds = 0;
         member.lag_source = FactSource::live;
         member.replay_paused = false;
         member.can_take_over = true;
