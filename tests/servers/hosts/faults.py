@@ -48,6 +48,21 @@ def hang(lab, host, service):
     return Fault(partial(lab.signal, host, service, "CONT"))
 
 
+def replace_certificate(lab, host):
+    """The REST API gets a self-signed certificate. Only clients verify it."""
+    files = {"certfile": "/run/lab/other.crt", "keyfile": "/run/lab/other.key"}
+    lab.must(host, "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=other "
+                   f"-out {files['certfile']} -keyout {files['keyfile']}")
+
+    def configure(change=None):
+        lab.write_config(host, change)
+        if lab.process(host, "patroni"):
+            lab.signal(host, "patroni", "HUP")
+
+    configure({"restapi": files})
+    return Fault(configure)
+
+
 # ---- PostgreSQL
 
 

@@ -8,6 +8,7 @@ from chaos.sources import member_urls
 from chaos.witnesses import LivenessObserver
 from hosts import faults
 from hosts.layout import CA
+from hosts.machines import DB_HOSTS
 from lab.waiting import TimedOut
 
 from .all_writers import NO_CACHE, POOLS, Writers
@@ -95,6 +96,27 @@ class CrowdedKill(Crowded, Kill):
         super().observe()
         for host in self.replicas:
             self.expect_responses_to(host)
+
+
+class UntrustedKill(Crowded, Kill):
+    """The writers cannot verify the new primary, so they need not write before the repair."""
+
+    title = "SIGKILL, after all REST APIs have got an untrusted certificate"
+
+    def prepare(self):
+        self.writers.write_with("urls")
+        self.certificates = [faults.replace_certificate(self.lab, host) for host in DB_HOSTS]
+        time.sleep(TTL + LOOP_WAIT)
+        self.expect_rows(time.time(), self.primary, "while only the certificates are wrong")
+
+    def observe(self):
+        self.servers.wait_for_successor(self.primary)
+        time.sleep(LOOP_WAIT)
+
+    def repair(self):
+        for certificate in self.certificates:
+            certificate.repair()
+        self.fault.repair()
 
 
 class LostDcs(Crowded, NoFailover):

@@ -16,7 +16,7 @@ from .servers import DefaultServers, Servers
 FAILOVERS = {"kill": scenarios.Kill, "hang": scenarios.Hang}
 OTHER_FAULTS = {"restart": scenarios.Restart, "pause": scenarios.Pause, "drop": scenarios.Drop,
                 "alone_stopped": scenarios.StoppedReplicas, "alone_tagged": scenarios.TaggedReplicas, "reject": scenarios.Reject}
-WITH_CROWD = {"start": crowd.StartWithoutDcs, "kill": crowd.CrowdedKill, "dcs": crowd.HungDcs}
+WITH_CROWD = {"start": crowd.StartWithoutDcs, "kill": crowd.CrowdedKill, "untrusted": crowd.UntrustedKill, "dcs": crowd.HungDcs}
 
 
 class Rounds:
