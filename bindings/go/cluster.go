@@ -25,6 +25,10 @@ type Member struct {
 	Generation uint64         `json:"generation"`    // Increases when write connections to it become stale.
 	Draining   string         `json:"draining"`      // Why it will stop soon: start no new work there.
 
+	// The bounds of the age of its data at its last sample; see MemberStatus. MaxLagSeconds refuses by the lower one.
+	LagSeconds        *float64 `json:"lag_seconds"`
+	LagSecondsAtLeast float64  `json:"lag_seconds_at_least"`
+
 	// The last connection attempt to its PostgreSQL failed.
 	Unreachable bool `json:"unreachable"`
 

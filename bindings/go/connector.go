@@ -53,7 +53,7 @@ type Connector struct {
 func NewConnector[C driver.Connector](
 	watcher *Watcher, open func(dsn string) (C, error), dsn string, target Target, options ...SelectOption,
 ) (*Connector, error) {
-	if err := requestWith("select", options).checkBackendPort(); err != nil {
+	if err := requestWith("select", options).checkOptions(); err != nil {
 		return nil, err
 	}
 	c := &Connector{watcher: watcher, dsn: dsn, target: target, waiting: map[*context.CancelFunc]struct{}{}}

@@ -39,7 +39,7 @@ func ExampleNewConnector() {
 
 	// In a real program: pq.NewConnector, or new(stdlib.Driver).OpenConnector of pgx.
 	var open func(dsn string) (driver.Connector, error)
-	connector, err := patroni.NewConnector(watcher, open, "postgres://app@/shop", patroni.Replica, patroni.MaxLag(16<<20))
+	connector, err := patroni.NewConnector(watcher, open, "postgres://app@/shop", patroni.Replica, patroni.MaxLagSeconds(10))
 	if err != nil {
 		log.Fatal(err)
 	}

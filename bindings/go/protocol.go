@@ -2,6 +2,7 @@ package patroni
 
 import (
 	"encoding/json"
+	"math"
 	"time"
 )
 
@@ -57,9 +58,21 @@ type request struct {
 
 	SystemIdentifier string `json:"system_identifier,omitempty"`
 
-	// These are not sent.
-	maxHang     time.Duration
-	backendPort *int
+	MaxLagSeconds *ageLimit `json:"max_lag_seconds,omitempty"`
+	BackendPort   *int      `json:"backend_port,omitempty"`
+
+	maxHang time.Duration // It is not sent.
+}
+
+// ageLimit is in seconds.
+type ageLimit float64
+
+// MarshalJSON writes infinity as "off", because JSON has no such number.
+func (l ageLimit) MarshalJSON() ([]byte, error) {
+	if math.IsInf(float64(l), 1) {
+		return json.Marshal("off")
+	}
+	return json.Marshal(float64(l))
 }
 
 // server is the field postgres or address of a selection.

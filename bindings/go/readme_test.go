@@ -69,7 +69,7 @@ func install(t *testing.T, hasTags bool) {
 				}
 			}
 			output := shell(t, directory, "go mod init example\n"+way.commands+"go mod tidy\ncat go.mod\ngo run . registrator+etcd://"+s.address+"/postgres-8008")
-			if !strings.Contains(output, "container-pg1 primary lag: - healthy: true []\ncontainer-pg2 replica lag: 0 healthy: true []") || !strings.Contains(output, way.replacement) {
+			if !strings.Contains(output, "container-pg1 primary lag: - healthy: true []\ncontainer-pg2 replica lag: 0 s healthy: true []") || !strings.Contains(output, way.replacement) {
 				t.Error(output)
 			}
 		})

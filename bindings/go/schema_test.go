@@ -64,7 +64,7 @@ func compare(t *testing.T, where string, actual reflect.Type, expected, root *sc
 	}
 	names := map[reflect.Kind]string{
 		reflect.String: "string", reflect.Bool: "boolean", reflect.Int: "integer", reflect.Int64: "integer", reflect.Uint64: "integer",
-		reflect.Slice: "array", reflect.Map: "object", reflect.Struct: "object",
+		reflect.Float64: "number", reflect.Slice: "array", reflect.Map: "object", reflect.Struct: "object",
 	}
 	switch {
 	case !expected.allows(names[actual.Kind()]):

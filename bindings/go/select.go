@@ -25,7 +25,7 @@ const (
 	Any           Target = "any"            // Any running member.
 )
 
-// SelectOption is an option of Select: MaxLag, Tag, Names, NoPrimary, Scope, Group, MaxHang, Pooler or BackendPort.
+// SelectOption is an option of Select: MaxLagSeconds, MaxLag, Tag, Names, NoPrimary, Scope, Group, MaxHang, Pooler or BackendPort.
 type SelectOption interface{ choose(*request) }
 
 type selectOption func(*request)
@@ -40,7 +40,16 @@ func requestWith(ask string, options []SelectOption) request {
 	return r
 }
 
-// MaxLag excludes replicas that are further behind or have an unknown lag.
+// MaxLagSeconds excludes replicas whose data is older or has an unknown age. math.Inf(1) means no limit, and a negative number is ErrConfig.
+//
+// Without this option, a replica that is known to be more than 60 s behind is selected only if no other member matches. That default does not
+// apply with Names.
+func MaxLagSeconds(seconds float64) SelectOption {
+	limit := ageLimit(seconds)
+	return selectOption(func(r *request) { r.MaxLagSeconds = &limit })
+}
+
+// MaxLag excludes replicas that are more bytes of WAL behind or have an unknown lag.
 func MaxLag(bytes uint64) SelectOption {
 	return selectOption(func(r *request) { r.MaxLagBytes = &bytes })
 }
@@ -80,16 +89,21 @@ func Pooler() SelectOption {
 // BackendPort connects to this port on each member instead of PostgreSQL's, to reach a pooler such as PgBouncer. It is ErrConfig unless the port is
 // between 1 and 65535. The port also replaces that of a single server, or of a fake cluster.
 //
-// If a pooler is down, reads use another member, and writes wait. Pools without the option can still use its member.
+// If a pooler is down or hung, reads use another member, and writes wait. Pools without the option can still use its member.
 func BackendPort(port int) SelectOption {
-	return selectOption(func(r *request) { r.backendPort = &port })
+	return selectOption(func(r *request) { r.BackendPort = &port })
 }
 
-func (r request) checkBackendPort() error {
-	if r.backendPort == nil || *r.backendPort >= 1 && *r.backendPort <= math.MaxUint16 {
+func (r request) checkOptions() error {
+	var message string
+	switch {
+	case r.BackendPort != nil && (*r.BackendPort < 1 || *r.BackendPort > math.MaxUint16):
+		message = fmt.Sprintf("BackendPort(%d) is not a port. Pass a number from 1 to 65535, or omit the option", *r.BackendPort)
+	case r.MaxLagSeconds != nil && (*r.MaxLagSeconds < 0 || math.IsNaN(float64(*r.MaxLagSeconds))):
+		message = fmt.Sprintf("MaxLagSeconds(%v) is not a limit. Pass 0 or more, or math.Inf(1) for no limit", *r.MaxLagSeconds)
+	default:
 		return nil
 	}
-	message := fmt.Sprintf("BackendPort(%d) is not a port. Pass a number from 1 to 65535, or omit the option", *r.backendPort)
 	return &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
 }
 
@@ -153,7 +167,7 @@ func remainingWait(ctx context.Context) *float64 {
 func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOption) (Selection, error) {
 	r := requestWith("select", options)
 	r.Target = target
-	if err := r.checkBackendPort(); err != nil {
+	if err := r.checkOptions(); err != nil {
 		return Selection{}, err
 	}
 	if _, hasEnd := ctx.Deadline(); !hasEnd {
@@ -210,17 +224,14 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 		return Selection{}, w.otherClusterError(selected.Scope)
 	}
 	address := selected.Postgres
-	if r.Pooler {
+	if r.Pooler || r.BackendPort != nil {
 		if address = selected.Address; address.Host == "" {
-			return Selection{}, &Error{Kind: ErrProtocol, Message: "patctl does not support Pooler: install both from one release", Delivery: Answered}
+			return Selection{}, &Error{Kind: ErrProtocol, Message: "patctl does not support poolers: install both from one release", Delivery: Answered}
 		}
-	}
-	if r.backendPort != nil {
-		address.Port = *r.backendPort
 	}
 	return Selection{
 		Host: address.Host, Port: address.Port, IP: address.IP, Generation: selected.Generation, Member: selected.Member,
 		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), r.Target == Primary, selected.Postgres.Address},
-		postgresIP: selected.Postgres.IP, hasBackendPort: r.backendPort != nil, maxHang: r.maxHang, checksIdentity: selected.ChecksIdentity,
+		postgresIP: selected.Postgres.IP, hasBackendPort: r.BackendPort != nil, maxHang: r.maxHang, checksIdentity: selected.ChecksIdentity,
 	}, nil
 }

@@ -2,6 +2,7 @@ package patroni
 
 import (
 	"errors"
+	"math"
 	"testing"
 	"time"
 )
@@ -24,6 +25,33 @@ func TestBackendPort(t *testing.T) {
 	for _, port := range []int{-1, 0, 65536} {
 		if _, err := watcher.Select(within(t, time.Minute), Primary, BackendPort(port)); !errors.Is(err, ErrConfig) {
 			t.Error(port, err)
+		}
+	}
+}
+
+func TestMaxLagSeconds(t *testing.T) {
+	watcher := startSimulator(t).watch()
+	for _, limit := range []float64{0.5, 10, math.Inf(1)} {
+		selection, err := watcher.Select(within(t, time.Minute), Replica, MaxLagSeconds(limit), NoPrimary())
+		if err != nil {
+			t.Fatal(limit, err)
+		}
+		if age := selection.Member.LagSeconds; !math.IsInf(limit, 1) && (age == nil || *age != 0) {
+			t.Errorf("%v: %+v", limit, selection.Member)
+		}
+	}
+	for _, limit := range []float64{-1, math.Inf(-1), math.NaN()} {
+		if _, err := watcher.Select(within(t, time.Minute), Replica, MaxLagSeconds(limit)); !errors.Is(err, ErrConfig) {
+			t.Error(limit, err)
+		}
+	}
+	status, err := watcher.Status(within(t, time.Minute))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, member := range status.Clusters[0].Members {
+		if member.Role == "replica" && (member.LagSeconds == nil || *member.LagSeconds != 0) {
+			t.Errorf("%+v", member)
 		}
 	}
 }

@@ -52,7 +52,11 @@ func singleServerAnswer(r request, member Member, scope string) (any, *Error) {
 		if !slices.Contains([]Target{"", Primary, Replica, Sync, Async, StandbyLeader, Any}, r.Target) {
 			return nil, &Error{Kind: ErrConfig, Message: "unknown target " + strconv.Quote(string(r.Target)), Delivery: NotSent}
 		}
-		return map[string]any{"scope": scope, "postgres": member.Postgres, "address": member.Postgres, "generation": 1, "member": member}, nil
+		address := *member.Postgres
+		if r.BackendPort != nil {
+			address.Port = *r.BackendPort
+		}
+		return map[string]any{"scope": scope, "postgres": member.Postgres, "address": address, "generation": 1, "member": member}, nil
 	case "status":
 		return Status{
 			Source: "postgres", ObservedAt: time.Now().UTC(),

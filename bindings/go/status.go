@@ -90,6 +90,12 @@ type MemberStatus struct {
 	Reasons []string `json:"reasons"` // Why it is not healthy, such as "lagging".
 	Error   *Error   `json:"error"`   // Why it did not respond.
 
+	// The age of its data: how long ago the primary wrote the oldest WAL that this standby has not replayed. It is 0 if the standby has everything,
+	// and nil if it is unknown. It is an upper bound, which can be far too high in the first status after the primary was idle.
+	LagSeconds *float64 `json:"lag_seconds"`
+	// The lower bound: for how long the Watcher has seen the standby without that WAL.
+	LagSecondsAtLeast float64 `json:"lag_seconds_at_least"`
+
 	LagBytes        *uint64 `json:"lag_bytes"` // Behind the primary.
 	ReceiveLagBytes *uint64 `json:"receive_lag_bytes"`
 	ReplayLagBytes  *uint64 `json:"replay_lag_bytes"`

@@ -12,6 +12,7 @@ package patronitest
 import (
 	"context"
 	"errors"
+	"math"
 	"net"
 	"os"
 	"path/filepath"
@@ -47,6 +48,7 @@ type member struct {
 	isListed   bool // It has a member key.
 	isFrozen   bool
 	lagBytes   uint64
+	lagSeconds float64
 	generation uint64
 }
 
@@ -121,7 +123,7 @@ func (c *Cluster) FailOver() string {
 		if old != nil {
 			c.loseLock()
 		}
-		c.leader, next.lagBytes = next, 0
+		c.leader, next.lagBytes, next.lagSeconds = next, 0, 0
 		c.publish("lock_moved", next, "")
 		c.publish("role", next, "replica -> primary")
 		if old != nil {
@@ -170,6 +172,16 @@ func (c *Cluster) Lag(name string, bytes uint64) {
 	c.t.Helper()
 	m := c.member(name)
 	c.change(func() { m.lagBytes = bytes })
+}
+
+// LagSeconds sets the age of a replica's data, for patroni.MaxLagSeconds and its default. There is no event, and open connections stay valid.
+func (c *Cluster) LagSeconds(name string, seconds float64) {
+	c.t.Helper()
+	if seconds < 0 || math.IsNaN(seconds) || math.IsInf(seconds, 1) {
+		c.t.Fatalf("patronitest: %v is not an age. Pass a number of seconds, 0 or more", seconds)
+	}
+	m := c.member(name)
+	c.change(func() { m.lagSeconds = seconds })
 }
 
 func (c *Cluster) member(name string) *member {
@@ -249,13 +261,14 @@ func (c *Cluster) state() patroni.Cluster {
 	}
 	timeline := c.timeline
 	for _, m := range c.members {
-		address, lag := m.address, m.lagBytes
+		address, lag, age := m.address, m.lagBytes, m.lagSeconds
 		one := patroni.Member{
 			Name: m.name, PatroniName: m.name, Role: "replica", State: "streaming",
-			Postgres: &address, Timeline: &timeline, LagBytes: &lag, Generation: m.generation,
+			Postgres: &address, Timeline: &timeline, LagBytes: &lag, LagSeconds: &age, LagSecondsAtLeast: age, Generation: m.generation,
 		}
 		if m == c.leader {
 			one.Role, one.State, one.LagBytes, one.HoldsLock, one.Writable = "primary", "running", nil, true, c.writable
+			one.LagSeconds, one.LagSecondsAtLeast = nil, 0
 		}
 		if one.Writable {
 			state.Writable = m.name

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"math"
 	"net"
 	"os"
 	"runtime"
@@ -173,5 +174,42 @@ func TestMembersHaveTheirPatroniName(t *testing.T) {
 	}
 	if member := status.Clusters[0].Member("pg2"); member.PatroniName != "pg2" || member.Alias != "" {
 		t.Error(member)
+	}
+}
+
+func TestLagSeconds(t *testing.T) {
+	c := New(t)
+	w := c.Watch()
+	c.LagSeconds("pg2", 3600)
+	c.LagSeconds("pg3", 30)
+	expect := func(name string, options ...patroni.SelectOption) {
+		t.Helper()
+		if got := choose(t, w, patroni.Replica, options...); got.Member.Name != name {
+			t.Errorf("expected %s, got %s", name, got.Member.Name)
+		}
+	}
+	expect("pg3")
+	expect("pg3", patroni.MaxLagSeconds(30))
+	expect("pg1", patroni.MaxLagSeconds(29))
+	expect("pg2", patroni.MaxLagSeconds(math.Inf(1)))
+	expect("pg2", patroni.Names("pg1", "pg2"))
+	c.LagSeconds("pg3", 61)
+	expect("pg1")
+	expect("pg2", patroni.NoPrimary())
+	if _, err := w.Select(within(t, 50*time.Millisecond), patroni.Replica, patroni.MaxLagSeconds(60), patroni.NoPrimary()); !errors.Is(err, patroni.ErrTimeout) {
+		t.Error(err)
+	}
+	status, err := w.Status(within(t, time.Minute))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if members := status.Clusters[0].Members; members[0].LagSeconds != nil || *members[2].LagSeconds != 61 || members[2].LagSecondsAtLeast != 61 {
+		t.Errorf("%+v", members)
+	}
+}
+
+func TestBackendPort(t *testing.T) {
+	if got := choose(t, New(t).Watch(), patroni.Primary, patroni.BackendPort(6432)); got.Port != 6432 || !got.HasPooler() {
+		t.Error(got)
 	}
 }

@@ -14,6 +14,9 @@ import (
 
 const heartbeat = 5 * time.Second
 
+// defaultMaxLagSeconds is that of patctl.
+const defaultMaxLagSeconds = 60.0
+
 type fields map[string]any
 
 // question is a line of input of `patctl follow`: docs/contributors/follow-protocol.md.
@@ -30,6 +33,9 @@ type question struct {
 	Postgres    patroni.Address
 	Generation  uint64
 	SQLState    string
+
+	MaxLagSeconds any `json:"max_lag_seconds"` // nil, a number or "off".
+	BackendPort   int `json:"backend_port"`
 }
 
 // pool identifies connections that become stale together.
@@ -132,7 +138,7 @@ func (c *Cluster) answer(ctx context.Context, to *client, q question) {
 		for _, m := range state.Members {
 			status.Members = append(status.Members, patroni.MemberStatus{
 				Name: m.Name, PatroniName: m.PatroniName, Role: m.Role, State: "running", Healthy: true,
-				LagBytes: m.LagBytes, Postgres: m.Postgres, Timeline: m.Timeline,
+				LagSeconds: m.LagSeconds, LagSecondsAtLeast: m.LagSecondsAtLeast, LagBytes: m.LagBytes, Postgres: m.Postgres, Timeline: m.Timeline,
 			})
 		}
 		if state.Writable == "" {
@@ -151,13 +157,17 @@ func (c *Cluster) selectMember(ctx context.Context, to *client, q question) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for isOver := false; !isOver; {
-		if m, isFound := firstMatch(c.state().Members, q); isFound {
+		if m, isFound := bestMatch(c.state().Members, q); isFound {
 			p := pool{*m.Postgres, patroni.Replica}
 			if q.Target == patroni.Primary {
 				p.target = patroni.Primary
 			}
 			to.last[p]++
-			selected := fields{"scope": scope, "postgres": m.Postgres, "address": m.Postgres, "generation": to.last[p], "member": m}
+			address := *m.Postgres
+			if q.BackendPort != 0 {
+				address.Port = q.BackendPort
+			}
+			selected := fields{"scope": scope, "postgres": m.Postgres, "address": address, "generation": to.last[p], "member": m}
 			to.send("answer", fields{"id": q.ID, "answer": selected})
 			return
 		}
@@ -175,9 +185,28 @@ func (c *Cluster) selectMember(ctx context.Context, to *client, q question) {
 	to.fail(q, patroni.ErrTimeout, fmt.Sprintf("no member of %s matches %q", scope, q.Target))
 }
 
+// bestMatch applies the default limit of the age, unless that leaves no member.
+func bestMatch(members []patroni.Member, q question) (patroni.Member, bool) {
+	if q.MaxLagSeconds == nil && len(q.Names) == 0 {
+		limited := q
+		limited.MaxLagSeconds = defaultMaxLagSeconds
+		if m, isFound := firstMatch(members, limited); isFound {
+			return m, true
+		}
+	}
+	return firstMatch(members, q)
+}
+
+func (q question) allowsLag(replica patroni.Member) bool {
+	if limit, hasLimit := q.MaxLagSeconds.(float64); hasLimit && *replica.LagSeconds > limit {
+		return false
+	}
+	return q.MaxLagBytes == nil || *replica.LagBytes <= *q.MaxLagBytes
+}
+
 func firstMatch(members []patroni.Member, q question) (patroni.Member, bool) {
 	for _, m := range members {
-		isReplica := !m.HoldsLock && (q.MaxLagBytes == nil || *m.LagBytes <= *q.MaxLagBytes)
+		isReplica := !m.HoldsLock && q.allowsLag(m)
 		hasRole := map[patroni.Target]bool{patroni.Primary: m.Writable, patroni.Replica: isReplica, patroni.Async: isReplica, patroni.Any: m.Writable || isReplica}
 		if hasRole[q.Target] && len(q.Tags) == 0 && (len(q.Names) == 0 || slices.Contains(q.Names, m.Name)) {
 			return m, true

@@ -17,8 +17,8 @@ func TestFailover(t *testing.T) {
 			t.Fatalf("expected %s, got %q: %v", name, got.Member.Name, err)
 		}
 	}
-	cluster.Lag("pg2", 64<<20)
-	expect("pg3", patroni.Replica, patroni.MaxLag(1<<20))
+	cluster.LagSeconds("pg2", 30)
+	expect("pg3", patroni.Replica, patroni.MaxLagSeconds(10))
 	cluster.Freeze("pg3")
 	expect("pg2", patroni.Replica)
 	cluster.FailOver()
