@@ -5,10 +5,12 @@
 #include "codec/kubectl.hpp"
 #include "codec/pod_text.hpp"
 #include "patctl/commands/commands.hpp"
+#include "patctl/commands/member_for_reads.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/source/cluster_access.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <unistd.h>
 
 namespace patctl {
@@ -16,6 +18,17 @@ namespace {
 
 using patroni::PublishedMember;
 using patroni::codec::PodAccess;
+
+/// The first state needs a dozen round trips to the API server.
+constexpr std::chrono::milliseconds k_selection_limit{10'000};
+
+patroni::Selector read_selector(const std::string& role, const patroni::ClusterName& cluster) {
+    using Target = patroni::Selector::Target;
+    return {.target = role == "any" ? Target::any : Target::replica,
+            .or_primary = false,
+            .scope = cluster.scope,
+            .group = cluster.group};
+}
 
 /// A named member need not be running: its log shows why it is not.
 patroni::Result<const PublishedMember*> chosen_member(const patroni::Cluster& cluster,
@@ -43,8 +56,7 @@ patroni::Result<const PublishedMember*> chosen_member(const patroni::Cluster& cl
         patroni::escape_untrusted(patroni::joined(cluster.members, ", ", &PublishedMember::name)));
 }
 
-patroni::Result<PodAccess> chosen_pod(const Options& options, Terminal& terminal,
-                                      bool needs_container) {
+patroni::Result<PodAccess> chosen_pod(const Options& options, Terminal& terminal, bool is_session) {
     ClusterAccess access(options, terminal);
     const auto name = access.open_cluster();
     if (!name) {
@@ -74,13 +86,23 @@ patroni::Result<PodAccess> chosen_pod(const Options& options, Terminal& terminal
     if (cluster == found->clusters.end() || !patroni::selects_cluster(*name, cluster->first)) {
         return refused("there is no cluster " + patroni::in_quotes(*name));
     }
-    const auto member = chosen_member(cluster->second, names, options.role.value_or("leader"));
+    const std::string role = options.role.value_or("leader");
+    if (is_session && names.empty() && (role == "replica" || role == "any")) {
+        const auto reader = member_for_reads(
+            source, read_selector(role, patroni::ClusterName::parse(cluster->first)),
+            options.has_timeout ? options.timeout : k_selection_limit);
+        if (!reader) {
+            return reader.error();
+        }
+        names.push_back(*reader);
+    }
+    const auto member = chosen_member(cluster->second, names, role);
     if (!member) {
         return member.error();
     }
     // kubectl would fail obscurely, or wait for a lost node.
     if (const auto& pod = (*member)->pod;
-        patroni::codec::is_down(pod) && (needs_container || !pod->is_running.has_value())) {
+        patroni::codec::is_down(pod) && (is_session || !pod->is_running.has_value())) {
         return refused(patroni::in_quotes((*member)->name) + " " +
                        patroni::codec::pod_problem(*pod));
     }

@@ -71,7 +71,8 @@ constexpr std::array k_commands = {
     CommandRow{"psql", "[SOURCE] [SCOPE] [MEMBER] [-- ARGUMENT...]",
                "open psql in a pod (Kubernetes)",
                "Runs psql as user postgres in the pod of the primary, or of the named member. It\n"
-               "needs kubectl and the permission to create pods/exec.",
+               "needs kubectl and the permission to create pods/exec. --role replica takes a\n"
+               "replica that may get reads, as dsn does.",
                "patctl psql batman -- -d shop -c 'select 1'\n"
                "patctl psql batman --role replica",
                run_psql},
