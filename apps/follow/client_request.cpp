@@ -180,6 +180,10 @@ Select parse_select(Fields& fields) {
     select.selector.names = fields.texts("names");
     select.selector.or_primary = fields.boolean("or_primary", true);
     select.selector.pooler = fields.boolean("pooler", false);
+    if (const auto port = fields.natural("backend_port")) {
+        fields.expect(*port >= 1 && *port <= 65'535, "backend_port", "a port from 1 to 65535");
+        select.selector.backend_port = static_cast<std::uint16_t>(*port);
+    }
     select.wait = fields.seconds("wait", 30);
     return select;
 }

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "monitor/monitor_impl.hpp"
+#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -94,7 +95,16 @@ void PortRoute::hold(bool on) {
 
 std::shared_ptr<const Topology> PortRoute::topology() const {
     const Selector& selector = setup_.settings.selector;
-    return setup_.monitor->topology(selector.scope, selector.group);
+    return setup_.monitor->impl()->watcher().hung_poolers().applied_to(
+        setup_.monitor->topology(selector.scope, selector.group), selector);
+}
+
+std::string PortRoute::mismatch_reason(const Topology& cluster,
+                                       const TopologyMember& member) const {
+    const Selector& selector = setup_.settings.selector;
+    const std::string pooler =
+        setup_.monitor->impl()->watcher().hung_poolers().problem_of(member, selector);
+    return pooler.empty() ? topology::mismatch_reason(cluster, member, selector) : pooler;
 }
 
 /// Returns the cluster without the present announcements. The next one is respected again.

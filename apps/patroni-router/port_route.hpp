@@ -48,6 +48,8 @@ public:
     bool is_held() const noexcept { return is_held_; }
     /// Returns nullptr if nothing is known yet.
     std::shared_ptr<const Topology> topology() const;
+    /// Why the port does not route to this member of `topology()`. Empty: it matches.
+    std::string mismatch_reason(const Topology& cluster, const TopologyMember& member) const;
     /// Returns a member if a hold for an announced change was ended by hand. Otherwise the monitor
     /// selects one.
     std::optional<Selection> released_selection();

@@ -4,7 +4,6 @@
 #include "codec/json.hpp"
 #include "daemon_support/embedded_http_server.hpp"
 #include "observe/replica_age.hpp"
-#include "routing/selection.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -264,8 +263,7 @@ std::string why_text(const Port& port) {
     const auto topology = port.route().topology();
     for (const TopologyMember& member :
          topology ? topology->members : std::vector<TopologyMember>()) {
-        const std::string why_not =
-            topology::mismatch_reason(*topology, member, port.settings().selector);
+        const std::string why_not = port.route().mismatch_reason(*topology, member);
         text += "  " + shown_word(member.name) + "  " +
                 (why_not.empty() ? std::string("matches") : why_not);
         const std::string age = topology::age_text(member);

@@ -83,7 +83,7 @@ public:
     Pool(Monitor& monitor, Driver driver, PoolOptions options = {})
         : driver_(std::make_shared<const Driver>(std::move(driver))),
           core_(std::make_shared<PoolCore>(
-              monitor, std::move(options),
+              monitor, with_port_of(*driver_, std::move(options)),
               [shared = driver_](const HostPort& endpoint) { return connect(*shared, endpoint); },
               [shared = driver_](const std::exception& exception) {
                   return shared->sqlstate(exception);
@@ -140,6 +140,15 @@ private:
 
     static Connection& connection_of(const PoolCore::Slot& slot) noexcept {
         return *static_cast<Connection*>(slot.connection.get());
+    }
+
+    static PoolOptions with_port_of(const Driver& driver, PoolOptions options) {
+        if constexpr (PoolDriverWithPort<Driver>) {
+            if (const std::uint16_t port = driver.port(); port != 0) {
+                options.selector.backend_port = port;
+            }
+        }
+        return options;
     }
 
     static PoolCore::Slot connect(const Driver& driver, const HostPort& endpoint) {

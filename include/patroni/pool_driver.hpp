@@ -4,6 +4,7 @@
 
 #include <array>
 #include <concepts>
+#include <cstdint>
 #include <exception>
 #include <functional>
 #include <memory>
@@ -71,6 +72,14 @@ concept PoolDriverWithCancel =
     requires(const Driver& driver, typename Driver::Connection& connection) {
         { driver.canceller(connection) } -> std::convertible_to<std::function<void()>>;
     };
+
+/// For a driver that ignores the port that `connect` gets. `port` returns the one that it uses on
+/// each member, or 0 for none. The pool takes it as `Selector::backend_port`, and so notices if
+/// the pooler on that port is hung.
+template <class Driver>
+concept PoolDriverWithPort = PoolDriver<Driver> && requires(const Driver& driver) {
+    { driver.port() } -> std::same_as<std::uint16_t>;
+};
 
 /// For the result of `begin`. `may_have_committed` is true if the user's function has committed or
 /// tried to, as far as the client library shows that. The pool then never repeats the function.

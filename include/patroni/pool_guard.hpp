@@ -52,7 +52,8 @@ public:
     /// writes. With any other target, connections become stale in these cases:
     ///
     /// - PostgreSQL has not responded for five seconds. `PoolClear::cut_in_use` is true, and the
-    ///   Monitor does not select the member until it responds again.
+    ///   Monitor does not select the member until it responds again. The same holds
+    ///   for the pooler of `selector`, but only for the reads that would pass through it.
     /// - The member has left the cluster, has diverged, or its lag exceeds `max_lag_bytes`. Running
     ///   statements continue.
     /// - The member no longer matches for another reason, and another one does. That takes some

@@ -106,6 +106,8 @@ struct Libpq {
         }
         return connection;
     }
+    /// See PoolDriverWithPort.
+    std::uint16_t port() const { return libpq_detail::port_of(options); }
     /// See PoolDriver.
     static int socket(const Connection& connection) { return PQsocket(connection.get()); }
     /// See PoolDriver.

@@ -9,6 +9,8 @@
 #include <patroni/url.hpp>
 
 #include <algorithm>
+#include <charconv>
+#include <cstdint>
 #include <memory>
 #include <new>
 #include <stdexcept>
@@ -84,6 +86,22 @@ inline std::string as_keywords(const std::string& options) {
         }
     }
     return text;
+}
+
+/// Returns the port that applies to every member, or 0. Wrong options are an error of `connect`.
+inline std::uint16_t port_of(const std::string& options) {
+    const Settings parsed(PQconninfoParse(options.c_str(), nullptr), &PQconninfoFree);
+    std::uint16_t port = 0;
+    if (!parsed || has_host(parsed.get())) {
+        return port;
+    }
+    for (const PQconninfoOption* one = parsed.get(); one->keyword != nullptr; ++one) {
+        if (one->val != nullptr && std::string_view(one->keyword) == "port") {
+            const std::string_view text = one->val;
+            std::from_chars(text.data(), text.data() + text.size(), port);
+        }
+    }
+    return port;
 }
 
 /// Returns the recommended limits that this libpq supports, unless they are set by `keywords`, a

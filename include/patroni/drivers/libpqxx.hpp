@@ -144,6 +144,8 @@ struct Libpqxx {
                                                  libpq_detail::login_sqlstate(text, error.what()));
         }
     }
+    /// See PoolDriverWithPort.
+    std::uint16_t port() const { return libpq_detail::port_of(options); }
     /// See PoolDriver.
     static int socket(const Connection& connection) { return connection.sock(); }
     /// See PoolDriver.

@@ -3,6 +3,7 @@
 #include "dcs/backend.hpp"
 #include "entry_points/store_watcher.hpp"
 #include "monitor/cluster_table.hpp"
+#include "monitor/hung_poolers.hpp"
 #include "monitor/member_watcher.hpp"
 #include "monitor/member_witness.hpp"
 #include "monitor/read_choice.hpp"
@@ -77,6 +78,8 @@ public:
     void report_dropped(const Selector& pool, const HostPort& postgres);
     /// While a server is hung, a member that was reported as refusing stays unreachable.
     void report_hung(const Selector& pool, const HostPort& postgres, bool is_hung);
+    void report_hung_pooler(const HostPort& pooler, bool is_hung);
+    const monitoring::HungPoolers& hung_poolers() const noexcept { return hung_poolers_; }
     /// Reads prefer other members for a while. Writes are not affected.
     void report_full(const Selector& pool, const HostPort& postgres);
 
@@ -179,7 +182,8 @@ private:
 
     // Selections: cluster_watcher_selections.cpp
     std::optional<Result<Selection>> select(PendingSelection& pending);
-    const TopologyMember* choose(WatchedCluster& cluster, PendingSelection& pending);
+    const TopologyMember* choose(WatchedCluster& cluster, const Topology& usable,
+                                 PendingSelection& pending);
     monitoring::ReadChoice& read_choice(const Topology& topology);
     void note_awaited_clusters();
     bool has_found_cluster() override;
@@ -226,6 +230,7 @@ private:
     std::set<int> observers_;  ///< Among the listeners.
     std::map<int, PendingSelection> selections_;
     std::map<Name, monitoring::ReadChoice> read_choices_;
+    monitoring::HungPoolers hung_poolers_;
 };
 
 }  // namespace patroni

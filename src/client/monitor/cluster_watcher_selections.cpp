@@ -20,16 +20,15 @@
 namespace patroni {
 namespace {
 
-monitoring::ReadChoice::Facts choice_facts(const monitoring::WatchedCluster& cluster) {
-    return {*cluster.live.topology(),
-            [&cluster](const TopologyMember& member) { return cluster.can_return(member); },
+monitoring::ReadChoice::Facts choice_facts(const monitoring::WatchedCluster& cluster,
+                                           const Topology& usable) {
+    return {usable, [&cluster](const TopologyMember& member) { return cluster.can_return(member); },
             steady_now()};
 }
 
 /// One slow response must not exclude a member for long.
 void measure_unused(monitoring::WatchedCluster& cluster, monitoring::ReadChoice& choice,
-                    const Selector& selector) {
-    const auto facts = choice_facts(cluster);
+                    const Selector& selector, const monitoring::ReadChoice::Facts& facts) {
     for (const TopologyMember* member : choice.members_to_measure(selector, facts)) {
         cluster.measure_again(*member, facts.now);
         cluster.state_needs();
@@ -160,7 +159,8 @@ std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pendin
             return std::move(checked).error();
         }
     }
-    const TopologyMember* member = choose(**cluster, pending);
+    const auto usable = hung_poolers_.applied_to(topology, selector);
+    const TopologyMember* member = choose(**cluster, *usable, pending);
     if (member == nullptr) {
         return std::nullopt;
     }
@@ -174,9 +174,10 @@ std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pendin
                      .address = topology::session_address(*member, selector)};
 }
 
-const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, PendingSelection& pending) {
+const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, const Topology& usable,
+                                             PendingSelection& pending) {
     const Selector& selector = pending.selector;
-    const auto facts = choice_facts(cluster);
+    const auto facts = choice_facts(cluster, usable);
     if (selector.target == Selector::Target::primary) {
         const auto primary = topology::matching_members(facts.cluster, selector);
         cluster.measure(primary);
@@ -186,7 +187,7 @@ const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, PendingSel
         }
         return !primary.empty() && cluster.can_return(*primary.front()) ? primary.front() : nullptr;
     }
-    monitoring::ReadChoice& choice = read_choice(facts.cluster);
+    monitoring::ReadChoice& choice = read_choice(*cluster.live.topology());
     const auto candidates = choice.candidates(selector, facts);
     cluster.measure(candidates);
     if (const auto until = choice.awaited_until(candidates, facts);
@@ -198,7 +199,7 @@ const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, PendingSel
     if (chosen == nullptr) {
         return nullptr;
     }
-    measure_unused(cluster, choice, selector);
+    measure_unused(cluster, choice, selector, facts);
     if (std::string warning = choice.note_choice(selector, *chosen, facts); !warning.empty()) {
         write_log(warning_log_, LogLevel::warning, std::move(warning));
     }
@@ -211,11 +212,19 @@ monitoring::Destinations ClusterWatcher::destinations(const Topology& topology,
     if (cluster == nullptr || refuses_selections_ || !cluster->is_ready_for(selector)) {
         return {};
     }
-    const auto facts = choice_facts(*cluster);
-    monitoring::ReadChoice& choice = read_choice(facts.cluster);
+    const auto usable = hung_poolers_.applied_to(cluster->live.topology(), selector);
+    const auto facts = choice_facts(*cluster, *usable);
+    monitoring::ReadChoice& choice = read_choice(*cluster->live.topology());
     monitoring::Destinations found = choice.destinations(selector, facts);
-    measure_unused(*cluster, choice, selector);
+    measure_unused(*cluster, choice, selector, facts);
     return found;
+}
+
+void ClusterWatcher::report_hung_pooler(const HostPort& pooler, bool is_hung) {
+    hung_poolers_.set(pooler, is_hung);
+    if (!is_hung) {
+        retry_selections();
+    }
 }
 
 void ClusterWatcher::report_full(const Selector& pool, const HostPort& postgres) {
@@ -361,7 +370,13 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
     Error error{.kind = ErrorKind::timeout};
     if (is_known) {
         const Topology& now = *(*cluster)->live.topology();
-        error.message = topology::no_match_reason(now, selector);
+        const auto usable = hung_poolers_.applied_to((*cluster)->live.topology(), selector);
+        error.message = topology::no_match_reason(*usable, selector);
+        for (const TopologyMember& member : now.members) {
+            if (const auto problem = hung_poolers_.problem_of(member, selector); !problem.empty()) {
+                error.message += "\n  " + problem;
+            }
+        }
         const auto published = roster_->members_of(monitoring::text_of({now.scope, now.group}));
         if (monitoring::needs_address_advice(now, published, dispatcher_->contacts())) {
             error.message += "\n  " + topology::address_advice();

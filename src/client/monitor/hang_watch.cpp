@@ -65,13 +65,13 @@ void HangWatch::review() {
             return;
         }
         Server& server = servers_[endpoint];
-        server.pool = use.pool;
+        server.listener = use.listener;
         if (const auto now = steady_now(); server.rules.is_due(use.facts, now)) {
             server.probe = probe_of(endpoint, server.rules.on_probe(now), now);
         }
         // For a new pool, and for a member that has joined again.
         if (server.rules.is_hung()) {
-            withhold(use.pool, endpoint);
+            withhold(use.listener, endpoint);
         }
     }
     state_needs();
@@ -93,13 +93,20 @@ std::map<HostPort, HangWatch::Use> HangWatch::review_pools() {
             return watcher_->destinations(*cluster, wanted);
         };
         const std::vector<ServerUse> servers = pool->review(*cluster, find);
-        for (const ServerUse& server : servers) {
-            Use& use = used[server.endpoint];
-            use.pool = {.scope = cluster->scope, .group = cluster->group};
-            use.facts = {.key = key_of(use.pool, server.endpoint),
+        const auto add_use = [&](const HostPort& address, const ServerUse& server) {
+            Use& use = used[address];
+            use.listener = {.pool = {.scope = cluster->scope, .group = cluster->group},
+                            .is_pooler = address != server.endpoint};
+            use.facts = {.key = key_of(use.listener, address),
                          .used_at = std::max(use.facts.used_at, server.used_at),
                          .failed_at = std::max(use.facts.failed_at, server.failed_at),
                          .servers = std::max(use.facts.servers, servers.size())};
+        };
+        for (const ServerUse& server : servers) {
+            add_use(server.endpoint, server);
+            for (const HostPort& pooler : server.poolers) {
+                add_use(pooler, server);
+            }
         }
     }
     return used;
@@ -108,7 +115,7 @@ std::map<HostPort, HangWatch::Use> HangWatch::review_pools() {
 void HangWatch::forget_unused(const std::map<HostPort, Use>& used) {
     for (const auto& [endpoint, server] : servers_) {
         if (!is_stopped_ && !used.contains(endpoint) && server.rules.is_hung()) {
-            watcher_->report_hung(server.pool, endpoint, false);
+            report(server.listener, endpoint, false);
         }
     }
     std::erase_if(servers_, [&](const auto& entry) { return !used.contains(entry.first); });
@@ -129,26 +136,34 @@ void HangWatch::on_response(const HostPort& endpoint, PortResponse response) {
     if (is_stopped_ || found == servers_.end()) {
         return;
     }
-    auto& [pool, rules, probe] = found->second;
+    auto& [listener, rules, probe] = found->second;
     const bool was_hung = rules.is_hung();
-    rules.on_response(response, key_of(pool, endpoint), steady_now());
+    rules.on_response(response, key_of(listener, endpoint), steady_now());
     if (rules.is_hung()) {
-        withhold(pool, endpoint);
+        withhold(listener, endpoint);
     } else if (was_hung) {
-        watcher_->report_hung(pool, endpoint, false);
-        inform_pools(endpoint, false);
+        inform_pools(endpoint, false);  // The Monitor can select it for them immediately.
+        report(listener, endpoint, false);
     }
 }
 
 /// The Monitor comes first, so that the pools replace their connections on another member.
-void HangWatch::withhold(const Selector& pool, const HostPort& endpoint) {
-    watcher_->report_hung(pool, endpoint, true);
+void HangWatch::withhold(const Listener& listener, const HostPort& endpoint) {
+    report(listener, endpoint, true);
+    inform_pools(endpoint, true);
+}
+
+void HangWatch::report(const Listener& listener, const HostPort& endpoint, bool is_hung) {
+    if (listener.is_pooler) {
+        return watcher_->report_hung_pooler(endpoint, is_hung);
+    }
+    const Selector& pool = listener.pool;
+    watcher_->report_hung(pool, endpoint, is_hung);
     const auto cluster = watcher_->topology(pool.scope, pool.group);
     const TopologyMember* member = cluster ? topology::member_at(*cluster, endpoint) : nullptr;
-    if (member != nullptr && !member->unreachable) {
+    if (is_hung && member != nullptr && !member->unreachable) {
         watcher_->report_refused(pool, endpoint, ErrorKind::timeout);
     }
-    inform_pools(endpoint, true);
 }
 
 void HangWatch::inform_pools(const HostPort& endpoint, bool is_hung) {
@@ -159,7 +174,11 @@ void HangWatch::inform_pools(const HostPort& endpoint, bool is_hung) {
     }
 }
 
-KeyState HangWatch::key_of(const Selector& pool, const HostPort& endpoint) const {
+KeyState HangWatch::key_of(const Listener& listener, const HostPort& endpoint) const {
+    if (listener.is_pooler) {
+        return KeyState::unknown;  // Patroni renews the member key without it.
+    }
+    const Selector& pool = listener.pool;
     const topology::LiveCluster* live = watcher_->live_cluster(pool.scope, pool.group);
     return live != nullptr ? key_state_of(*live->topology(), endpoint, has_dcs_, live->pods())
                            : KeyState::unknown;

@@ -27,12 +27,13 @@ public:
     /// Clears the connections that have become stale, and returns the servers of the pool.
     virtual std::vector<ServerUse> review(const Topology& cluster,
                                           const monitoring::ReadMoves::FindDestinations& find) = 0;
-    /// Called again and again, also for servers of other pools.
-    virtual void set_hung(const HostPort& endpoint, bool is_hung) = 0;
+    /// Called again and again, also for the servers and poolers of other pools.
+    virtual void set_hung(const HostPort& address, bool is_hung) = 0;
 };
 
 /// Finds the hung servers among those with read connections. All pools of a Monitor share the
 /// probes. The pools cut their connections to a hung server, and the Monitor does not select it.
+/// A pooler is probed like a server, and beside its own: each can hang while the other responds.
 ///
 /// It reviews the pools every second, because a change of the lag has no event.
 class HangWatch : public std::enable_shared_from_this<HangWatch> {
@@ -47,13 +48,18 @@ public:
     void stop();
 
 private:
-    struct Server {
+    /// What listens on an address.
+    struct Listener {
         Selector pool;  ///< Names its cluster.
+        bool is_pooler = false;
+    };
+    struct Server {
+        Listener listener;
         HangRules rules;
         std::optional<monitoring::Need> probe;  ///< The last one.
     };
     struct Use {
-        Selector pool;
+        Listener listener;
         HangRules::Facts facts;
     };
 
@@ -62,9 +68,10 @@ private:
     void forget_unused(const std::map<HostPort, Use>& used);
     void state_needs();
     void on_response(const HostPort& endpoint, PortResponse response);
-    void withhold(const Selector& pool, const HostPort& endpoint);
+    void withhold(const Listener& listener, const HostPort& endpoint);
+    void report(const Listener& listener, const HostPort& endpoint, bool is_hung);
     void inform_pools(const HostPort& endpoint, bool is_hung);
-    KeyState key_of(const Selector& pool, const HostPort& endpoint) const;
+    KeyState key_of(const Listener& listener, const HostPort& endpoint) const;
 
     std::shared_ptr<ClusterWatcher> watcher_;
     monitoring::OwnerId owner_;

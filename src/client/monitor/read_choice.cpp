@@ -38,7 +38,7 @@ void keep_only(std::set<std::string>& names, const ReadChoice::Members& members)
 bool SelectorOrder::operator()(const Selector& left, const Selector& right) const {
     const auto fields = [](const Selector& one) {
         return std::tie(one.target, one.max_lag_bytes, one.max_lag_seconds, one.tags, one.names,
-                        one.or_primary);
+                        one.or_primary, one.pooler, one.backend_port);
     };
     return fields(left) < fields(right);
 }

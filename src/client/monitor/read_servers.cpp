@@ -2,6 +2,7 @@
 
 #include "routing/selection.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace patroni {
@@ -18,9 +19,11 @@ const TopologyMember* listed_member(const Topology& cluster, const HostPort& end
     return member != nullptr && member->role != Role::gone ? member : nullptr;
 }
 
-bool ReadServers::on_opened(const HostPort& endpoint, Time now) {
-    const auto [entry, is_new] = servers_.try_emplace(endpoint);
-    Server& server = entry->second;
+bool ReadServers::on_opened(const HostPort& endpoint, const HostPort& address,
+                            std::uint64_t generation, Time now) {
+    Server& server = servers_[endpoint];
+    const bool is_new = !server.last_by_address.contains(address);
+    server.last_by_address[endpoint] = server.last_by_address[address] = generation;
     server.listed_at = server.used_at = now;
     return is_new;
 }
@@ -37,14 +40,22 @@ void ReadServers::on_failed(const HostPort& endpoint, Time now) {
     }
 }
 
-bool ReadServers::set_hung(const HostPort& endpoint, bool is_hung) {
-    const auto found = servers_.find(endpoint);
-    return found != servers_.end() && std::exchange(found->second.is_hung, is_hung) != is_hung;
-}
-
-bool ReadServers::is_hung(const HostPort& endpoint) const {
-    const auto found = servers_.find(endpoint);
-    return found != servers_.end() && found->second.is_hung;
+std::vector<ReadServers::Affected> ReadServers::set_hung(const HostPort& address, bool is_hung) {
+    if (!is_hung) {
+        hung_.erase(address);
+        return {};
+    }
+    if (hung_.contains(address)) {
+        return {};
+    }
+    std::vector<Affected> affected;
+    for (const auto& [endpoint, server] : servers_) {
+        if (server.last_by_address.contains(address)) {
+            affected.push_back({endpoint, server.last_by_address.at(address)});
+            hung_.insert(address);
+        }
+    }
+    return affected;
 }
 
 void ReadServers::forget_former(const Topology& cluster, Time now) {
@@ -56,13 +67,24 @@ void ReadServers::forget_former(const Topology& cluster, Time now) {
     std::erase_if(servers_, [now](const auto& entry) {
         return now - entry.second.listed_at > k_last_statement_time;
     });
+    std::erase_if(hung_, [this](const HostPort& address) {
+        return std::ranges::none_of(servers_, [&](const auto& entry) {
+            return entry.second.last_by_address.contains(address);
+        });
+    });
 }
 
 std::vector<ServerUse> ReadServers::servers() const {
     std::vector<ServerUse> all;
     all.reserve(servers_.size());
     for (const auto& [endpoint, server] : servers_) {
-        all.push_back({endpoint, server.used_at, server.failed_at});
+        ServerUse use{endpoint, server.used_at, server.failed_at};
+        for (const auto& [address, last] : server.last_by_address) {
+            if (address != endpoint) {
+                use.poolers.push_back(address);
+            }
+        }
+        all.push_back(std::move(use));
     }
     return all;
 }

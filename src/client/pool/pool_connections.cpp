@@ -56,7 +56,10 @@ Selector primary_of_cluster(const Selector& selector) {
     if (selector.target == Selector::Target::primary) {
         return selector;
     }
-    return {.scope = selector.scope, .group = selector.group, .pooler = selector.pooler};
+    return {.scope = selector.scope,
+            .group = selector.group,
+            .pooler = selector.pooler,
+            .backend_port = selector.backend_port};
 }
 
 PoolConnections::PoolConnections(Monitor::Impl& monitor, const PoolOptions& options,

@@ -1,5 +1,6 @@
 #include "base/clock.hpp"
 #include "base/host.hpp"
+#include "monitor/hung_poolers.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "monitor/read_moves.hpp"
 #include "monitor/read_servers.hpp"
@@ -30,6 +31,16 @@ using std::chrono::steady_clock;
 constexpr std::chrono::seconds k_shutdown_time{10};
 constexpr std::size_t k_max_ended = 1000;
 
+/// Where a connection to the server at `endpoint` goes: to a pooler, or to `endpoint` itself.
+HostPort address_of(const TopologyMember* member, const HostPort& endpoint,
+                    const Selector& selector) {
+    if (member == nullptr) {
+        return endpoint;
+    }
+    const HostPort address = topology::session_address(*member, selector);
+    return has_same_name(address, endpoint) ? endpoint : address;
+}
+
 }  // namespace
 
 /// Shared by the guard and its callbacks. The generations of one server from `first` to `last` are
@@ -51,7 +62,8 @@ public:
         if (is_draining || (is_for_writes() && (member == nullptr || !member->writable))) {
             return 0;
         }
-        if (reads_.is_hung(endpoint) || forgotten.stop_requested()) {
+        const HostPort address = address_of(member, endpoint, selector);
+        if (reads_.is_hung(endpoint) || reads_.is_hung(address) || forgotten.stop_requested()) {
             return 0;
         }
         Connections& connections = connections_to(member, endpoint);
@@ -62,7 +74,7 @@ public:
         if (is_for_writes()) {
             connections.last_by_ip[endpoint.ip] = connections.last;
         } else if (member != nullptr) {
-            add_read_connection(endpoint, connections.last, selector);
+            add_read_connection(endpoint, address, connections.last, selector);
         }
         return connections.last;
     }
@@ -114,16 +126,24 @@ public:
         return servers;
     }
 
-    void set_hung(const HostPort& endpoint, bool is_hung) override {
-        std::uint64_t stale = 0;
+    void set_hung(const HostPort& address, bool is_hung) override {
+        std::vector<PoolClear> cleared;
         {
             const std::lock_guard lock(mutex_);
-            if (!reads_.set_hung(endpoint, is_hung) || !is_hung) {
-                return;
+            for (const auto& [endpoint, generation] : reads_.set_hung(address, is_hung)) {
+                Connections& connections = connections_to(nullptr, endpoint);
+                if (generation >= connections.first) {
+                    clear(connections, generation);
+                }
+                cleared.push_back({endpoint, generation, true,
+                                   address == endpoint
+                                       ? "PostgreSQL at " + endpoint.text() + " is not responding"
+                                       : monitoring::hung_pooler_text(address)});
             }
-            stale = clear_all(endpoint);
         }
-        notify({endpoint, stale, true, "PostgreSQL at " + endpoint.text() + " is not responding"});
+        for (const PoolClear& clear : cleared) {
+            notify(clear);
+        }
     }
 
     void on_failure(const HostPort& endpoint) {
@@ -340,10 +360,10 @@ private:
         return connections.last;
     }
 
-    void add_read_connection(const HostPort& endpoint, std::uint64_t generation,
-                             const Selector& selector) {
+    void add_read_connection(const HostPort& endpoint, const HostPort& address,
+                             std::uint64_t generation, const Selector& selector) {
         moves_.on_opened(endpoint, generation, selector, steady_now());
-        if (reads_.on_opened(endpoint, steady_now())) {
+        if (reads_.on_opened(endpoint, address, generation, steady_now())) {
             monitor_.watch_for_hangs(weak_from_this());
         }
     }

@@ -172,7 +172,9 @@ Selector fallback_of(const Selector& selector, const Topology& topology) {
             .max_lag_seconds = selector.max_lag_seconds,
             .names = selector.names,
             .scope = selector.scope,
-            .group = selector.group};
+            .group = selector.group,
+            .pooler = selector.pooler,
+            .backend_port = selector.backend_port};
 }
 
 std::vector<const TopologyMember*> matching_members(const Topology& topology,

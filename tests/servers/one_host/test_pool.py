@@ -337,7 +337,30 @@ class PgbouncerOnEachMember(PoolTestCase):
             member.postgres_address = f"{host}:{member.postgres_port}"
             member.extra += f"  proxy_address: {host}:{cls.pooler}\n"  # The file ends with the section postgresql.
             config = cls.workspace.write(f"pgbouncer{number}.ini", POOLER.format(host=host, port=member.postgres_port, listen=cls.pooler, users=users))
-            cls.addClassCleanup(processes.kill, processes.start([program, config], cls.workspace.path / f"pgbouncer{number}.log"))
+            member.pgbouncer = processes.start([program, config], cls.workspace.path / f"pgbouncer{number}.log")
+            cls.addClassCleanup(processes.kill, member.pgbouncer)
+
+    def test_reads_leave_a_frozen_pgbouncer(self) -> None:
+        primary, replica = self.cluster.primary(), self.cluster.replicas()[0]
+        pooled = [self.tour(driver, login=f"{LOGIN} port={self.pooler} dbname=transaction") for driver in INSTALLED]
+        pooled.append(self.tour("libpq", login=f"{LOGIN} dbname=transaction", pooler=True))
+        read = "0 none none SELECT 1"  # Without a position.
+
+        def wait_for_reads_on(member):
+            for tour in pooled:
+                wait_until(f"reads on {member.name}", lambda tour=tour: tour("read", read).get("server") == member.postgres_address, 90)
+
+        wait_for_reads_on(replica)
+        replica.pgbouncer.send_signal(signal.SIGSTOP)
+        try:
+            for tour in pooled:
+                tour.send("read", read, 60_000)
+            for tour in pooled:
+                self.assert_has(tour.receive(), result="driver")
+                self.assert_has(tour("read", read), server=primary.postgres_address)
+        finally:
+            replica.pgbouncer.send_signal(signal.SIGCONT)
+        wait_for_reads_on(replica)
 
     def test_a_rejected_login_fails_without_waiting(self) -> None:
         for wrong, sqlstate in (("dbname=session password=wrong", "28000"), ("dbname=session user=nobody", "28000"), ("dbname=other", "3D000"),

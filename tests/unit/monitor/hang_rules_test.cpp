@@ -168,7 +168,7 @@ TEST(ServersOfAReadPool, AMemberThatHasLeftIsStaleOnceAndForgottenLater) {
     const HostPort address{"127.0.0.1", 5432};
     const ReadServers::Time start;
     ReadServers servers;
-    servers.on_opened(address, start);
+    servers.on_opened(address, address, 1, start);
     servers.forget_former({}, start + 4min);
     EXPECT_EQ(servers.servers().size(), 1U) << "it can still hang during a statement";
     servers.forget_former({}, start + 6min);
