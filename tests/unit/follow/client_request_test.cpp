@@ -4,6 +4,8 @@
 
 #include <gmock/gmock.h>
 
+#include <cmath>
+
 namespace follow {
 namespace {
 
@@ -53,6 +55,17 @@ TEST(FollowRequest, ParsesSelect) {
     EXPECT_EQ(select.wait, std::chrono::milliseconds(1500));
 }
 
+TEST(FollowRequest, ParsesTheLimitOfTheAge) {
+    const auto limit = [](const std::string& value) {
+        const auto request = parse(R"({"id":1,"ask":"select","max_lag_seconds":)" + value + "}");
+        return std::get<Select>(request.value()).selector.max_lag_seconds;
+    };
+    EXPECT_EQ(limit("null"), std::nullopt);
+    EXPECT_EQ(limit("0"), 0);
+    EXPECT_EQ(limit("2.5"), 2.5);
+    EXPECT_EQ(limit(R"("off")"), INFINITY);
+}
+
 TEST(FollowRequest, ReportsErrorsWithTheId) {
     for (const auto& [line, why] : {
              std::pair(R"({"id":1})", "ask: expected"),
@@ -60,6 +73,14 @@ TEST(FollowRequest, ReportsErrorsWithTheId) {
              std::pair(R"({"id":1,"ask":"select","target":"master"})",
                        "target: expected primary or"),
              std::pair(R"({"id":1,"ask":"select","max_lag":3})", R"("max_lag" is not a field)"),
+             std::pair(R"({"id":1,"ask":"select","max_lag_seconds":-1})",
+                       "max_lag_seconds: expected"),
+             std::pair(R"({"id":1,"ask":"select","max_lag_seconds":"5"})",
+                       "max_lag_seconds: expected"),
+             std::pair(R"({"id":1,"ask":"select","max_lag_seconds":false})",
+                       "max_lag_seconds: expected"),
+             std::pair(R"({"id":1,"ask":"select","backend_port":0})", "backend_port: expected"),
+             std::pair(R"({"id":1,"ask":"select","backend_port":65536})", "backend_port: expected"),
              std::pair(R"({"id":1,"ask":"select","wait":-1})", "wait: expected seconds"),
              std::pair(R"({"id":1,"ask":"select","wait":1e99})", "wait: expected seconds"),
              std::pair(R"({"id":1,"ask":"select","names":"pg1"})", "names: expected a list"),

@@ -222,5 +222,27 @@ TEST_F(FollowerTest, ClearsReadConnectionsThatExceedTheirLagLimit) {
     EXPECT_FALSE(patroni::codec::flag_field(clear, "cut_in_use"));
 }
 
+TEST_F(FollowerTest, ClearsReadConnectionsThatExceedTheirAgeLimit) {
+    sim_.run_real_time(1);
+    const Value selection = object_field(
+        answer(R"({"id":1,"ask":"select","target":"async","max_lag_seconds":2})"), "answer");
+    const Value member = object_field(selection, "member");
+    EXPECT_EQ(*member.find("lag_seconds"), Value(0.0));
+    sim_.pause_replay(text_field(member, "name"));
+    sim_.write(1000);
+    runtime_.run_for(std::chrono::seconds(20));
+    const Value clear = object_field(next("clear"), "clear");
+    EXPECT_EQ(object_field(clear, "postgres"), object_field(selection, "postgres"));
+    EXPECT_FALSE(patroni::codec::flag_field(clear, "cut_in_use"));
+}
+
+TEST_F(FollowerTest, AnswersWithTheBackendPort) {
+    const Value selection =
+        object_field(answer(R"({"id":1,"ask":"select","backend_port":6432})"), "answer");
+    EXPECT_EQ(natural_field(object_field(selection, "address"), "port"), 6432U);
+    EXPECT_EQ(natural_field(object_field(selection, "postgres"), "port"),
+              sim_.postgres("pg1").port);
+}
+
 }  // namespace
 }  // namespace follow

@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cmath>
 #include <fstream>
 #include <string>
 
@@ -99,6 +100,22 @@ drivers:
     EXPECT_FALSE(reports->selector.or_primary);
     EXPECT_TRUE(reports->cut_promoted);
     EXPECT_EQ(read->find_port("demo/worker1")->selector.group, 1);
+}
+
+TEST(RouterFile, ReadsTheLimitOfTheAge) {
+    const auto limit = [](const std::string& setting) {
+        return read_text(k_cluster + ("    ports: {a: {listen: [], role: replica" + setting + "}}"))
+            .value()
+            .find_port("demo/a")
+            ->selector.max_lag_seconds;
+    };
+    EXPECT_EQ(limit(""), std::nullopt);
+    EXPECT_EQ(limit(", max_lag_seconds: 10"), 10);
+    EXPECT_EQ(limit(", max_lag_seconds: 0"), 0);
+    EXPECT_EQ(limit(", max_lag_seconds: 0.5"), 0.5);
+    EXPECT_EQ(limit(", max_lag_seconds: 2min"), 120);
+    EXPECT_EQ(limit(", max_lag_seconds: off"), INFINITY);
+    EXPECT_EQ(limit(", max_lag_seconds: 'off'"), INFINITY);
 }
 
 TEST(RouterFile, HasDefaultPorts) {
@@ -202,6 +219,12 @@ INSTANTIATE_TEST_SUITE_P(
         WrongFile{"    ports: {a: {listen: [], role: primary, wait: soon}}\n", "expected a time"},
         WrongFile{"    ports: {a: {listen: [], role: replica, max_lag: much}}\n",
                   "expected a size"},
+        WrongFile{"    ports: {a: {listen: [], role: replica, max_lag_seconds: -1}}\n",
+                  "max_lag_seconds: expected seconds"},
+        WrongFile{"    ports: {a: {listen: [], role: replica, max_lag_seconds: 16MB}}\n",
+                  "max_lag_seconds: expected seconds"},
+        WrongFile{"    ports: {a: {listen: [], role: replica, max_lag_seconds: on}}\n",
+                  "max_lag_seconds: expected seconds"},
         WrongFile{"    ports: {}\n", "contains no port"},
         WrongFile{"limits: {max_sessions: 0}\n", "expected a number, 1 or more"},
         WrongFile{"drivers: [{exec: [a], port: demo/other}]\n",

@@ -73,6 +73,8 @@ protected:
         auto ports = route::default_ports("batman");
         ports.pop_back();
         ports[0].selector.target = target_;
+        ports[0].selector.max_lag_seconds =
+            max_lag_seconds_ < 0 ? std::nullopt : std::optional<double>(max_lag_seconds_);
         ports[0].listen = {{{"127.0.0.1", port_}, ""}};
         ports[0].wait = std::chrono::milliseconds(1500);
         ports[0].selector.backend_port = postgres_.port();
@@ -100,6 +102,7 @@ protected:
     std::atomic<std::size_t> max_sessions_ = 100;
     std::atomic<std::size_t> max_logins_ = 100;
     std::atomic<Selector::Target> target_ = Selector::Target::primary;
+    std::atomic<double> max_lag_seconds_ = -1;  ///< Negative: the default.
     std::mutex log_mutex_;
     std::vector<std::string> log_;
     Simulator sim_;
