@@ -53,11 +53,11 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
         """Like `Monitor.close`."""
         await asyncio.to_thread(self._end)
 
-    async def select(self, target: Target = "primary", *, max_lag_bytes: int | None = None, tags: Mapping[str, str] | None = None,
-                     names: Sequence[str] | None = None, or_primary: bool = True, wait: float = 30.0, scope: str | None = None,
-                     group: int | None = None, backend_port: int | None = None, pooler: bool = False) -> Selection:
+    async def select(self, target: Target = "primary", *, max_lag_seconds: float | None = None, max_lag_bytes: int | None = None,
+                     tags: Mapping[str, str] | None = None, names: Sequence[str] | None = None, or_primary: bool = True, wait: float = 30.0,
+                     scope: str | None = None, group: int | None = None, backend_port: int | None = None, pooler: bool = False) -> Selection:
         """Like `Monitor.select`."""
-        request = self._select(target, max_lag_bytes, tags, names, or_primary, wait, scope, group, backend_port, pooler)
+        request = self._select(target, max_lag_seconds, max_lag_bytes, tags, names, or_primary, wait, scope, group, backend_port, pooler)
         return await self._wait(request, wait + RESPONSE_MARGIN)
 
     def events(self) -> AsyncIterator[Event]:

@@ -147,15 +147,18 @@ class BaseMonitor:
         """
         self._follower.report(selection, sqlstate, selection.generation if is_connected else 0)
 
-    def _select(self, target: str, max_lag_bytes: int | None, tags: Mapping[str, str] | None, names: Sequence[str] | None,
-                or_primary: bool, wait: float, scope: str | None, group: int | None, backend_port: int | None, pooler: bool) -> Request[Selection]:
+    def _select(self, target: str, max_lag_seconds: float | None, max_lag_bytes: int | None, tags: Mapping[str, str] | None,
+                names: Sequence[str] | None, or_primary: bool, wait: float, scope: str | None, group: int | None, backend_port: int | None,
+                pooler: bool) -> Request[Selection]:
+        check_age_limit(max_lag_seconds)
         check_pooler(backend_port, pooler)
         own = self._follower.scope
         if own and scope and scope != own:  # Its connections would never become stale.
             raise ConfigurationError(f"this Monitor follows only {own}. Create a Monitor without a scope to select from {scope}", "config")
         read = partial(self._follower.selection, is_for_writes=target == "primary", backend_port=backend_port, pooler=pooler)
-        return Request("select", read, wait=wait, target=target, max_lag_bytes=max_lag_bytes, tags=tags, names=names, or_primary=or_primary,
-                       scope=scope or own, group=group, pooler=pooler or None)
+        age_limit = "off" if max_lag_seconds == math.inf else max_lag_seconds  # JSON has no infinity.
+        return Request("select", read, wait=wait, target=target, max_lag_seconds=age_limit, max_lag_bytes=max_lag_bytes, tags=tags, names=names,
+                       or_primary=or_primary, scope=scope or own, group=group, backend_port=backend_port, pooler=pooler or None)
 
     def _status(self, convert: Callable[[Mapping[str, Any]], T]) -> Request[T]:
         own = self._follower.scope
@@ -192,6 +195,12 @@ class BaseMonitor:
 def may_use_pooler(select: Mapping[str, Any]) -> bool:
     """`select` has arguments of `Monitor.select`."""
     return select.get("backend_port") is not None or bool(select.get("pooler"))
+
+
+def check_age_limit(seconds: object) -> None:
+    """Raises ConfigurationError if the argument `max_lag_seconds` is wrong."""
+    if seconds is not None and (isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or math.isnan(seconds) or seconds < 0):
+        raise ConfigurationError(f"max_lag_seconds is {seconds!r}. Use a number of seconds, 0 or more, or math.inf for no limit", "config")
 
 
 def check_pooler(port: object, pooler: object) -> None:

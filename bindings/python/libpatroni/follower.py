@@ -209,9 +209,9 @@ class Follower:
         if is_for_writes:
             self._permission.on_selected((response["scope"], response["group"]))
         postgres = response["postgres"]
-        address = response["address"] if pooler else postgres
+        address = response["address"] if pooler or backend_port else postgres
         behind_pooler = HostPort(postgres["host"], postgres["port"]) if backend_port or address != postgres else None
-        return Selection(address["host"], backend_port or address["port"], response["generation"], Member.from_fields(response["member"]),
+        return Selection(address["host"], address["port"], response["generation"], Member.from_fields(response["member"]),
                          response["scope"], response["group"], is_for_writes, self.run, self.lifetimes.of(response["scope"]),
                          response.get("checks_identity", False), address.get("ip"), behind_pooler, postgres.get("ip"))
 

@@ -10,7 +10,7 @@ import time
 from collections.abc import Iterator, Mapping
 from typing import Any, Callable, TypeVar
 
-from .base import BaseMonitor, check_pooler
+from .base import BaseMonitor, check_age_limit, check_pooler
 from .errors import PatroniError
 from .login import is_parameter_error, may_be_full, sqlstate_of_login
 from .model import Selection
@@ -174,6 +174,7 @@ def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async
     if monitor._is_async != is_async:
         raise TypeError("asyncio needs an AsyncMonitor" if is_async else "an AsyncMonitor needs asyncio: use a Monitor")
     inspect.signature(type(monitor).__dict__["select"]).bind(monitor, **select)
+    check_age_limit(select.get("max_lag_seconds"))
     check_pooler(select.get("backend_port"), select.get("pooler", False))
 
 

@@ -76,6 +76,10 @@ class Member:
     patroni_name: str | None = None
     #: Its name in registrator, or None with any other source.
     alias: str | None = None
+    #: The age of its data at its last sample, at most; see `MemberStatus`.
+    lag_seconds: float | None = None
+    #: The lower bound of that age, by which `max_lag_seconds` refuses.
+    lag_seconds_at_least: float = 0.0
 
     @classmethod
     def from_fields(cls, fields: Mapping[str, Any]) -> Member:

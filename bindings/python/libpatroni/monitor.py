@@ -48,18 +48,21 @@ class Monitor(BaseMonitor, Changes[Outcome]):
         """Ends the process and all waiting calls."""
         self._end()
 
-    def select(self, target: Target = "primary", *, max_lag_bytes: int | None = None, tags: Mapping[str, str] | None = None,
-               names: Sequence[str] | None = None, or_primary: bool = True, wait: float = 30.0, scope: str | None = None,
-               group: int | None = None, backend_port: int | None = None, pooler: bool = False) -> Selection:
+    def select(self, target: Target = "primary", *, max_lag_seconds: float | None = None, max_lag_bytes: int | None = None,
+               tags: Mapping[str, str] | None = None, names: Sequence[str] | None = None, or_primary: bool = True, wait: float = 30.0,
+               scope: str | None = None, group: int | None = None, backend_port: int | None = None, pooler: bool = False) -> Selection:
         """Waits until a member matches, and returns one of the nearest.
 
         `target` is `primary`, `replica` (the primary if there is none, unless `or_primary` is off), `sync`, `async`, `standby_leader` or `any`.
         `scope` and `group` choose from several clusters. Raises PatroniTimeout, ConfigurationError, or PatroniError if waiting does not help.
 
+        `max_lag_seconds` excludes replicas whose data is older or has an unknown age; `math.inf` means no limit. Without it and without `names`,
+        a replica that is known to be more than 60 s behind is selected only if no other member matches.
+
         Two arguments return the address of a pooler such as PgBouncer. `pooler` takes the `proxy_address` that the member publishes in the DCS,
         or PostgreSQL's address if there is none. `backend_port` is the pooler's port on the host of each member.
         """
-        request = self._select(target, max_lag_bytes, tags, names, or_primary, wait, scope, group, backend_port, pooler)
+        request = self._select(target, max_lag_seconds, max_lag_bytes, tags, names, or_primary, wait, scope, group, backend_port, pooler)
         return self._wait(request, wait + RESPONSE_MARGIN)
 
     def events(self) -> Iterator[Event]:

@@ -17,6 +17,8 @@ class SelectOptions(TypedDict, total=False):
     """The arguments of `Monitor.select` without `wait`, for the `select` argument of a pool."""
 
     target: Target
+    #: The largest age of the data on a replica. `math.inf` lifts the default.
+    max_lag_seconds: float | None
     max_lag_bytes: int | None
     tags: Mapping[str, str] | None
     names: Sequence[str] | None

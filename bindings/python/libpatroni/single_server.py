@@ -65,8 +65,9 @@ class SingleServer(Channel):
         if question["ask"] == "select":
             if question["target"] not in get_args(Target):
                 raise ConfigurationError(f"target: expected {' or '.join(get_args(Target))}", "config")
-            address = self._member.postgres
-            return {"scope": self._scope, "group": None, "postgres": address, "address": address, "generation": 1, "member": self._member}
+            postgres = self._member.postgres
+            address = with_backend_port(postgres, question)
+            return {"scope": self._scope, "group": None, "postgres": postgres, "address": address, "generation": 1, "member": self._member}
         if question["ask"] == "status":
             member = MemberStatus(self._member.name, postgres=self._member.postgres)
             problem = SourceProblem("unsupported", member.name, "a single server has no Patroni, so its health is unknown")
@@ -84,3 +85,8 @@ class SingleServer(Channel):
 
 def _now() -> str:
     return datetime.now(timezone.utc).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+
+
+def with_backend_port(postgres: HostPort | None, question: Mapping[str, Any]) -> HostPort | None:
+    """Returns the `address` of an answer to `select`, for a source without patctl."""
+    return postgres and HostPort(postgres.host, question.get("backend_port", postgres.port))

@@ -113,6 +113,11 @@ class MemberStatus:
     patroni_name: str | None = None
     #: Its name in registrator, or None with any other source.
     alias: str | None = None
+    #: The age of its data: how long ago the primary wrote the oldest WAL that this standby has not replayed. 0 if it has everything, and None
+    #: if it is unknown. It is an upper bound, which can be far too high in the first status after the primary was idle.
+    lag_seconds: float | None = None
+    #: The lower bound: for how long the Monitor has seen the standby without that WAL.
+    lag_seconds_at_least: float = 0.0
 
     @property
     def replayed_at_datetime(self) -> datetime | None:

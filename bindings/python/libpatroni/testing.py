@@ -11,6 +11,7 @@ import concurrent.futures
 import contextlib
 import dataclasses
 import json
+import math
 import selectors
 import socket
 import tempfile
@@ -27,12 +28,15 @@ from .follower import followers_of
 from .model import Cluster, HostPort, Member
 from .options import Target
 from .request import Request
+from .single_server import with_backend_port
 
 if TYPE_CHECKING:
     from typing_extensions import Self
 
 #: Seconds between `alive` events, between checks of time limits, and until a Monitor must have read its events.
 HEARTBEAT, TICK, READ_LIMIT = 5.0, 0.02, 30.0
+#: That of patctl.
+DEFAULT_MAX_LAG_SECONDS = 60.0
 ROLES = {"primary": ("primary",), "replica": ("replica", "sync_standby"), "sync": ("sync_standby",), "async": ("replica",),
          "standby_leader": (), "any": ("primary", "replica", "sync_standby")}
 
@@ -87,9 +91,9 @@ class FakeCluster:
         self._members = {
             name: Member(name, "sync_standby" if name in synchronous else "replica", "streaming",
                          HostPort(*(addresses.get(name) or ("127.0.0.1", number))), timeline=1, lag_bytes=0, tags=(tags or {}).get(name),
-                         patroni_name=name)
+                         patroni_name=name, lag_seconds=0.0)
             for number, name in enumerate(members, 1)}
-        self._update(members[0], role="primary", state="running", holds_lock=True, writable=True, lag_bytes=None)
+        self._update(members[0], role="primary", state="running", holds_lock=True, writable=True, lag_bytes=None, lag_seconds=None)
         self._frozen: set[str] = set()
         self._clients: list[Client] = []
         self._lock = threading.Lock()
@@ -132,7 +136,7 @@ class FakeCluster:
                 raise ValueError(f"there is no failover candidate{f' named {to}' if to else ''}. Call recover() for a frozen member first")
             new = min(candidates, key=lambda one: (one.role != "sync_standby", one.lag_bytes or 0))
             old = self._release_lock()
-            self._update(new.name, role="primary", state="running", holds_lock=True, lag_bytes=None)
+            self._update(new.name, role="primary", state="running", holds_lock=True, lag_bytes=None, lag_seconds=None, lag_seconds_at_least=0.0)
             self._publish("lock_moved", new.name)
             self._publish("role", new.name, f"{new.role} -> primary")
             if old:
@@ -162,7 +166,8 @@ class FakeCluster:
             if member not in self._frozen:
                 raise ValueError(f"{member} is not frozen")
             self._frozen.remove(member)
-            self._update(member, role="replica", state="streaming", lag_bytes=0, timeline=max(one.timeline or 1 for one in self._members.values()))
+            self._update(member, role="replica", state="streaming", lag_bytes=0, lag_seconds=0.0, lag_seconds_at_least=0.0,
+                         timeline=max(one.timeline or 1 for one in self._members.values()))
             self._publish("member_joined", member)
 
     def lag(self, member: str, lag_bytes: int) -> None:
@@ -171,6 +176,13 @@ class FakeCluster:
             if member == self.primary or lag_bytes < 0:
                 raise ValueError("only a replica can have a lag, and the lag cannot be negative")
             self._update(member, lag_bytes=lag_bytes)
+
+    def lag_seconds(self, member: str, seconds: float) -> None:
+        """Sets the age of a replica's data, for `max_lag_seconds` and its default. This sends no event and closes no connection."""
+        with self._changing(member):
+            if member == self.primary or not 0 <= seconds < math.inf:
+                raise ValueError("only a replica can have a lag, and its age must be a number of seconds, 0 or more")
+            self._update(member, lag_seconds=seconds, lag_seconds_at_least=seconds)
 
     # ---- changes
 
@@ -313,7 +325,8 @@ class FakeCluster:
                         key = ("primary" if target == "primary" else "replica", member.postgres)
                         client.generations[key] = client.generations.get(key, 0) + 1
                         client.send("answer", id=number, answer={"scope": self._scope, "group": None, "postgres": member.postgres,
-                                                                 "address": member.postgres, "generation": client.generations[key], "member": member})
+                                                                 "address": with_backend_port(member.postgres, question),
+                                                                 "generation": client.generations[key], "member": member})
                     elif time.monotonic() >= deadline:
                         client.fail(number, "timeout", f'no member of {question.get("scope", self._scope)} matches "{target}"')
                     else:
@@ -325,12 +338,18 @@ class FakeCluster:
             raise ValueError(f"target: expected {' or '.join(get_args(Target))}")
         if question.get("scope", self._scope) != self._scope or question.get("group"):
             return None
+        limit = question.get("max_lag_seconds")
+        if limit is None and not question.get("names"):
+            return self._first_match(target, question, DEFAULT_MAX_LAG_SECONDS) or self._first_match(target, question, math.inf)
+        return self._first_match(target, question, math.inf if limit is None or limit == "off" else limit)
+
+    def _first_match(self, target: str, question: Mapping[str, Any], max_lag_seconds: float) -> Member | None:
         names = question.get("names")
         for member in self._running():
             tags = {name: str(value).lower() for name, value in (member.tags or {}).items()}
             has_tags = all(tags.get(name) == str(value).lower() for name, value in question.get("tags", {}).items())
-            is_usable = member.writable or (
-                tags.get("noloadbalance") != "true" and (member.lag_bytes or 0) <= question.get("max_lag_bytes", float("inf")))
+            is_fresh = member.lag_seconds_at_least <= max_lag_seconds and (member.lag_bytes or 0) <= question.get("max_lag_bytes", math.inf)
+            is_usable = member.writable or (tags.get("noloadbalance") != "true" and is_fresh)
             if member.role in ROLES[target] and (not names or member.name in names) and has_tags and is_usable:
                 return member
         return self._select("primary", {"names": names}) if target == "replica" and question.get("or_primary", True) else None

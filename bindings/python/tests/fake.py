@@ -53,6 +53,7 @@ for line in sys.stdin:
         send(event="answer", id=request["id"], error={"kind": "timeout", "message": "pg1 is a replica", "delivery": "answered"})
     elif request["ask"] == "select":
         answer = {"scope": "demo", "group": None, "postgres": postgres, "generation": 1, "member": member, "new_field": 1}
+        answer["address"] = {**postgres, "port": request.get("backend_port", postgres["port"])}
         send(event="answer", id=request["id"], answer=answer)
     if request["ask"] == "status":
         send(event="answer", id=request["id"], answer={"clusters": [], "observed": observed})

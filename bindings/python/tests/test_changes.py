@@ -197,6 +197,7 @@ def test_the_status_has_each_member(simulator, monitor):
     assert (cluster.verdict, cluster.primary, cluster.problems[0].member) == ("degraded", "pg1", "pg3")
     _, replica, lost = cluster.members
     assert (replica.role, replica.lag_bytes, replica.healthy, replica.postgres.host) == ("replica", 0, True, "127.0.0.1")
+    assert (replica.lag_seconds, replica.lag_seconds_at_least) == (0, 0)
     assert replica.observed_at.utcoffset() == timedelta(0)
     assert (lost.healthy, lost.observed_at, lost.error.kind) == (False, None, "connect_refused")
 

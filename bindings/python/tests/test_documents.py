@@ -17,7 +17,7 @@ def test_the_first_example_runs(simulator, patctl, monkeypatch, capsys):
     monkeypatch.setenv("PATCTL", patctl)
     simulator.run("register postgres")
     exec(example("").replace("registrator+etcd://10.0.0.1:2379/postgres-8008", simulator.registrator("postgres")), {})  # noqa: S102
-    assert capsys.readouterr().out == "container-pg1 primary None healthy\ncontainer-pg2 replica 0 healthy\ncontainer-pg3 replica 0 healthy\n"
+    assert capsys.readouterr().out == "container-pg1 primary None healthy\ncontainer-pg2 replica 0.0 healthy\ncontainer-pg3 replica 0.0 healthy\n"
 
 
 def test_the_examples_of_the_client_run(simulator, patctl, monkeypatch, capsys):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import concurrent.futures
 import contextlib
 import functools
+import signal
 import socket
 import sys
 import threading
@@ -65,6 +66,14 @@ class PgBouncer:
         from lab import processes
 
         processes.kill(self._process)
+
+    @contextlib.contextmanager
+    def frozen(self) -> Iterator[None]:
+        self._process.send_signal(signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            self._process.send_signal(signal.SIGCONT)
 
     def _listens(self) -> bool:
         with socket.socket() as probe:
@@ -143,6 +152,18 @@ def test_reads_avoid_a_pgbouncer_that_is_down(cluster: Any, patctl: str, kind: s
             assert adapter.run(lambda execute: execute("SELECT pg_is_in_recovery()")) is False
     finally:
         replica.pgbouncer.start()
+
+
+@pytest.mark.parametrize("kind", ["psycopg", "asyncpg"])
+def test_reads_leave_a_frozen_pgbouncer(cluster: Any, patctl: str, kind: str) -> None:
+    (replica,) = cluster.replicas()
+    with contextlib.closing(Adapter(kind, cluster.source, patctl, target="replica", backend_port=cluster.backend_port)) as adapter:
+        def is_on_replica() -> Any:
+            return adapter.run(lambda execute: execute("SELECT pg_is_in_recovery()"))
+
+        wait_for(is_on_replica, 60)
+        with replica.pgbouncer.frozen():
+            assert is_on_replica() is False
 
 
 def test_wrong_arguments_for_a_published_pooler() -> None:

@@ -16,7 +16,7 @@ from libpatroni import Config, Discovery, History, Monitor, Outcome, StatusRepor
 sys.path.insert(0, str(REPOSITORY / "tests" / "docs"))
 
 NAMES = {str: "string", typing.Literal: "string", datetime.datetime: "string",
-         int: "integer", bool: "boolean", tuple: "array", Mapping: "object", type(None): "null"}
+         int: "integer", float: "number", bool: "boolean", tuple: "array", Mapping: "object", type(None): "null"}
 #: The released names of fields whose own name is a keyword.
 RENAMED = {("ScheduledSwitchover", "leader"): "from", ("ScheduledSwitchover", "candidate"): "to"}
 

@@ -1,6 +1,7 @@
 """FakeCluster, and its comparison with `patctl follow` on the simulator."""
 
 import asyncio
+import math
 import itertools
 import os
 import pathlib
@@ -86,6 +87,28 @@ def test_lag_tags_and_synchronous_replicas():
         cluster.freeze("pg3")
         assert selected(monitor, target="replica", max_lag_bytes=100) == "pg1"
         assert selected(monitor, target="replica", max_lag_bytes=100, or_primary=False) is None
+
+
+def test_the_age_of_a_replica():
+    with FakeCluster() as cluster, Monitor(cluster.source) as monitor:
+        cluster.lag_seconds("pg2", 3600)
+        cluster.lag_seconds("pg3", 30)
+        assert [selected(monitor, target="replica", max_lag_seconds=limit) for limit in (None, 30, 29, math.inf)] == ["pg3", "pg3", "pg1", "pg2"]
+        old = monitor.select("replica", names=["pg1", "pg2"]).member
+        assert (old.name, old.lag_seconds, old.lag_seconds_at_least) == ("pg2", 3600, 3600)
+        cluster.lag_seconds("pg3", 61)
+        assert selected(monitor, target="replica") == "pg1"
+        assert selected(monitor, target="replica", or_primary=False) == "pg2"
+        assert selected(monitor, target="replica", or_primary=False, max_lag_seconds=60) is None
+        cluster.fail_over("pg2")
+        assert monitor.select().member.lag_seconds is None
+
+
+def test_the_backend_port_replaces_that_of_a_member():
+    with FakeCluster() as cluster:
+        for source in (cluster.source, "postgres://127.0.0.1:5433"):
+            with Monitor(source) as monitor:
+                assert monitor.select(backend_port=6432).port == 6432
 
 
 def test_a_failover_closes_connections_to_the_test_database():
