@@ -1,5 +1,6 @@
 #include "observe/lag.hpp"
 
+#include "cluster_settings/member_tags.hpp"
 #include "observe/member_kind.hpp"
 #include "observe/member_notes.hpp"
 
@@ -79,8 +80,10 @@ bool is_synchronous(const ReplicationConnection& standby) {
 }
 
 bool may_have_diverged(const MemberHealth& member, std::optional<std::int64_t> leader_timeline) {
+    // Without a replication login from its own host, Patroni knows only the timeline of a stream.
     return leader_timeline && !member.timeline && member.role_source == FactSource::live &&
-           tells_replication(member);
+           tells_replication(member) && !settings::is_archive_replica(member.tags) &&
+           !notes_of(member).is_waiting;
 }
 
 void fill_lag(MemberHealth& member, const MemberHealth* leader, const PublishedMember* published,
@@ -89,8 +92,9 @@ void fill_lag(MemberHealth& member, const MemberHealth* leader, const PublishedM
         return;
     }
     const auto timeline = leader != nullptr ? timeline_to_follow(*leader, cluster) : std::nullopt;
-    if (have_different_timelines(member.timeline, timeline) ||
-        may_have_diverged(member, timeline)) {
+    const bool may_have_other_history =
+        have_different_timelines(member.timeline, timeline) && !notes_of(member).is_waiting;
+    if (may_have_other_history || may_have_diverged(member, timeline)) {
         return;
     }
     const auto end = end_of_wal(leader);

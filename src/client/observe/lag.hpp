@@ -18,7 +18,8 @@ bool is_synchronous(const ReplicationConnection& standby);
 bool may_have_diverged(const MemberHealth& member, std::optional<std::int64_t> leader_timeline);
 
 /// Sets the lags of a standby: from its own position and the leader's, otherwise from the published
-/// values. They stay unknown if the timelines differ. `leader` and `published` may be nullptr.
+/// values. They stay unknown if the timelines differ, except for a waiting delayed replica.
+/// `leader` and `published` may be nullptr.
 void fill_lag(MemberHealth& member, const MemberHealth* leader, const PublishedMember* published,
               const PublishedView& view, const ObservedCluster& cluster);
 

@@ -1,8 +1,8 @@
 #include "observe/leader_history.hpp"
 
 #include "codec/dcs_values.hpp"
+#include "observe/delayed_replica.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace patroni::topology {
@@ -36,6 +36,7 @@ void LeaderHistory::on_response(const std::string& name, const Contact& contact)
     set_leader(name, status.role == Role::primary ? status.timeline : std::nullopt, status.location,
                contact.ended_at);
     end_of_wal_ = status.location;
+    started_at_ = status.postmaster_start_time;
     asked_at_ = contact.sent_at;
     clock_lag_ = status.clock_lag;
     const auto before = std::exchange(standbys_, standbys_of(status));
@@ -59,13 +60,8 @@ void LeaderHistory::set_leader(const std::string& name, std::optional<std::int64
     end_of_wal_.reset();
 }
 
-/// Patroni writes the history a moment after the promotion.
-std::optional<Lsn> LeaderHistory::end_of(std::int64_t timeline) const {
-    const auto entry = std::ranges::find(history_, timeline, &HistoryEntry::timeline);
-    if (entry == history_.end()) {
-        return std::nullopt;
-    }
-    return entry->lsn;
+std::optional<Lsn> LeaderHistory::end_of(std::optional<std::int64_t> timeline) const {
+    return end_of_timeline(history_, timeline);
 }
 
 std::optional<bool> LeaderHistory::is_foreign(std::optional<std::int64_t> timeline, Lsn position,

@@ -35,6 +35,9 @@ public:
     std::optional<Time> changed_at() const noexcept { return changed_at_; }
     /// When a standby last connected to the leader, or lost its connection.
     std::optional<Time> standbys_changed_at() const noexcept { return standbys_changed_at_; }
+    const std::optional<Timestamp>& started_at() const noexcept { return started_at_; }
+    /// Patroni writes the history a moment after the promotion.
+    std::optional<Lsn> end_of(std::optional<std::int64_t> timeline) const;
 
     /// Whether a position that a replica had at `seen_at` is outside the history of the primary.
     std::optional<bool> is_foreign(std::optional<std::int64_t> timeline, Lsn position,
@@ -43,7 +46,6 @@ public:
 private:
     void set_leader(const std::string& name, std::optional<std::int64_t> timeline,
                     std::optional<Lsn> position, Time now);
-    std::optional<Lsn> end_of(std::int64_t timeline) const;
 
     std::string name_;
     std::optional<std::int64_t> timeline_;
@@ -54,6 +56,7 @@ private:
 
     // Of the last response
     std::optional<Lsn> end_of_wal_;
+    std::optional<Timestamp> started_at_;  ///< Of its PostgreSQL.
     Time asked_at_{};
     std::optional<std::chrono::seconds> clock_lag_;
     std::optional<std::set<Standby>> standbys_;

@@ -42,6 +42,7 @@ bool LiveReplicas::Replica::stays_diverged() const {
 void LiveReplicas::set_config(const Value& config) {
     loop_wait_ = settings::loop_wait(config);
     failover_lag_ = settings::maximum_lag_on_failover(config);
+    must_stream_from_upstream_ = must_stream_from_upstream(config);
 }
 
 void LiveReplicas::set_watched(bool is_watched, Time now) {
@@ -98,6 +99,7 @@ void LiveReplicas::on_keys(const Cluster& cluster, Time now) {
 void LiveReplicas::on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now) {
     Replica& replica = entry(key.name);
     const Report report{key.timeline, key.position, key.replay_lsn, kind_of(key, cluster)};
+    replica.delay = published_delay(key);
     const Report before = std::exchange(replica.report, report);
     if (report != before) {
         replica.reported_at = now;
@@ -118,6 +120,7 @@ void LiveReplicas::on_status(const ObservedCluster& status, const Contacts& cont
         Replica& replica = entry(row->name);
         replica.report = {own_timeline(*row), std::max(row->received_lsn, row->replayed_lsn),
                           row->replayed_lsn, kind_of(*row, status)};
+        replica.delay = notes_of(*row).delay;
         replica.reported_at = contacts.at(row->discovered.api).responded_at;
     }
 }
@@ -137,6 +140,8 @@ void LiveReplicas::on_replica_response(const std::string& name, const Contact& c
     Replica& replica = entry(name);
     const MemberStatus& status = *contact.response();
     const auto clock_lag = leader_.clock_lag() ? leader_.clock_lag() : status.clock_lag;
+    replica.replayed_until =
+        replayed_until(status.replayed_timestamp, status.postmaster_start_time);
     const auto before = replica.samples.received();
     replica.samples.add(
         ReplicaSample::of(status, contact.seen.at - clock_lag.value_or(std::chrono::seconds(0))),
@@ -204,6 +209,16 @@ void LiveReplicas::confirm_unchanged_key(Replica& replica, Time now) const {
     }
 }
 
+DelayEvidence LiveReplicas::delay_of(const Replica& replica) const {
+    DelayEvidence delay = replica.delay;
+    if (!delay.end_of_timeline) {
+        delay.end_of_timeline = leader_.end_of(replica.report.timeline);
+    }
+    delay.has_leader_restarted = delay.has_leader_restarted ||
+                                 has_started_after(leader_.started_at(), replica.replayed_until);
+    return delay;
+}
+
 ReplicaEvidence LiveReplicas::evidence_of(const Replica& replica) const {
     const Report& report = replica.report;
     const Time reported_at = replica.reported_at;
@@ -214,7 +229,9 @@ ReplicaEvidence LiveReplicas::evidence_of(const Replica& replica) const {
     ReplicaEvidence evidence{.kind = report.kind,
                              .timeline = report.timeline,
                              .leader_timeline = leader_.timeline(),
-                             .is_leader_new = changed_at > reported_at - 2 * loop_wait_};
+                             .is_leader_new = changed_at > reported_at - 2 * loop_wait_,
+                             .delay = delay_of(replica),
+                             .must_stream_from_upstream = must_stream_from_upstream_};
     if (const auto position = report.position()) {
         evidence.has_foreign_wal = leader_.is_foreign(report.timeline, *position, reported_at);
     }
@@ -246,7 +263,7 @@ void LiveReplicas::set_progress(TopologyMember& member, const Replica& replica) 
     auto upstream = replicas_.find(replica.report.kind.upstream);
     for (int depth = 0; upstream != replicas_.end() && depth < k_max_cascade_depth; ++depth) {
         member.progress = limited_by_upstream(member.progress, upstream->second.judgement);
-        lacks_stream = lacks_stream || has_lost_stream(upstream->second.judgement);
+        lacks_stream = lacks_stream || !passes_on_wal(upstream->second.judgement);
         upstream = replicas_.find(upstream->second.report.kind.upstream);
     }
     // Each replica must connect again after a failover, or a restart of the leader.

@@ -74,6 +74,8 @@ private:
     struct Replica {
         Report report;
         Time reported_at{};
+        DelayEvidence delay;                     ///< From the same key or status as `report`.
+        std::optional<WallTime> replayed_until;  ///< By its last response.
         ReplicaSampler samples;
         std::chrono::milliseconds proven_age{0};
         ReplicaJudgement judgement;  ///< Without regard to the replica that it streams from.
@@ -90,6 +92,7 @@ private:
     bool publishes_replay(const Replica& replica) const;
     std::optional<Time> keys_confirmed_at(Time now) const;
     void confirm_unchanged_key(Replica& replica, Time now) const;
+    DelayEvidence delay_of(const Replica& replica) const;
     ReplicaEvidence evidence_of(const Replica& replica) const;
     void update_own_judgement(Replica& replica, const Value& tags) const;
     void set_progress(TopologyMember& member, const Replica& replica) const;
@@ -101,6 +104,7 @@ private:
     LagLimits limits_;
     std::chrono::milliseconds loop_wait_{10'000};
     std::uint64_t failover_lag_ = 0;
+    bool must_stream_from_upstream_ = false;
     std::optional<Time> watched_since_ = Time();
     LeaderHistory leader_;
     Leader leader_state_ = Leader::none;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "observe/delayed_replica.hpp"
 #include "observe/replica_age.hpp"
 #include "observe/wal_movement.hpp"
 
@@ -33,6 +34,8 @@ struct MemberNotes {
     Movement replay = Movement::unknown;
     bool is_progress_in_doubt = false;  ///< The samples have ended before they could decide.
     bool is_ahead_of_primary = false;   ///< Although the primary has responded later.
+    DelayEvidence delay = {};
+    bool is_waiting = false;  ///< See ReplicaJudgement. It is healthy, but receives no WAL.
 };
 
 /// The timeline in the member's response. Only that belongs to its positions, and Patroni's

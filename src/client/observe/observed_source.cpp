@@ -7,6 +7,7 @@
 #include "observe/lag.hpp"
 #include "observe/member_health.hpp"
 #include "observe/member_identity.hpp"
+#include "observe/standby_evidence.hpp"
 
 #include <algorithm>
 #include <set>
@@ -122,8 +123,9 @@ public:
         described_.leader = find_leader(cluster_);
         for (MemberHealth& member : cluster_.members) {
             const auto record = records_.find(member.name);
-            fill_lag(member, described_.leader, record != records_.end() ? record->second : nullptr,
-                     view_, cluster_);
+            const PublishedMember* published = record != records_.end() ? record->second : nullptr;
+            note_delay(member, published, described_);
+            fill_lag(member, described_.leader, published, view_, cluster_);
         }
     }
 

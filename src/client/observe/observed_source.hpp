@@ -7,6 +7,8 @@
 #include "observe/observed_cluster.hpp"
 #include "observe/published_view.hpp"
 
+#include <patroni/history.hpp>
+
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -20,6 +22,7 @@ struct OverviewAnswer {
     std::optional<Error> config_error = {};  ///< Of `GET /config`.
     bool has_unknown_recent_leader = false;  ///< By `GET /history`.
     bool names_previous_leader = false;      ///< Also by `GET /history`.
+    std::vector<HistoryEntry> history = {};
 };
 
 /// An ObservedCluster and what it was made of. It must not outlive its ObservedSource.

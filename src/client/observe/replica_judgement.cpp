@@ -1,6 +1,7 @@
 #include "observe/replica_judgement.hpp"
 
 #include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/upstream.hpp"
 
 namespace patroni::topology {
 namespace {
@@ -21,11 +22,39 @@ ReplicaProgress judge_step(const WalStep& step, std::uint64_t tolerated_bytes) {
     return ReplicaProgress::follows;
 }
 
-bool may_read_archive(const MemberKind& kind, const Value& tags) {
-    if (kind.role == Role::standby_leader) {
-        return kind.wal_source == WalSource::archive;
+bool may_read_archive(const ReplicaEvidence& evidence, const Value& tags) {
+    if (evidence.kind.role == Role::standby_leader) {
+        return evidence.kind.wal_source == WalSource::archive &&
+               !evidence.must_stream_from_upstream;
     }
     return settings::is_archive_replica(tags);
+}
+
+bool is_before_switch_point(const DelayEvidence& delay) {
+    if (!delay.received || !delay.end_of_timeline) {
+        return false;
+    }
+    // It can have received the start of a record that the new primary has dropped.
+    return *delay.received <= *delay.end_of_timeline ||
+           may_lack_end_of_record(*delay.received, *delay.end_of_timeline);
+}
+
+/// Each explanation ends when the replica has replayed its WAL, so it hides no fault for long.
+bool waits_for_delay(const ReplicaEvidence& evidence, const Value& tags,
+                     bool is_on_other_timeline) {
+    const bool is_delayed = is_replica(evidence.kind.role) && settings::may_be_delayed(tags) &&
+                            !settings::is_archive_replica(tags);
+    if (!is_delayed || is_stream(evidence.kind.wal_source) || evidence.has_foreign_wal == true) {
+        return false;
+    }
+    const DelayEvidence& delay = evidence.delay;
+    if (!delay.has_never_connected && !has_wal_to_replay(delay.received, delay.replayed)) {
+        return false;
+    }
+    if (is_on_other_timeline) {
+        return evidence.timeline < evidence.leader_timeline && is_before_switch_point(delay);
+    }
+    return delay.has_never_connected || delay.has_leader_restarted;
 }
 
 bool has_diverged(const ReplicaEvidence& evidence, bool is_on_other_timeline) {
@@ -56,14 +85,21 @@ ReplicaProgress worst_finding(const ReplicaJudgement& found) {
 
 }  // namespace
 
+bool must_stream_from_upstream(const Value& config) {
+    return !settings::upstream_of(config).empty() && !settings::delays_standby_leader(config);
+}
+
 ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tags,
                                std::uint64_t max_lag) {
     ReplicaJudgement found;
     found.is_on_other_timeline = evidence.timeline && evidence.leader_timeline &&
                                  evidence.timeline != evidence.leader_timeline;
+    if (waits_for_delay(evidence, tags, found.is_on_other_timeline)) {
+        return {.progress = ReplicaProgress::follows, .is_waiting = true};
+    }
     WalStep receipt = evidence.receipt;
     const WalSource source = evidence.kind.wal_source;
-    if (may_read_archive(evidence.kind, tags)) {
+    if (may_read_archive(evidence, tags)) {
         receipt.movement = Movement::unknown;  // It waits for whole segments.
     } else {
         found.lacks_stream = source == WalSource::none || source == WalSource::archive;
@@ -81,12 +117,16 @@ ReplicaProgress limited_by_upstream(ReplicaProgress progress, const ReplicaJudge
     if (progress == ReplicaProgress::diverged || upstream.progress == ReplicaProgress::diverged) {
         return ReplicaProgress::diverged;
     }
-    // A standby passes on the WAL that it has received, even if its replay is stuck.
-    return has_lost_stream(upstream) ? ReplicaProgress::stands_still : progress;
+    return passes_on_wal(upstream) ? progress : ReplicaProgress::stands_still;
 }
 
 bool has_lost_stream(const ReplicaJudgement& found) {
     return found.lacks_stream || found.receipt == ReplicaProgress::stands_still;
+}
+
+/// A standby passes on the WAL that it has received, even if its replay is stuck.
+bool passes_on_wal(const ReplicaJudgement& upstream) {
+    return !has_lost_stream(upstream) && !upstream.is_waiting;
 }
 
 bool is_faulty(ReplicaProgress progress) {

@@ -2,6 +2,7 @@
 // ReplicaSampler.
 #pragma once
 
+#include "observe/delayed_replica.hpp"
 #include "observe/member_kind.hpp"
 #include "observe/wal_movement.hpp"
 
@@ -26,12 +27,21 @@ struct ReplicaEvidence {
     bool is_leader_new = false;
     WalStep receipt = {};
     WalStep replay = {};
+    DelayEvidence delay = {};
+    bool must_stream_from_upstream = false;  ///< If it is a standby leader.
 };
+
+/// True if the standby leader has a `host`, so that its archive is only a fallback. A delayed one
+/// always finds more WAL in the archive, and never starts a stream.
+bool must_stream_from_upstream(const Value& config);
 
 struct ReplicaJudgement {
     ReplicaProgress progress = ReplicaProgress::unknown;
 
-    // The findings behind it, for messages.
+    /// It is a delayed replica that streams again when it has replayed its WAL. That is no fault.
+    bool is_waiting = false;
+
+    // The faults behind it, for messages.
     bool is_on_other_timeline = false;
     bool lacks_stream = false;
     ReplicaProgress receipt = ReplicaProgress::unknown;
@@ -47,8 +57,10 @@ ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tag
 /// a member and the leader.
 ReplicaProgress limited_by_upstream(ReplicaProgress progress, const ReplicaJudgement& upstream);
 
-/// True if no WAL arrives, even if it reports a stream.
+/// True if no WAL arrives because of a fault, even if it reports a stream.
 bool has_lost_stream(const ReplicaJudgement& found);
+/// True if a replica that streams from this one gets WAL, as far as is known.
+bool passes_on_wal(const ReplicaJudgement& upstream);
 
 /// Limits the walk along a cascade, because `replicatefrom` tags can form a cycle.
 inline constexpr int k_max_cascade_depth = 8;

@@ -121,7 +121,8 @@ Condition condition_as_follower(const MemberHealth& member) {
     if (member.role_source != FactSource::live || member.has_reason(problem_kind::lagging)) {
         return Condition::unknown;
     }
-    if (member.state != "running" || member.has_reason(problem_kind::not_streaming)) {
+    if (member.state != "running" || member.has_reason(problem_kind::not_streaming) ||
+        notes_of(member).is_waiting) {
         return Condition::absent;
     }
     return Condition::working;

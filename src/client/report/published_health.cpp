@@ -47,11 +47,17 @@ void check_published(const PublishedMember& member, const Cluster& cluster, std:
     if (leader == nullptr || !is_standby(member.role)) {
         return;
     }
+    DelayEvidence delay = published_delay(member);
+    if (member.timeline < leader->timeline) {
+        delay.end_of_timeline = end_of_timeline(stored_history(cluster), member.timeline);
+    }
     const ReplicaJudgement found =
         judge_replica({.kind = kind,
                        .timeline = member.timeline,
                        .leader_timeline = timeline_to_follow(*leader, cluster),
-                       .receipt = {.pending_bytes = member.lag}},
+                       .receipt = {.pending_bytes = member.lag},
+                       .delay = delay,
+                       .must_stream_from_upstream = must_stream_from_upstream(cluster.config)},
                       member.tags, max_lag);
     if (found.lacks_stream) {
         add(problem_kind::not_streaming, "is not streaming");

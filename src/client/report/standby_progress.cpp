@@ -14,14 +14,19 @@ bool is_only_stalled(const MemberHealth& member) {
 }
 
 bool has_lost_stream(const MemberHealth& member) {
-    return member.has_reason(problem_kind::not_streaming) && !is_only_stalled(member);
+    return notes_of(member).is_waiting ||
+           (member.has_reason(problem_kind::not_streaming) && !is_only_stalled(member));
+}
+
+bool may_receive_wal(const MemberHealth& member) {
+    return (member.healthy || is_only_stalled(member)) && !notes_of(member).is_waiting;
 }
 
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster) {
     const MemberHealth* leader = cluster.leader();
     const auto target = leader != nullptr ? position_of(last_position(*leader)) : std::nullopt;
     const bool should_stream =
-        (member.healthy || is_only_stalled(member)) && !settings::is_archive_replica(member.tags);
+        may_receive_wal(member) && !settings::is_archive_replica(member.tags);
     return target && should_stream && !has_caught_up(position_of(last_position(member)), *target);
 }
 

@@ -10,10 +10,13 @@ namespace patroni::topology {
 /// True if an asynchronous replica is unhealthy only because it has received nothing for a second.
 /// A change gives it more time before it refuses.
 bool is_only_stalled(const MemberHealth& member);
-/// True if it is not streaming, and more time would not change that finding.
+/// True if it is not streaming, and more time would not change that finding. A delayed replica
+/// can be healthy in that state.
 bool has_lost_stream(const MemberHealth& member);
+/// True for a healthy or only stalled member, except a delayed replica that waits without a stream.
+bool may_receive_wal(const MemberHealth& member);
 
-/// True for a healthy or only stalled member that should stream, and is not known to have all WAL
+/// True for such a member that should stream, and is not known to have all WAL
 /// of the leader. It needs a second sample.
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster);
 

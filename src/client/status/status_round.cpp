@@ -421,7 +421,7 @@ void StatusRound::add_overview(const OverviewRead& read, const Indices& members)
         codec::has_unknown_recent_leader(read.history, leader->name, wall_now());
     overviews_.push_back({index_of(read.member.text(), members), std::move(overview),
                           read.config_error, has_unknown_leader,
-                          codec::names_previous_leader(read.history)});
+                          codec::names_previous_leader(read.history), read.history});
     if (!read.history.empty()) {
         check_former_leaders(overviews_.size() - 1);
     }

@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "change_rules/check_parts.hpp"
 #include "cluster_settings/known_patroni.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "rest/command_outcome.hpp"
 
 #include <algorithm>
@@ -72,6 +73,12 @@ void check_reinitialized_member(CheckedChange& change, const MemberHealth& membe
                         " is not streaming. If the cause is a wrong password or pg_hba.conf, the "
                         "copy fails as well, after its data was deleted. Check its PostgreSQL log "
                         "first");
+    }
+    if (settings::may_be_delayed(member.tags)) {
+        change.warn(Finding::Kind::risk, member.name,
+                    name +
+                        " has the tags of a delayed replica. Its delayed data would be lost, "
+                        "because the new copy has the current data");
     }
 }
 

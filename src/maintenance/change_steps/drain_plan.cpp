@@ -231,8 +231,7 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     const std::string while_down = "while " + host_->name() + " is down";
     const std::string leader = local.is_leader ? local.candidate : now.leader()->name;
     const auto is_copy = [&](const MemberHealth& member) {
-        return (member.healthy || topology::is_only_stalled(member)) && !is_local(member) &&
-               member.name != leader;
+        return topology::may_receive_wal(member) && !is_local(member) && member.name != leader;
     };
     const auto stalled = find_stalled(session_.requests(), now, is_copy).value();
     for (const auto& [name, problem] : stalled) {

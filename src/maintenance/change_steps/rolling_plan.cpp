@@ -262,7 +262,7 @@ bool RollingRestarter::is_selected(const std::string& member) const {
 }
 
 bool RollingRestarter::is_lost_replica(const MemberHealth& member) const {
-    return topology::has_lost_stream(member) && !is_selected(member.name);
+    return !member.healthy && topology::has_lost_stream(member) && !is_selected(member.name);
 }
 
 /// A delayed replica does not stream after a restart or a switchover until its delay has passed.

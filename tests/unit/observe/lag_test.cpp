@@ -108,6 +108,20 @@ TEST(Lag, IsUnknownIfATimelineIsMissing) {
     EXPECT_TRUE(member.has_reason("not_streaming"));
 }
 
+TEST(Lag, OfAnArchiveReplicaNeedsNoTimeline) {
+    auto replica = replica_at(900, 900);
+    replica.timeline.reset();
+    replica.patroni_version = "3.3.11";
+    replica.server_version = 150018;
+    replica.replication_state = "in archive recovery";
+    replica.tags = Value::object({{"nostream", true}});
+    Picture picture;
+    picture.answers("p", primary_at(1000, 3)).answers("r", replica);
+    const auto member = row(picture.only(), "r");
+    EXPECT_EQ(member.lag_bytes, Bytes(100));
+    EXPECT_TRUE(member.healthy);
+}
+
 TEST(Lag, IsUnknownWithoutPrimary) {
     Picture picture;
     picture.answers("r1", replica_at(900, 900)).answers("r2", replica_at(800, 800));

@@ -13,8 +13,8 @@
 #include "observe/member_health.hpp"
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
-#include "observe/member_notes.hpp"
 #include "observe/replica_judgement.hpp"
+#include "observe/standby_evidence.hpp"
 
 #include <string>
 
@@ -213,6 +213,7 @@ private:
             add_reason(problem_kind::not_streaming,
                        "receives no WAL from its upstream" +
                            (cluster_.upstream.empty() ? "" : " " + cluster_.upstream) +
+                           (member_.replication_state ? ", only from the archive" : "") +
                            replay_age(member_) +
                            ". If the upstream is lost, so are its latest commits");
         }
@@ -226,18 +227,7 @@ private:
     }
 
     ReplicaJudgement judge(const MemberHealth& standby) const {
-        const MemberNotes notes = notes_of(standby);
-        ReplicaEvidence evidence{.kind = kind_of(standby, cluster_),
-                                 .timeline = standby.timeline,
-                                 .receipt = {standby.lag_bytes, notes.receipt},
-                                 .replay = {standby.bytes_to_replay(), notes.replay}};
-        if (leader_ != nullptr) {
-            evidence.leader_timeline = timeline_to_follow(*leader_, cluster_);
-        }
-        if (notes.is_ahead_of_primary) {
-            evidence.has_foreign_wal = true;
-        }
-        return judge_replica(evidence, standby.tags, max_lag_);
+        return judge_standby(standby, leader_, cluster_, config_);
     }
 
     bool is_lagging(const ReplicaJudgement& found) const {

@@ -33,5 +33,20 @@ TEST(IntendedLag, OfAnArchiveReplicaIsTwoSegments) {
     EXPECT_THAT(faults_of(R"({"nostream": true})", 40 * k_megabyte, 0), ElementsAre("lagging"));
 }
 
+TEST(IntendedLag, OfAStandbyLeaderInArchiveRecoveryDependsOnItsHost) {
+    const auto faults_with = [](const char* config) {
+        MemberStatus leader = replica_at(k_end, k_end);
+        leader.role = Role::standby_leader;
+        leader.replication_state = "in archive recovery";
+        return two_members(config, leader, replica_at(k_end, k_end)).only().find("p")->reasons;
+    };
+    EXPECT_THAT(faults_with(R"({"standby_cluster": {"restore_command": "cp"}})"), IsEmpty());
+    EXPECT_THAT(faults_with(R"({"standby_cluster": {"restore_command": "cp", "host": "db1"}})"),
+                ElementsAre("not_streaming"));
+    EXPECT_THAT(faults_with(R"({"standby_cluster": {"restore_command": "cp", "host": "db1",
+                                                    "recovery_min_apply_delay": "4h"}})"),
+                IsEmpty());
+}
+
 }  // namespace
 }  // namespace patroni::testing::cluster_problems
