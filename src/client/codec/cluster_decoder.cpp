@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
@@ -43,11 +44,18 @@ public:
         find_gone_members();
         if (raw_keys_ == RawKeys::kept) {
             cluster_.keys = std::move(keys_);
+        } else if (has_delayed_member()) {
+            cluster_.keys.insert(keys_.extract("history"));
         }
         return std::move(cluster_);
     }
 
 private:
+    bool has_delayed_member() const {
+        return std::ranges::any_of(cluster_.members, settings::may_be_delayed,
+                                   &PublishedMember::tags);
+    }
+
     const std::string* find(std::string_view key) const {
         const auto found = keys_.find(key);
         return found == keys_.end() ? nullptr : &found->second.value;

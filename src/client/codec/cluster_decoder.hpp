@@ -40,7 +40,8 @@ struct Entry {
 /// False if a difference of the objects changes the decoded Cluster.
 bool has_same_facts(const Entry& left, const Entry& right);
 
-/// Whether a Cluster keeps the keys that it was decoded from. They need much memory.
+/// Whether a Cluster keeps the keys that it was decoded from. They need much memory. A cluster
+/// with a delayed replica always keeps `history`, on which the health of that replica depends.
 enum class RawKeys { dropped, kept };
 
 /// Decodes the keys below `path`, which ends with a slash, as Patroni does: roles come from the

@@ -32,6 +32,15 @@ TEST(Cluster, KeepsRawKeysIfRequested) {
     EXPECT_TRUE(plain.keys.empty());
 }
 
+TEST(Cluster, KeepsTheHistoryOnlyForADelayedReplica) {
+    const auto keys_with = [](const std::string& tags) {
+        const std::string member = R"({"state":"running","role":"replica","tags":)" + tags + "}";
+        return decode_cluster("x", "/x/", {{"history", "[]"}, {"members/pg1", member}}).keys;
+    };
+    EXPECT_TRUE(keys_with(R"({"nofailover":true,"noloadbalance":true})").contains("history"));
+    EXPECT_TRUE(keys_with(R"({"nofailover":true})").empty());
+}
+
 Value text_or_null(const std::optional<std::string>& text) {
     return text ? Value(*text) : Value();
 }
