@@ -1,8 +1,8 @@
 """FakeCluster, and its comparison with `patctl follow` on the simulator."""
 
 import asyncio
-import math
 import itertools
+import math
 import os
 import pathlib
 import threading
