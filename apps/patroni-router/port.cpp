@@ -1,7 +1,7 @@
 #include "patroni-router/port.hpp"
 
 #include "base/text.hpp"
-#include "observe/replica_age.hpp"
+#include "routing/freshness.hpp"
 #include "routing/member_address.hpp"
 #include "routing/selection.hpp"
 

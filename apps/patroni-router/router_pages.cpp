@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "codec/json.hpp"
 #include "daemon_support/embedded_http_server.hpp"
-#include "observe/replica_age.hpp"
+#include "routing/freshness.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -79,6 +79,10 @@ std::string rank_reason(const TopologyMember& member, const Selector& selector) 
     return age_reason(member);
 }
 
+std::string age_text(const TopologyMember& member) {
+    return age_text(member.lag_seconds, member.lag_seconds_at_least);
+}
+
 bool is_outdated(const TopologyMember& member, const Selector& selector) {
     return freshness(member, LagLimits::of(selector).seconds) == Freshness::beyond;
 }

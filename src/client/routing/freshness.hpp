@@ -20,6 +20,9 @@ ReadRank read_rank(const TopologyMember& member, const Selector& selector);
 /// Explains a rank other than `first`: "is 75 s behind".
 std::string rank_reason(const TopologyMember& member, const Selector& selector);
 
+/// "16 s" or "up to 42 s". Empty if the age of its data is unknown.
+std::string age_text(const TopologyMember& member);
+
 /// True if the standby is known to be beyond the selector's limit in seconds, or the default one.
 bool is_outdated(const TopologyMember& member, const Selector& selector);
 /// Returns why the standby fails a limit that the selector sets itself. Empty: it does not.
