@@ -83,7 +83,7 @@ public:
     /// close the connection and repeat the transaction. It is always true in a guard for reads.
     ///
     /// It compares the clock with the last time at which the Monitor was running, so it also works
-    /// right after this program was frozen. Only then does it wait for news, for up to 2 s.
+    /// right after this program was frozen. Only if the answer is no does it wait, for up to 2 s.
     bool may_commit(const HostPort& endpoint, std::uint64_t generation) const;
 
     /// `clear` is called on the monitor's thread when connections become stale, before the event

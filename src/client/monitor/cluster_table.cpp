@@ -182,10 +182,11 @@ Duration ClusterTable::write_permission(const std::string& scope, std::optional<
     return (found != nullptr ? found->second.permission : WritePermission()).from_now();
 }
 
-bool ClusterTable::may_write(const std::string& scope, std::optional<int> group) const {
+bool ClusterTable::has_lost_write_permission(const std::string& scope,
+                                             std::optional<int> group) const {
     const std::lock_guard lock(mutex_);
     const auto* found = find_in(newest_, or_implied(scope), group);
-    return found != nullptr && last_renewal_ && found->second.permission.is_valid(*last_renewal_);
+    return found != nullptr && last_renewal_ && !found->second.permission.is_valid(*last_renewal_);
 }
 
 void ClusterTable::renew_write_permissions() {

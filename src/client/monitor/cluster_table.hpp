@@ -69,8 +69,8 @@ public:
                                              std::optional<int> group) const;
     /// See `WritePermission::from_now`.
     Duration write_permission(const std::string& scope, std::optional<int> group) const;
-    /// False if the write permission of the cluster has ended. Thread-safe.
-    bool may_write(const std::string& scope, std::optional<int> group) const;
+    /// False while the cluster has never had a permission. Thread-safe.
+    bool has_lost_write_permission(const std::string& scope, std::optional<int> group) const;
     void renew_write_permissions();
     /// nullopt before the first renewal.
     const std::optional<Renewal>& last_renewal() const noexcept { return last_renewal_; }

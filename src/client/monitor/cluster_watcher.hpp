@@ -100,9 +100,9 @@ public:
                                                std::optional<int> group) const {
         return clusters_.write_permission(scope, group);
     }
-    /// False if the write permission has ended. Thread-safe.
+    /// False if the cluster has had a write permission, which has ended. Thread-safe.
     bool may_write(const std::string& scope, std::optional<int> group) const {
-        return clusters_.may_write(scope, group);
+        return !clusters_.has_lost_write_permission(scope, group);
     }
     /// Thread-safe.
     const std::shared_ptr<roster::Roster>& roster() const noexcept { return roster_; }

@@ -87,8 +87,8 @@ public:
         if (connections == nullptr || connections->ended.contains(generation)) {
             return false;
         }
-        if (is_for_writes()) {
-            return true;
+        if (is_for_writes()) {  // A statement in autocommit mode has no later check.
+            return monitor_.watcher().may_write(selector_.scope, selector_.group);
         }
         reads_.on_used(endpoint, steady_now());
         return !topology || moves_.why_unusable(endpoint, *topology).empty();

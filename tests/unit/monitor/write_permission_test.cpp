@@ -64,6 +64,7 @@ TEST_F(WritePermissionTest, OutlastsAShortFreeze) {
 TEST_F(WritePermissionTest, ReturnsWhenTheSameLeaderHasResponded) {
     freeze_for(60s);
     EXPECT_FALSE(may_commit());
+    EXPECT_FALSE(guard_.is_current(primary_, generation_)) << "for a statement in autocommit mode";
     world_.run_for(1500ms);
     EXPECT_TRUE(may_commit());
     EXPECT_TRUE(guard_.is_current(primary_, generation_));
