@@ -262,6 +262,7 @@ void ClientSession::start_relay() {
                                 port_.counters().bytes, login_->greeting.release_response(),
                                 [this](Relay::End end) { on_relay_end(end); });
     pair_->set_tap(watch_.get());
+    pair_->set_gate([&port = port_] { return port.may_forward(); });
     login_.reset();
 }
 

@@ -1,6 +1,7 @@
 #include "patroni-router/port.hpp"
 
 #include "base/text.hpp"
+#include "monitor/monitor_impl.hpp"
 #include "routing/freshness.hpp"
 #include "routing/member_address.hpp"
 #include "routing/selection.hpp"
@@ -245,6 +246,12 @@ std::size_t Port::terminate_sessions(const std::string& name) {
         driver->cut(member);
     }
     return sessions_.terminate_on(member, "by_hand", "requested by `patroni-router cut`");
+}
+
+bool Port::may_forward() const {
+    const Selector& selector = settings().selector;
+    return selector.target != Selector::Target::primary ||
+           monitor().impl()->watcher().may_write(selector.scope, selector.group);
 }
 
 std::size_t Port::waiting() const noexcept {

@@ -45,6 +45,8 @@ public:
     const PortSetup& setup() const noexcept { return setup_; }
     const PortSettings& settings() const noexcept { return setup_.settings; }
     Monitor& monitor() const noexcept { return *setup_.monitor; }
+    /// False on a port for writes after the router was frozen, until it knows the leader again.
+    bool may_forward() const;
     const PortRoute& route() const noexcept { return route_; }
     std::chrono::seconds time_without_route() const;
     const std::vector<std::shared_ptr<Driver>>& drivers() const noexcept { return drivers_; }

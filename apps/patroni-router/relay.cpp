@@ -49,6 +49,10 @@ void Relay::Pair::on_event(int descriptor, std::uint32_t events) {
 }
 
 void Relay::Pair::move(Flow& flow, bool may_have_ended) {
+    if (&flow == &up_ && on_end_ && may_send_ && !may_send_()) {
+        constexpr std::chrono::milliseconds k_gate_interval{10};
+        return relay_.continue_later(weak_from_this(), k_gate_interval);
+    }
     for (int count = 0; count < k_max_reads; ++count) {
         if (flow.is_shut_down || !on_end_ || !send_pending(flow)) {
             return;
@@ -60,7 +64,7 @@ void Relay::Pair::move(Flow& flow, bool may_have_ended) {
             return;
         }
     }
-    relay_.continue_later(weak_from_this());
+    relay_.continue_later(weak_from_this(), std::chrono::milliseconds(0));
 }
 
 /// Returns true if nothing is pending. Otherwise an event follows when there is room.
@@ -164,9 +168,9 @@ std::shared_ptr<Relay::Pair> Relay::start(Descriptor client, Descriptor server, 
     return pair;
 }
 
-void Relay::continue_later(std::weak_ptr<Pair> pair) {
+void Relay::continue_later(std::weak_ptr<Pair> pair, std::chrono::milliseconds delay) {
     unfinished_.push_back(std::move(pair));
-    next_turn_.start(std::chrono::milliseconds(0), [this] {
+    next_turn_.start(delay, [this] {
         for (const auto& unfinished : std::exchange(unfinished_, {})) {
             if (const auto next = unfinished.lock()) {
                 next->move(next->up_, true);

@@ -7,7 +7,9 @@
 #include <patroni/callback.hpp>
 
 #include <array>
+#include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -56,6 +58,8 @@ public:
         void terminate();
         /// A tap may remove itself, but must not drop the pair.
         void set_tap(Tap* tap) noexcept { tap_ = tap; }
+        /// The client's data waits while this is false. No event has to follow the change.
+        void set_gate(std::function<bool()> may_send) { may_send_ = std::move(may_send); }
         void on_event(int descriptor, std::uint32_t events) override;
 
     private:
@@ -85,6 +89,7 @@ public:
         Flow up_;
         Flow down_;
         Tap* tap_ = nullptr;
+        std::function<bool()> may_send_;
         bool is_outside_transaction_ = false;
         std::uint32_t received_count_ = 0;
         std::uint32_t seen_count_ = 0;
@@ -100,7 +105,7 @@ public:
                                 std::string to_client, Callback<void(End)> on_end);
 
 private:
-    void continue_later(std::weak_ptr<Pair> pair);
+    void continue_later(std::weak_ptr<Pair> pair, std::chrono::milliseconds delay);
 
     Poller& poller_;
     std::vector<std::weak_ptr<Pair>> unfinished_;
