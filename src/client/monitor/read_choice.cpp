@@ -66,7 +66,7 @@ std::string ReadChoice::note_choice(const Selector& selector, const TopologyMemb
     }
     return "reads of " + in_quotes(facts.cluster.scope) + " go to the leader " +
            shown_word(chosen.name) + ", because " + reason +
-           ". Repair that replica. To accept older data, set max_lag_seconds";
+           ". Repair that replica. To keep reads off the leader, turn off the fallback";
 }
 
 Destinations ReadChoice::destinations(const Selector& selector, const Facts& facts) {

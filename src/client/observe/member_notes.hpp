@@ -30,6 +30,7 @@ struct MemberNotes {
     bool has_published_timeline = false;  ///< Its own response had none.
     bool is_awaited = false;              ///< Commits may wait for it.
     ReplicaAge age = {};                  ///< It means nothing if the replica has diverged.
+    std::chrono::seconds leader_clock_lag{0};
     Movement receipt = Movement::unknown;
     Movement replay = Movement::unknown;
     bool is_progress_in_doubt = false;  ///< The samples have ended before they could decide.

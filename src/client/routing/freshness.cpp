@@ -57,7 +57,8 @@ std::string age_reason(const TopologyMember& member) {
 ReadRank read_rank(const TopologyMember& member, const Selector& selector) {
     const Freshness found = freshness(member, default_limit(selector));
     if (found == Freshness::beyond) {
-        return ReadRank::outdated;
+        return member.progress == ReplicaProgress::stands_still ? ReadRank::last
+                                                                : ReadRank::outdated;
     }
     if (found == Freshness::doubtful || has_stopped(member, selector)) {
         return ReadRank::doubtful;

@@ -14,6 +14,7 @@ enum class ReadRank {
     leader,    ///< Where the leader comes if it competes with replicas.
     doubtful,  ///< It has stopped replicating, or may be beyond the default limit.
     outdated,  ///< It is known to be beyond the default limit.
+    last,      ///< The same, and it stands still.
 };
 
 ReadRank read_rank(const TopologyMember& member, const Selector& selector);

@@ -129,9 +129,14 @@ bool is_left_behind(const Topology& topology, const TopologyMember& member,
     if (!member.has_lost_stream || !is_outdated(member, selector)) {
         return false;
     }
-    const auto matching = matching_members(topology, selector);
-    return !matching.empty() &&
-           std::ranges::count(matching, member.name, &TopologyMember::name) == 0;
+    // Without a leader, all replicas lose their stream.
+    const bool has_leader =
+        topology.writable || topology.kind == Topology::Kind::with_standby_leader;
+    return has_leader &&
+           std::ranges::any_of(matching_members(topology, selector),
+                               [&](const TopologyMember* other) {
+                                   return read_rank(*other, selector) <= ReadRank::leader;
+                               });
 }
 
 std::string outranked_replica(const Topology& topology, const Selector& selector) {

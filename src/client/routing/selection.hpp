@@ -36,7 +36,7 @@ std::vector<const TopologyMember*> members_to_try(const Topology& topology,
                                                   const Selector& selector);
 
 /// True if even the open sessions should leave the member: it is outdated, no more WAL arrives, and
-/// another member matches. An age alone is no reason, because a long query can delay the replay.
+/// a fresh member matches. An age alone is no reason, because a long query can delay the replay.
 bool is_left_behind(const Topology& topology, const TopologyMember& member,
                     const Selector& selector);
 

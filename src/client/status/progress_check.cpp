@@ -68,8 +68,9 @@ private:
             return;
         }
         topology::ReplicaSampler& samples = samples_[*members_[question.replica].api];
-        samples.add(topology::ReplicaSample::of(response, wall_now() - question.clock_lag),
-                    steady_now());
+        samples.add(
+            topology::ReplicaSample::of(response, wall_now() - replica.notes.leader_clock_lag),
+            steady_now());
         note_progress(replica, samples, question.lag_limit);
         if (replica.notes.is_progress_in_doubt) {
             undecided_.push_back(question);

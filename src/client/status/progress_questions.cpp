@@ -165,8 +165,9 @@ std::vector<ProgressQuestion> sample_replicas(const Census& census,
         const Origin& api = *members[index].api;
         samples.insert(earlier.extract(api));
         ReplicaSampler& own = samples[api];
-        const auto clock_lag = leader.clock_lag.value_or(std::chrono::seconds(0));
-        const auto sample = ReplicaSample::of(*replica.answer, replica.at - clock_lag);
+        replica.notes.leader_clock_lag = leader.clock_lag.value_or(std::chrono::seconds(0));
+        const auto sample =
+            ReplicaSample::of(*replica.answer, replica.at - replica.notes.leader_clock_lag);
         own.add_leader(*leader_position(leader), now);
         own.add(sample, now);
         if (!may_be_streaming(*replica.answer)) {
@@ -178,7 +179,7 @@ std::vector<ProgressQuestion> sample_replicas(const Census& census,
         begin_round(replica, own, has_fresh_commit(sample));
         note_progress(replica, own, lag_limit);
         if (replica.notes.is_progress_in_doubt) {
-            questions.push_back({index, index, lag_limit, clock_lag});
+            questions.push_back({index, index, lag_limit});
         } else if (seems_ahead(replica, sample, leader)) {
             questions.push_back({.replica = index, .asked = found->second});
         }
@@ -204,8 +205,7 @@ std::vector<ProgressQuestion> apply_lag_limit(const Value& config,
         }
         note_progress(replica, found->second, limit);
         if (replica.notes.is_progress_in_doubt) {
-            questions.push_back(
-                {index, index, limit, replica.answer->clock_lag.value_or(std::chrono::seconds(0))});
+            questions.push_back({index, index, limit});
         }
     }
     return questions;

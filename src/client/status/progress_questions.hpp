@@ -6,7 +6,6 @@
 #include "observe/replica_judgement.hpp"
 #include "observe/replica_sampler.hpp"
 
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -25,7 +24,6 @@ struct ProgressQuestion {
     std::size_t asked = 0;
     /// `maximum_lag_on_failover`. A replica that lacks more must prove that it keeps pace.
     std::uint64_t lag_limit = 0;
-    std::chrono::seconds clock_lag{0};  ///< Of the leader.
 };
 
 /// Notes in `replica` what its samples show. A finding stays for the rest of the round.

@@ -106,6 +106,18 @@ TEST_F(ReadsByAge, AStoppedReplicaComesAfterThePrimary) {
     EXPECT_THAT(readers(), ElementsAre("pg1"));
 }
 
+TEST_F(ReadsByAge, OfTwoOldReplicasOnlyTheAdvancingOneGetsReads) {
+    set_age(70, 80);
+    TopologyMember stopped = replica();
+    stopped.name = "pg3";
+    stopped.progress = ReplicaProgress::stands_still;
+    stopped.has_lost_stream = true;
+    cluster_.members.push_back(stopped);
+    const Selector selector{.target = Target::async};
+    EXPECT_THAT(readers(selector), ElementsAre("pg2"));
+    EXPECT_FALSE(is_left_behind(cluster_, stopped, selector)) << "no member is fresh";
+}
+
 TEST_F(ReadsByAge, OpenSessionsEndOnlyOnAnOldReplicaWithoutAStream) {
     const Selector selector{.target = Target::replica};
     set_age(3600, 3600);
