@@ -180,9 +180,10 @@ void ClusterWatcher::on_cluster_changed(const Name& name,
     WatchedCluster& cluster = clusters_.entry(name);
     cluster.stored = stored;
     if (stored) {
-        clusters_.set_leftover(name, topology::is_leftover(*stored));
         missing_in_store_.clear();
         roster_->on_cluster(*stored, wall_now());
+        clusters_.set_leftover(
+            name, topology::is_leftover(*stored) && roster_->members_of(text_of(name)).empty());
         clusters_.choices.insert_or_assign(
             name, topology::ClusterChoice(stored->initialize.value_or("")));
     } else if (store_) {

@@ -105,10 +105,11 @@ Error hidden_cluster_error(ErrorKind kind, const std::string& scope, const std::
                        in_quotes(scope) + ". Give the scope of the cluster"};
 }
 
-/// True if its members are only remembered, or if it has none.
-bool has_no_listed_member(const ClusterRef& cluster) {
+/// See `is_leftover`. Other keys can still name its former members.
+bool has_only_named_members(const ClusterRef& cluster) {
     return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
-        return member.discovered.seen_at && !member.observed_at;
+        return member.role == Role::gone && !member.discovered.seen_at &&
+               member.named_in != NamedIn::memory;
     });
 }
 
@@ -126,7 +127,7 @@ Result<const ClusterStatus*> find_cluster(const std::vector<ClusterStatus>& clus
     }
     prefer_others(selected, has_only_missing_containers);
     if (name.empty()) {
-        prefer_others(selected, has_no_listed_member);
+        prefer_others(selected, has_only_named_members);
     }
     std::set<std::string> scopes;
     for (const ClusterStatus* cluster : selected) {
@@ -165,7 +166,8 @@ Result<std::string> only_scope(const std::map<std::string, Cluster>& clusters) {
 }
 
 bool is_leftover(const Cluster& cluster) {
-    return cluster.members.empty() && !cluster.leader;
+    return cluster.members.empty() && !cluster.leader &&
+           std::ranges::count(cluster.gone, NamedIn::memory, &GoneMember::named_in) == 0;
 }
 
 std::optional<Error> doubt_of_only_scope(const ClusterRef& cluster) {

@@ -31,6 +31,7 @@ Result<std::string> only_scope(const std::set<std::string>& scopes);
 Result<std::string> only_scope(const std::map<std::string, Cluster>& clusters);
 
 /// True for the keys that a removed cluster has left. They count only if there is no other cluster.
+/// A cluster whose members the client remembers may only be down.
 bool is_leftover(const Cluster& cluster);
 
 /// Returns an error if a call without a scope must not take this cluster for the only one, because

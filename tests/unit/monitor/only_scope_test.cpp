@@ -55,6 +55,19 @@ TEST_F(OnlyScope, IsTakenWhenTheSilentContainerResponds) {
     EXPECT_EQ(monitor.select({}, 20s).member.api->address, sim_.api("pg1"));
 }
 
+TEST_F(OnlyScope, IsNotTheNeighbourOfAClusterThatIsDown) {
+    sim_.add_cluster({.scope = "robin", .members = {"r1"}});
+    const Seeds seeds = Seeds::etcd3(sim_.etcd().text()).value();
+    Monitor before(seeds);
+    before.select({}, 5s);
+    const auto known = before.known();
+    sim_.add_cluster({});
+    sim_.kill("r1");
+    sim_.expire();
+    EXPECT_THAT(failure_of([&] { Monitor(seeds, {.known = known}).select({}, 5s); }).message,
+                HasSubstr("several clusters"));
+}
+
 TEST_F(OnlyScope, IgnoresLeftoverKeys) {
     sim_.add_cluster({});
     for (const std::string scope : {"alfred", "robin"}) {
