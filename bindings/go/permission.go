@@ -17,7 +17,7 @@ type writePermission struct {
 
 type grant struct {
 	run uint64    // The number of the process.
-	end time.Time // Zero with an older patctl, which sets no limit.
+	end time.Time // Zero: no limit, as with a fake cluster.
 }
 
 // permit is the current grant of one cluster. Its selections read it without the lock.

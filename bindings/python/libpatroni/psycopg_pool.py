@@ -170,7 +170,8 @@ class _Guarded:
         self._cancel_request.on_call_started()
 
     def _after_wait(self) -> None:
-        if self._cancel_request.on_call_succeeded(self):
+        is_for_reads = self.guard and not self.guard.selection.is_for_writes
+        if self._cancel_request.on_call_succeeded(self) and not is_for_reads:
             raise psycopg.errors.TransactionResolutionUnknown(
                 "the server has confirmed a commit after a cancel request, so a synchronous standby may lack it. "
                 "Look for its changes on the primary before you repeat it")
