@@ -1,6 +1,5 @@
 """The cluster, the proxies, the writer and the readers of bench/reads.py."""
 
-import bisect
 import contextlib
 import json
 import pathlib
@@ -21,8 +20,6 @@ from lab.workspace import Workspace  # type: ignore[import-not-found]
 
 Member = Any  # lab.member.Member, which has no annotations
 LOOP_WAIT = 10
-MAX_LAG_BYTES = 1024 * 1024
-COMMITS_IN_LIMIT = 20
 COMMIT_INTERVAL = 0.25
 LIBPQ_VERSION = 18  # load_balance_hosts needs 16 or later.
 HAPROXY = """global
@@ -37,7 +34,7 @@ defaults
 listen replicas
     bind 127.0.0.1:{port}
     balance roundrobin
-    option httpchk OPTIONS /replica?lag={max_lag}
+    option httpchk OPTIONS /replica
     http-check expect status 200
     default-server inter 3s fall 3 rise 2 on-marked-down shutdown-sessions
 {servers}
@@ -46,14 +43,14 @@ ROUTER = """clusters:
   demo:
     {source}
     ports:
-      replica: {{listen: "127.0.0.1:{port}", role: replica, max_lag: {max_lag}}}
+      replica: {{listen: "127.0.0.1:{port}", role: replica}}
 status_listen: off
 control: {control}
 """
 
 
 class Heartbeat:
-    """Counts its commits in a table. COMMITS_IN_LIMIT of them write MAX_LAG_BYTES of WAL."""
+    """Counts its commits in a table."""
 
     def __init__(self, primary: Member) -> None:
         self._commit_times: list[float] = []
@@ -64,15 +61,17 @@ class Heartbeat:
     def end(self) -> None:
         self._has_ended.set()
 
-    def exceeds_limit(self, read: Read) -> bool:
-        return bisect.bisect(self._commit_times, read.start) - read.heartbeat > COMMITS_IN_LIMIT
+    def age_of(self, read: Read) -> float:
+        """Returns the seconds from the oldest commit that the read has missed to its start."""
+        if read.heartbeat >= len(self._commit_times):
+            return 0.0
+        return float(max(0.0, read.start - self._commit_times[read.heartbeat]))
 
     def _write(self, primary: Member) -> None:
-        statement = "UPDATE heartbeat SET n = %s; SELECT pg_logical_emit_message(true, 'padding', repeat('x', %s))"
         while not self._has_ended.is_set():
             with contextlib.suppress(parts.library("psycopg2").Error), replica_faults.session(primary) as session:
                 while True:
-                    session.execute(statement, (len(self._commit_times) + 1, MAX_LAG_BYTES // COMMITS_IN_LIMIT))
+                    session.execute("UPDATE heartbeat SET n = %s", (len(self._commit_times) + 1,))
                     self._commit_times.append(time.monotonic())
                     time.sleep(COMMIT_INTERVAL)
             time.sleep(COMMIT_INTERVAL)
@@ -126,7 +125,7 @@ class ReadLab:
         hosts = (f"host={','.join('127.0.0.1' for _ in members)} port={','.join(str(member.postgres_port) for member in members)} "
                  "target_session_attrs=prefer-standby load_balance_hosts=random")
         sources = {"DCS": f"etcd3://{self.etcd.address}", "member URLs": ",".join(member.api_url for member in members)}
-        self.pools = [Reader(f"`Pool`, {name}", program, "pool", "", source, str(MAX_LAG_BYTES)) for name, source in sources.items()]
+        self.pools = [Reader(f"`Pool`, {name}", program, "pool", "", source) for name, source in sources.items()]
         self.routers = [Reader("router, DCS", program, "new", dcs_router), Reader("router, member URLs", program, "new", url_router)]
         self.haproxy = Reader("HAProxy", program, "new", haproxy)
         self.kept_sessions = [Reader("router, kept sessions", program, "kept", dcs_router), Reader("HAProxy, kept sessions", program, "kept", haproxy)]
@@ -135,11 +134,11 @@ class ReadLab:
     def _start_haproxy(self) -> str:
         port = free_port()
         servers = "\n".join(f"    server {one.name} {one.postgres_address} check port {one.rest_port}" for one in self.cluster.members)
-        return self._start_proxy("haproxy", ["haproxy", "-db", "-f"], HAPROXY.format(port=port, max_lag=MAX_LAG_BYTES, servers=servers), port)
+        return self._start_proxy("haproxy", ["haproxy", "-db", "-f"], HAPROXY.format(port=port, servers=servers), port)
 
     def _start_router(self, program: pathlib.Path, name: str, source: str) -> str:
         port = free_port()
-        config = ROUTER.format(source=source, port=port, max_lag=MAX_LAG_BYTES, control=self.workspace.path / f"{name}.control")
+        config = ROUTER.format(source=source, port=port, control=self.workspace.path / f"{name}.control")
         return self._start_proxy(name, [str(program), "-c"], config, port)
 
     def _start_proxy(self, name: str, command: list[str], config: str, port: int) -> str:

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Measures how faults of replicas affect programs that read:  bench/reads.py [--reader FILE] [--patroni VERSION] [SCENARIO...]
 
-Pools and routers read from a real cluster, beside HAProxy with /replica?lag= and libpq with load_balance_hosts=random. A run takes eight
+Pools and routers with default settings read from a real cluster, beside HAProxy and libpq. A run takes about ten
 minutes, and prints the figures for docs/reference/performance.md. bench/README.md has the method. Fails if a target is missed.
 Needs haproxy and scripts/lab-install --postgres 18.
 """
@@ -23,6 +23,8 @@ from lab.rows import pauses  # type: ignore[import-not-found]
 from read_lab import LOOP_WAIT, ROOT, Member, ReadLab
 
 FAULT_SECONDS = 50
+MAX_AGE_SECONDS = 60 + 3 * LOOP_WAIT  # the default limit, an HA loop for each of the two positions, and one for the move
+AGING_SECONDS = MAX_AGE_SECONDS + 20
 SPREAD_SECONDS = 60
 FINAL_SECONDS = 10  # The shares are those of the end of a scenario.
 QUIET_SECONDS = 5  # A reader has left a replica if the scenario ends with this time without a read there.
@@ -36,7 +38,6 @@ class Period:
     begin: float
     end: float
     bad_ports: set[int]
-    has_discarded_data: bool = False
 
 
 def observe(seconds: float, *bad_replicas: Member) -> Period:
@@ -55,13 +56,13 @@ def start(_lab: ReadLab) -> Period:
 def lost_stream(lab: ReadLab) -> Period:
     """Replica 1 has lost its stream"""
     with replica_faults.lost_stream(lab.primary, lab.replicas[0]):
-        return observe(FAULT_SECONDS, lab.replicas[0])
+        return observe(AGING_SECONDS, lab.replicas[0])
 
 
 def blocked_replay(lab: ReadLab) -> Period:
     """The replay of replica 2 is blocked"""
     with replica_faults.blocked_replay(lab.primary, lab.replicas[1]):
-        return observe(FAULT_SECONDS, lab.replicas[1])
+        return observe(AGING_SECONDS, lab.replicas[1])
 
 
 def rolling_restart(lab: ReadLab) -> Period:
@@ -75,7 +76,7 @@ def rolling_restart(lab: ReadLab) -> Period:
 def diverged(lab: ReadLab) -> Period:
     """The primary was restored from a backup, and both replicas have diverged"""
     lab.backup.restore()
-    return dataclasses.replace(observe(FAULT_SECONDS, *lab.replicas), has_discarded_data=True)
+    return observe(FAULT_SECONDS, *lab.replicas)
 
 
 def dead_primary(lab: ReadLab) -> Period:
@@ -97,7 +98,7 @@ class Figures:
     """Those of one reader in one scenario."""
 
     reads: int
-    stale: int
+    oldest: float  # seconds, of the reads from replicas
     failed: int
     shares: list[float]  # replica 1, replica 2, the primary
     seconds_to_leave: float | None  # None: no read went to a bad replica. Infinite: they still go there.
@@ -111,13 +112,12 @@ class Figures:
             left = "stays"
         else:
             left = f"{self.seconds_to_leave:.1f} s"
-        return f"{self.reads} | {self.stale / self.reads * 100:.0f} % | {self.failed} | {shares} | {left} | {self.longest_wait:.1f} s"
+        return f"{self.reads} | {self.oldest:.1f} s | {self.failed} | {shares} | {left} | {self.longest_wait:.1f} s"
 
 
-def is_stale(lab: ReadLab, period: Period, read: Read) -> bool:
-    if read.port in (None, lab.primary.postgres_port):
-        return False
-    return lab.heartbeat.exceeds_limit(read) or (period.has_discarded_data and read.start >= period.begin)
+def oldest_age(lab: ReadLab, reads: list[Read]) -> float:
+    ports = {replica.postgres_port for replica in lab.replicas}
+    return max((lab.heartbeat.age_of(read) for read in reads if read.port in ports), default=0.0)
 
 
 def seconds_to_leave(reads: list[Read], period: Period) -> float | None:
@@ -141,7 +141,7 @@ def figures_of(lab: ReadLab, reader: Reader, begin: float, period: Period) -> Fi
     if not final_ports:
         sys.exit(f"bench/reads.py: {reader.title} no longer reads")
     return Figures(reads=len(reads),
-                   stale=sum(is_stale(lab, period, read) for read in reads),
+                   oldest=oldest_age(lab, reads),
                    failed=sum(read.port is None for read in reads),
                    shares=[final_ports.count(member.postgres_port) / len(final_ports) for member in (*lab.replicas, lab.primary)],
                    seconds_to_leave=seconds_to_leave(reads, period),
@@ -149,13 +149,14 @@ def figures_of(lab: ReadLab, reader: Reader, begin: float, period: Period) -> Fi
 
 
 def misses_in_leaving(lab: ReadLab, figures: dict[Reader, Figures]) -> Iterator[str]:
-    limit = min((figures[lab.haproxy].seconds_to_leave or 0) + LOOP_WAIT, FAULT_SECONDS - QUIET_SECONDS)
     for reader in (*lab.pools, *lab.routers):
         seconds = figures[reader].seconds_to_leave
         if seconds is None:
             yield f"{reader.title} did not use the replica before its fault"
-        elif seconds > limit:
-            yield f"{reader.title} has not left the bad replica within {limit:.1f} s"
+        elif seconds == math.inf:
+            yield f"{reader.title} has not left the bad replica"
+        if figures[reader].oldest > MAX_AGE_SECONDS:
+            yield f"{reader.title} has read data that was more than {MAX_AGE_SECONDS} s old"
 
 
 def misses_in_spreading(lab: ReadLab, figures: dict[Reader, Figures]) -> Iterator[str]:
@@ -184,7 +185,7 @@ def measure(lab: ReadLab, name: str) -> bool:
     time.sleep(1)  # until the last reads have ended
     figures = {reader: figures_of(lab, reader, begin, period) for reader in lab.readers}
     print(f"{scenario.__doc__} (load average {os.getloadavg()[0]:.1f}):\n")
-    print("| reader | reads | stale | failed | % on replica 1 / replica 2 / primary | time to leave | longest wait |\n" + "|---" * 7 + "|")
+    print("| reader | reads | oldest read | failed | % on replica 1 / replica 2 / primary | time to leave | longest wait |\n" + "|---" * 7 + "|")
     for reader, its_figures in figures.items():
         print(f"| {reader.title} | {its_figures.row()} |")
     if scenario is dead_primary:

@@ -1,6 +1,6 @@
 // Reads continuously for bench/reads.py, which breaks replicas during the run:
 //   replica_reader new|kept "LIBPQ OPTIONS"
-//   replica_reader pool "LIBPQ OPTIONS" SOURCE MAX_LAG_BYTES
+//   replica_reader pool "LIBPQ OPTIONS" SOURCE [MAX_LAG_BYTES]
 // With `new`, one thread opens a connection for each read. With `kept`, each of eight threads keeps
 // a connection until a read fails. With `pool`, eight threads share a Pool. No read is repeated.
 //
@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <iostream>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 #include <vector>
@@ -74,7 +75,8 @@ void read_with_kept_connection(const char* options) {
     });
 }
 
-void read_with_pool(const char* options, const char* source, std::uint64_t max_lag_bytes) {
+void read_with_pool(const char* options, const char* source,
+                    std::optional<std::uint64_t> max_lag_bytes) {
     const patroni::Selector selector{.target = patroni::Selector::Target::replica,
                                      .max_lag_bytes = max_lag_bytes};
     patroni::Monitor monitor{source};
@@ -100,6 +102,8 @@ int main(int argc, char** argv) try {
         read_with_new_connections(argv[2]);
     } else if (mode == "kept" && argc == 3) {
         run_threads([&] { read_with_kept_connection(argv[2]); });
+    } else if (mode == "pool" && argc == 4) {
+        read_with_pool(argv[2], argv[3], std::nullopt);
     } else if (mode == "pool" && argc == 5) {
         read_with_pool(argv[2], argv[3], std::stoull(argv[4]));
     } else {
