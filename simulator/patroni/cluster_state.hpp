@@ -9,6 +9,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <optional>
 #include <string>
@@ -48,6 +49,13 @@ struct FailoverRequest {
     std::string candidate;
     std::optional<WallTime> at;
     std::string at_text;
+};
+
+/// The WAL of the transactions that were committed at one time.
+struct Commits {
+    std::uint64_t begin = 0;
+    std::uint64_t end = 0;
+    WallTime at{};
 };
 
 struct MemberState {
@@ -111,7 +119,7 @@ struct MemberState {
     std::uint64_t replay_lag = 0;
     std::int64_t lag_rate = 0;  ///< Bytes per second.
     unsigned lag_rate_count = 0;
-    std::optional<WallTime> replayed_at;
+    std::optional<WallTime> replayed_at;  ///< When the last replayed commit was written.
     WallTime started_at{};
 
     Value published;  ///< The JSON of its member key.
@@ -170,7 +178,8 @@ struct ClusterState {
     std::vector<MemberState> members;  ///< Sorted by name.
     std::optional<std::string> lock;   ///< The holder of the leader lock.
     Value history = Value::array();
-    std::uint64_t optime = 0;  ///< The position that the leader published.
+    std::uint64_t optime = 0;     ///< The position that the leader published.
+    std::deque<Commits> commits;  ///< Ascending. Those that all members have replayed are dropped.
     bool paused = false;
     /// The source of a standby cluster, whose leader is a standby.
     std::optional<HostPort> standby_of;

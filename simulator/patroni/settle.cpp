@@ -17,12 +17,12 @@ std::uint64_t behind(std::uint64_t end, std::uint64_t bytes) {
 }
 
 /// The lag counts from `end`.
-void replay(MemberState& member, std::uint64_t end) {
+void replay(const ClusterState& cluster, MemberState& member, std::uint64_t end) {
+    std::uint64_t position = member.replayed;
     if (!member.replay_paused) {
-        member.replayed =
-            std::max(member.replayed, behind(end, std::max(member.receive_lag, member.replay_lag)));
+        position = std::max(position, behind(end, std::max(member.receive_lag, member.replay_lag)));
     }
-    member.replayed = std::min(member.replayed, member.location);
+    replay_to(cluster, member, std::min(position, member.location));
 }
 
 /// The position of a standby is limited by its sender and its configured lag.
@@ -38,28 +38,29 @@ void follow(const ClusterState& cluster, MemberState& member) {
         member.received_since_start = true;
         member.streamed_until.reset();
     }
-    replay(member, end);
+    replay(cluster, member, end);
 }
 
 /// An archive has only the complete segments before `end`. The replay fetches each when it needs
 /// it.
-void restore_segments(MemberState& member, std::uint64_t end) {
+void restore_segments(const ClusterState& cluster, MemberState& member, std::uint64_t end) {
     const std::uint64_t needed = behind(end, member.replay_lag);
     const std::uint64_t archived = needed - needed % k_segment_bytes;
     if (archived > member.location && !member.replay_paused) {
         member.streamed_until = member.receive_lsn();
         member.location = archived;
     }
-    replay(member, end);
+    replay(cluster, member, end);
 }
 
 /// A standby leader that streams has all WAL that the remote primary sent.
 void follow_remote(const ClusterState& cluster, MemberState& leader) {
     if (cluster.is_source_an_archive) {
-        return restore_segments(leader, std::max(cluster.remote_location, leader.location));
+        return restore_segments(cluster, leader,
+                                std::max(cluster.remote_location, leader.location));
     }
     leader.received_since_start = true;
-    replay(leader, leader.location);
+    replay(cluster, leader, leader.location);
 }
 
 void receive_wal(const ClusterState& cluster, MemberState& member) {
@@ -71,7 +72,7 @@ void receive_wal(const ClusterState& cluster, MemberState& member) {
     } else if (cluster.in_archive_recovery(member) && !member.postgres_hung_since &&
                !member.seeks_foreign_timeline && leader != nullptr &&
                leader->timeline == member.timeline) {
-        restore_segments(member, leader->location);
+        restore_segments(cluster, member, leader->location);
     }
 }
 
@@ -104,6 +105,14 @@ void choose_sync_standbys(ClusterState& cluster) {
 }
 
 }  // namespace
+
+void replay_to(const ClusterState& cluster, MemberState& member, std::uint64_t position) {
+    const std::uint64_t before = std::exchange(member.replayed, position);
+    const auto next = std::ranges::lower_bound(cluster.commits, position, {}, &Commits::begin);
+    if (position > before && next != cluster.commits.begin() && std::prev(next)->end > before) {
+        member.replayed_at = std::prev(next)->at;
+    }
+}
 
 void stream(ClusterState& cluster) {
     MemberState* leader = cluster.source();

@@ -26,6 +26,25 @@ void require(bool condition, const std::string& message) {
     }
 }
 
+/// Advances `end_of_wal`.
+void commit(ClusterState& cluster, std::uint64_t& end_of_wal, std::uint64_t bytes, WallTime now) {
+    if (bytes == 0) {
+        return;
+    }
+    std::deque<Commits>& commits = cluster.commits;
+    while (!commits.empty() && commits.back().begin >= end_of_wal) {
+        commits.pop_back();  // A failover or a restore has discarded them.
+    }
+    const auto has_replayed_first = [&](const MemberState& member) {
+        return member.primary || member.replayed >= commits.front().end;
+    };
+    while (!commits.empty() && std::ranges::all_of(cluster.members, has_replayed_first)) {
+        commits.pop_front();
+    }
+    commits.push_back({end_of_wal, end_of_wal + bytes, now});
+    end_of_wal += bytes;
+}
+
 }  // namespace
 
 void require_responsive(const MemberState& member) {
@@ -190,25 +209,17 @@ void pause_replay(ClusterState& cluster, MemberState& member, bool on, WallTime 
     write(cluster, 0, now);
 }
 
-/// The time of the last replayed transaction changes only on members that replayed something.
 void write(ClusterState& cluster, std::uint64_t bytes, WallTime now) {
     require(cluster.source() != nullptr || bytes == 0,
             "cluster '" + cluster.scope + "' has no leader");
     if (MemberState* leader = cluster.source(); leader != nullptr && cluster.is_source_an_archive) {
-        cluster.remote_location = std::max(cluster.remote_location, leader->location) + bytes;
+        cluster.remote_location = std::max(cluster.remote_location, leader->location);
+        commit(cluster, cluster.remote_location, bytes, now);
     } else if (leader != nullptr) {
-        leader->location += bytes;  // for a standby cluster: received from the remote primary
-    }
-    std::vector<std::uint64_t> before;
-    for (const MemberState& member : cluster.members) {
-        before.push_back(member.replayed);
+        // For a standby cluster: received from the remote primary.
+        commit(cluster, leader->location, bytes, now);
     }
     settle(cluster);
-    for (std::size_t i = 0; i < before.size(); ++i) {
-        if (cluster.members[i].replayed > before[i]) {
-            cluster.members[i].replayed_at = now;
-        }
-    }
 }
 
 void set_sync(ClusterState& cluster, SimulatedSync mode) {

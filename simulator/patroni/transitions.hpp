@@ -37,6 +37,8 @@ void end_recovery(MemberState& member);
 void finish_wal(ClusterState& cluster, MemberState& leader);
 void drop_keys(ClusterState& cluster, MemberState& member);
 
+/// Sets the replayed position, and the time of the last replayed commit.
+void replay_to(const ClusterState& cluster, MemberState& member, std::uint64_t position);
 /// Advances connected replicas as far as their lag allows.
 void stream(ClusterState& cluster);
 /// The leader's HA loop: publishes the position and selects the synchronous standbys.
