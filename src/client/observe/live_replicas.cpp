@@ -18,6 +18,9 @@ constexpr milliseconds k_late_ha_loop{2000};
 /// While a replica seems to lack WAL, time alone can change its judgement.
 constexpr milliseconds k_judgement_interval{1000};
 
+/// Replaces two `loop_wait` if that is unknown. It can be much shorter than the default.
+constexpr milliseconds k_still_time_without_loop_wait{10'000};
+
 /// A longer limit would overflow a time.
 constexpr double k_longest_limit_seconds = 86'400.0 * 365;
 
@@ -139,6 +142,7 @@ void LiveReplicas::on_leader_response(const std::string& name, const Contact& co
 void LiveReplicas::on_replica_response(const std::string& name, const Contact& contact) {
     Replica& replica = entry(name);
     const MemberStatus& status = *contact.response();
+    replica.hides_loop_wait = status.version && status.version->major < 1;
     const auto clock_lag = leader_.clock_lag() ? leader_.clock_lag() : status.clock_lag;
     replica.replayed_until =
         replayed_until(status.replayed_timestamp, status.postmaster_start_time);
@@ -186,6 +190,11 @@ void LiveReplicas::judge(std::vector<TopologyMember>& members, Leader leader, Ti
     }
 }
 
+/// A replica stands still if its responses show no progress for this long.
+milliseconds LiveReplicas::still_time(const Replica& replica) const {
+    return replica.hides_loop_wait ? k_still_time_without_loop_wait : 2 * loop_wait_;
+}
+
 bool LiveReplicas::publishes_replay(const Replica& replica) const {
     return watched_since_ && replica.report.replayed;
 }
@@ -203,7 +212,10 @@ void LiveReplicas::confirm_unchanged_key(Replica& replica, Time now) const {
         return;
     }
     replica.reported_at = std::max(replica.reported_at, *confirmed_at);
-    replica.samples.confirm_received(*confirmed_at);
+    // A response can show more than the key, which has only the replayed position in Patroni 0.90.
+    if (replica.samples.received() <= replica.report.received) {
+        replica.samples.confirm_received(*confirmed_at);
+    }
     if (publishes_replay(replica)) {
         replica.samples.confirm_replayed(*confirmed_at);
     }
@@ -232,13 +244,17 @@ ReplicaEvidence LiveReplicas::evidence_of(const Replica& replica) const {
                              .is_leader_new = changed_at > reported_at - 2 * loop_wait_,
                              .delay = delay_of(replica),
                              .must_stream_from_upstream = must_stream_from_upstream_};
+    // The replicas can follow a new leader before this client has found it.
+    if (!watched_since_ && leader_.is_silent(reported_at) && report.timeline > leader_.timeline()) {
+        evidence.is_leader_new = true;
+    }
     if (const auto position = report.position()) {
         evidence.has_foreign_wal = leader_.is_foreign(report.timeline, *position, reported_at);
     }
     // An unchanged key has already taken one of the two HA loops.
-    const milliseconds receipt_time = watched_since_ ? loop_wait_ : 2 * loop_wait_;
+    const milliseconds receipt_time = watched_since_ ? loop_wait_ : still_time(replica);
     evidence.receipt = replica.samples.receipt(receipt_time);
-    evidence.replay = replica.samples.replay(2 * loop_wait_);
+    evidence.replay = replica.samples.replay(still_time(replica));
     return evidence;
 }
 
@@ -353,7 +369,7 @@ std::optional<LiveReplicas::Time> LiveReplicas::sample_due(const Replica& replic
     // A position only grows, so the last one is enough until the leader is too far beyond it.
     std::optional<Time> due;
     if (const auto passed_at = samples.replay_passed_at()) {
-        due = std::max(*passed_at, *seen_at) + 2 * loop_wait_;
+        due = std::max(*passed_at, *seen_at) + still_time(replica);
         if (limits_.seconds && *passed_at + time_of(*limits_.seconds) >= *seen_at) {
             due = std::min(*due, *passed_at + time_of(*limits_.seconds));
         }

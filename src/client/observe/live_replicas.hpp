@@ -82,6 +82,8 @@ private:
         /// A diverged replica reports `streaming` at each attempt to connect, and its leader passes
         /// it. So the judgement stays until it has another position or timeline.
         std::optional<Report> diverged;
+        /// Patroni 0.90 has its `loop_wait` only in its own file.
+        bool hides_loop_wait = false;
 
         bool stays_diverged() const;
     };
@@ -89,6 +91,7 @@ private:
     Replica& entry(const std::string& name);
     void add_leader_position(Lsn position, Time now);
     void on_replica_key(const PublishedMember& key, const Cluster& cluster, Time now);
+    std::chrono::milliseconds still_time(const Replica& replica) const;
     bool publishes_replay(const Replica& replica) const;
     std::optional<Time> keys_confirmed_at(Time now) const;
     void confirm_unchanged_key(Replica& replica, Time now) const;

@@ -238,7 +238,10 @@ std::string ScriptedMembers::status_document(const std::string& member) const {
         full.set("dcs_last_seen", std::int64_t{seen.time_since_epoch().count()});
     }
     const std::string name = is_word(answer, "stranger") ? "stranger" : member;
-    full.set("patroni", Value::object({{"version", "4.1.4"}, {"scope", "demo"}, {"name", name}}));
+    if (answer.find("patroni") == nullptr) {
+        full.set("patroni",
+                 Value::object({{"version", "4.1.4"}, {"scope", "demo"}, {"name", name}}));
+    }
     return codec::to_json(full);
 }
 
