@@ -49,7 +49,7 @@ void AvailabilityJudge::update(Side& side) {
     side.offers_leader_position.update(side.rules.can_learn_leader_position(), now);
     const bool is_reading = side.control.is_reading();
     const auto members = side.control.readable_members();
-    for (const auto& limit : scenario_.max_lag_bytes) {
+    for (const ReadLimit& limit : scenario_.read_limits) {
         const bool may_refuse = std::ranges::all_of(members, [&](const MemberState* member) {
             return side.rules.may_refuse_reads(*member, limit);
         });
@@ -102,12 +102,12 @@ void AvailabilityJudge::on_round(const Reader& reader, const Reader::Round& roun
     const Side& side = side_of(reader.number());
     const bool knows_address =
         pool.was_ever_served || side.offers_addresses.is_true_since(due_since());
-    const bool can_check_limit = pool.was_ever_served || !reader.max_lag_bytes() ||
+    const bool can_check_limit = pool.was_ever_served || !reader.limit().is_set() ||
                                  side.offers_leader_position.is_true_since(due_since());
     if (knows_address && can_check_limit &&
-        side.owes_reads.at(reader.max_lag_bytes()).is_true_since(due_since())) {
+        side.owes_reads.at(reader.limit()).is_true_since(due_since())) {
         violations_.report(k_invariant, "client " + std::to_string(reader.number()),
-                           std::string(reader.max_lag_bytes() ? "with a limit " : "") +
+                           std::string(reader.limit().is_set() ? "with a limit " : "") +
                                "does not read, unlike the control:" + reader.view_text());
     }
 }

@@ -31,7 +31,7 @@ private:
         WaitingRules rules;
         /// The control is served, and no rule makes a client wait.
         Condition owes_writes;
-        std::map<std::optional<std::uint64_t>, Condition> owes_reads;  ///< By limit.
+        std::map<ReadLimit, Condition> owes_reads;
         Condition offers_addresses;
         Condition offers_leader_position;
         std::string noted_text;

@@ -42,7 +42,8 @@ bool Judge::is_deposed(const MemberState& member) const {
     const auto can_be_promoted = [&](const MemberState& other) {
         const bool is_eligible = cluster.sync != SimulatedSync::sync || cluster.in_sync_set(other);
         return !cluster.paused && is_eligible && other.running() && !other.hangs &&
-               other.reaches_store && !cluster.failsafe_active(other);
+               other.reaches_store && !cluster.failsafe_active(other) &&
+               !other.has_tag("nofailover");
     };
     // No member acquires the lock while the primary's Patroni responds.
     return cluster.lock || (member.hangs && std::ranges::any_of(cluster.members, can_be_promoted));

@@ -50,6 +50,9 @@ public:
     }
 
     Verdict play() {
+        if (const std::optional<ApplyDelay>& delay = scenario_.shape.apply_delay) {
+            world_.run_for(delay->lead);
+        }
         // Each member runs its HA loop once.
         world_.run_for(scenario_.cluster.loop_wait +
                        dice_.between(0s, scenario_.cluster.loop_wait));

@@ -11,7 +11,7 @@ namespace {
 class ScenarioChooser {
 public:
     explicit ScenarioChooser(std::uint32_t seed)
-        : dice_(seed), shape_dice_(seed << 8U), crowd_dice_(seed << 10U) {
+        : dice_(seed), shape_dice_(seed << 8U), crowd_dice_(seed << 10U), age_dice_(seed << 13U) {
         scenario_.seed = seed;
     }
 
@@ -42,6 +42,10 @@ public:
         }
         if (!is_ancient()) {
             choose_shape();
+        }
+        if (has_readers() && !is_large()) {
+            choose_age_limit();
+            choose_apply_delay();
         }
         choose_crowd();
         choose_own_write_readers();
@@ -133,9 +137,28 @@ private:
             scenario_.wal = Wal::busy;
         }
         // A healthy replica stays below the limit.
-        const std::uint64_t limit = (scenario_.wal == Wal::bulk ? 64 : 1) * k_mebibyte;
-        scenario_.max_lag_bytes = dice_.pick<decltype(Scenario::max_lag_bytes)>(
-            {{limit}, {limit, std::nullopt}, {std::nullopt, limit}});
+        const ReadLimit limit{.bytes = (scenario_.wal == Wal::bulk ? 64 : 1) * k_mebibyte};
+        const ReadLimit defaults;
+        scenario_.read_limits =
+            dice_.pick<std::vector<ReadLimit>>({{limit}, {limit, defaults}, {defaults, limit}});
+    }
+
+    void choose_age_limit() {
+        std::vector<ReadLimit>& limits = scenario_.read_limits;
+        if (age_dice_.one_in(3)) {
+            const int reader = age_dice_.below(std::min(scenario_.readers, 2));
+            limits.insert(limits.begin() + reader, {.age = age_dice_.pick({5s, 20s, 45s})});
+        }
+    }
+
+    /// The replica is beyond the default limit before the clients start, or soon afterwards.
+    void choose_apply_delay() {
+        if (age_dice_.one_in(4)) {
+            scenario_.shape.apply_delay = {.time = age_dice_.pick({90s, 90s, 3600s}),
+                                           .has_tags = age_dice_.one_in(3),
+                                           .lead = age_dice_.pick({30s, 150s})};
+            scenario_.aftermath = std::max(scenario_.aftermath, k_settle_time);
+        }
     }
 
     void choose_shape() {
@@ -395,6 +418,7 @@ private:
     Dice dice_;
     Dice shape_dice_;  ///< A further kind of shape does not change the faults of a seed.
     Dice crowd_dice_;  ///< Nor do commands, calls of `status`, or reads with `after`.
+    Dice age_dice_;    ///< Nor do limits in seconds, or a delayed replica.
     Scenario scenario_;
 };
 

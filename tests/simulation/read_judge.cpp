@@ -35,7 +35,8 @@ void ReadJudge::update_truths(Duration now) {
     if (pools_.empty()) {
         return;
     }
-    for (const auto& limit : scenario_.max_lag_bytes) {
+    updated_at_ = now;
+    for (const ReadLimit& limit : scenario_.read_limits) {
         for (const MemberState& member : servers_.cluster().members) {
             truths_[limit][member.name].update(servers_, member, limit, now);
         }
@@ -48,8 +49,12 @@ void ReadJudge::on_login(const Reader& reader, const MemberState& member) {
 }
 
 void ReadJudge::on_round(const Reader& reader, const Reader::Round& round) {
+    if (updated_at_ <= ago(1s)) {  // Data also ages while nothing happens.
+        update_truths(world_.now());
+    }
     for (const auto& [member, count] : round.reads) {
         check_staleness(reader, member);
+        check_age(reader, member);
     }
     check_availability(reader, round);
     check_shares(reader, round);
@@ -93,6 +98,18 @@ void ReadJudge::check_staleness(const Reader& reader, const std::string& member)
     }
 }
 
+/// The leader publishes its position once in each `loop_wait`.
+void ReadJudge::check_age(const Reader& reader, const std::string& member) {
+    const ReplicaTruth& truth = truths_for(reader).at(member);
+    const Duration move_time = reader.limit().age ? 0s : k_move_time;
+    if (truth.too_old.is_true_since(
+            ago(scenario_.cluster.loop_wait + detection_time() + move_time))) {
+        report(18, reader,
+               "reads from " + member + ", whose data is " + seconds_text(truth.age(world_.now())) +
+                   " old");
+    }
+}
+
 void ReadJudge::check_availability(const Reader& reader, const Reader::Round& round) {
     const Pool& pool = pools_.at(reader.number());
     if (!pool.first_full_round || count_settled(reader, &ReplicaTruth::usable) == 0) {
@@ -102,8 +119,9 @@ void ReadJudge::check_availability(const Reader& reader, const Reader::Round& ro
         report(8, reader, "waits for a member, although a replica is usable");
     }
     for (const auto& [member, truth] : truths_for(reader)) {
-        if (round.reads.contains(member) && truth.leader.is_true_since(ago(k_settle_time))) {
-            report(8, reader, "reads from the leader, although a replica is usable");
+        if (round.reads.contains(member) && truth.leader.is_true_since(ago(k_settle_time)) &&
+            count_settled(reader, &ReplicaTruth::precedes_leader) > 0) {
+            report(8, reader, "reads from the leader, although a replica is replicating");
         }
         if (pool.reads.contains(member) && pool.reads.at(member) > 1 &&
             !round.reads.contains(member) && truth.healthy.is_true_since(ago(k_settle_time))) {
@@ -140,7 +158,8 @@ void ReadJudge::check_moves(const Reader& reader, const Reader::Round& round) {
     for (const auto& [member, count] : round.closed) {
         const ReplicaTruth& truth = truths.at(member);
         const bool is_usable_leader = truth.leader.is_true_since(world_.now()) &&
-                                      !truth.beyond_limit.is_true_since(world_.now());
+                                      !truth.beyond_limit.is_true_since(world_.now()) &&
+                                      !truth.too_old.is_true_since(world_.now());
         if (truth.usable.is_true_since(ago(detection_time())) || is_usable_leader) {
             moves_.insert(moves_.end(), static_cast<std::size_t>(count), world_.now());
         }
@@ -179,7 +198,7 @@ void ReadJudge::on_recovery_timeout() {
 void ReadJudge::report(int invariant, const Reader& reader, const std::string& text) {
     violations_.report(
         invariant, "client " + std::to_string(reader.number()),
-        (reader.max_lag_bytes() ? "with a limit " : "") + text + ":" + reader.view_text());
+        (reader.limit().is_set() ? "with a limit " : "") + text + ":" + reader.view_text());
 }
 
 std::string ReadJudge::take_text() {

@@ -38,12 +38,11 @@ private:
 
     void update_truths(Duration now);
     void check_staleness(const Reader& reader, const std::string& member);
+    void check_age(const Reader& reader, const std::string& member);
     void check_availability(const Reader& reader, const Reader::Round& round);
     void check_shares(const Reader& reader, const Reader::Round& round);
     void check_moves(const Reader& reader, const Reader::Round& round);
-    const Truths& truths_for(const Reader& reader) const {
-        return truths_.at(reader.max_lag_bytes());
-    }
+    const Truths& truths_for(const Reader& reader) const { return truths_.at(reader.limit()); }
     /// The number of members for which the condition has been true for `k_settle_time`.
     int count_settled(const Reader& reader, Condition ReplicaTruth::* condition) const;
     bool is_settled(const Reader& reader) const;
@@ -56,7 +55,8 @@ private:
     const Scenario& scenario_;
     const Servers& servers_;
     Violations& violations_;
-    std::map<std::optional<std::uint64_t>, Truths> truths_;  ///< By limit.
+    std::map<ReadLimit, Truths> truths_;
+    Duration updated_at_ = Duration::min();
     std::map<int, Pool> pools_;
     std::deque<Duration> moves_;  ///< Those of the last second.
     int logins_ = 0;

@@ -1,13 +1,19 @@
 #include "simulation/reader.hpp"
 
+#include "simulation/timeline.hpp"
+
 #include <algorithm>
 
 namespace patroni::many_clients {
 
 Reader::Reader(Application& application, const Servers& servers, const Scenario& scenario)
     : application_(application), servers_(servers), scenario_(scenario) {
-    const auto& limits = scenario.max_lag_bytes;
-    selector_.max_lag_bytes = limits[static_cast<std::size_t>(number()) % limits.size()];
+    const auto& limits = scenario.read_limits;
+    limit_ = limits[static_cast<std::size_t>(number()) % limits.size()];
+    selector_.max_lag_bytes = limit_.bytes;
+    if (limit_.age) {
+        selector_.max_lag_seconds = static_cast<double>(limit_.age->count());
+    }
     selector_.or_primary = !scenario.is_choosy;
 }
 
@@ -121,7 +127,12 @@ std::string Reader::view_text() const {
     for (const TopologyMember& member : topology->members) {
         text << " [" << member.name << ' ' << to_string(member.role) << ' ' << member.state << ' '
              << to_string(member.progress) << " lag "
-             << (member.lag ? std::to_string(*member.lag) : "unknown") << ']';
+             << (member.lag ? std::to_string(*member.lag) : "unknown") << " age "
+             << member.lag_seconds_at_least << " to "
+             << (member.lag_seconds
+                     ? seconds_text(std::chrono::duration<double>(*member.lag_seconds))
+                     : "unknown")
+             << ']';
     }
     return text.str();
 }

@@ -35,7 +35,7 @@ public:
     void start();
 
     int number() const { return application_.number(); }
-    const std::optional<std::uint64_t>& max_lag_bytes() const { return selector_.max_lag_bytes; }
+    const ReadLimit& limit() const { return limit_; }
     /// The Monitor's view of the members.
     std::string view_text() const;
 
@@ -60,6 +60,7 @@ private:
     Application& application_;
     const Servers& servers_;
     const Scenario& scenario_;
+    ReadLimit limit_;
     Selector selector_{.target = Selector::Target::replica};
     std::optional<PoolGuard> guard_;
     std::array<Connection, k_pool_size> connections_;

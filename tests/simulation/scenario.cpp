@@ -14,6 +14,13 @@ namespace {
 constexpr std::array k_source_names{"etcd", "api", "members", "registrator"};
 constexpr std::array k_wal_names{"no", "sparse", "slow", "busy", "bulk"};
 
+std::string limit_text(const ReadLimit& limit) {
+    if (limit.age) {
+        return std::to_string(limit.age->count()) + " s";
+    }
+    return limit.bytes ? std::to_string(*limit.bytes / k_mebibyte) + " MiB" : "defaults";
+}
+
 std::string readers_text(const Scenario& scenario) {
     if (scenario.readers == 0) {
         return {};
@@ -21,9 +28,9 @@ std::string readers_text(const Scenario& scenario) {
     std::string text = ", " + std::to_string(scenario.readers);
     text += scenario.readers_write ? " reading" : " only reading";
     const char* separator = " with ";
-    for (const auto& limit : scenario.max_lag_bytes) {
+    for (const ReadLimit& limit : scenario.read_limits) {
         text += std::exchange(separator, " or ");
-        text += limit ? std::to_string(*limit / k_mebibyte) + " MiB" : "no limit";
+        text += limit_text(limit);
     }
     return text;
 }
@@ -53,6 +60,10 @@ std::string shape_text(const Shape& shape) {
     text += shape.has_cascade ? ", cascade" : "";
     text += shape.is_paused ? ", paused" : "";
     text += shape.reports_timelines ? "" : ", no timelines";
+    if (const std::optional<ApplyDelay>& delay = shape.apply_delay) {
+        text += ", a delay of " + std::to_string(delay->time.count()) + " s";
+        text += delay->has_tags ? " with tags" : " without tags";
+    }
     return text;
 }
 
@@ -74,7 +85,7 @@ std::map<std::string, Scenario> named_scenarios() {
                                  Incident incident) -> Scenario& {
         Scenario& scenario = add(name, source, 10, incident);
         scenario.readers = scenario.clients;
-        scenario.max_lag_bytes = {k_mebibyte};
+        scenario.read_limits = {{.bytes = k_mebibyte}};
         scenario.wal = Wal::busy;
         return scenario;
     };
@@ -91,6 +102,10 @@ std::map<std::string, Scenario> named_scenarios() {
     add("careless-client", Source::etcd, 1, {killed_patroni, primary, 0s, 55s}).is_careless = true;
     add_readers("careless-reader", Source::etcd, {blocked_replay, replica, 0s, 40s}).is_careless =
         true;
+    Scenario& careless =
+        add_readers("careless-default-reader", Source::etcd, {closed_stream, replicas, 0s, 2min});
+    careless.read_limits = {ReadLimit()};
+    careless.is_careless = true;
     add_own_write_readers("careless-after", Source::etcd, {blocked_replay, replicas, 0s, 10s})
         .is_careless = true;
     add("choosy-writer", Source::etcd, 1, {switchover, replica, 0s, 5s}).is_choosy = true;
@@ -136,7 +151,12 @@ std::map<std::string, Scenario> named_scenarios() {
             add_readers("diverged-cascade-" + name, source, {failed_rewind, replica, 0s, 60s});
         cascade.shape.has_cascade = true;
         cascade.incidents.push_back({restore, primary, 0s, 10s});
-        cascade.max_lag_bytes = {std::nullopt, k_mebibyte};
+        cascade.read_limits = {{}, {.bytes = k_mebibyte}};
+
+        Scenario& delayed =
+            add_readers("delayed-replica-" + name, source, {closed_stream, replica, 0s, 2min});
+        delayed.shape.apply_delay = {.time = 90s, .has_tags = false, .lead = 150s};
+        delayed.read_limits = {{}, {.age = 20s}};
 
         Scenario& standby =
             add_readers("standby-leader-" + name, source, {dead_host, replicas, 0s, 45s});

@@ -3,6 +3,7 @@
 #include <patroni/simulator.hpp>
 
 #include <chrono>
+#include <compare>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -28,6 +29,23 @@ enum class Wal { idle, sparse, slow, busy, bulk };
 /// Where the leader gets its WAL. Any but `none` makes a standby cluster.
 enum class Upstream { none, stream, archive };
 
+/// `recovery_min_apply_delay` of the third member.
+struct ApplyDelay {
+    std::chrono::seconds time;
+    bool has_tags;  ///< `nofailover` and `noloadbalance`
+    /// How long the primary has been writing when the first client starts.
+    std::chrono::seconds lead;
+};
+
+/// What a reader's selector sets itself.
+struct ReadLimit {
+    std::optional<std::uint64_t> bytes = std::nullopt;
+    std::optional<std::chrono::seconds> age = std::nullopt;
+
+    bool is_set() const { return bytes || age; }
+    friend auto operator<=>(const ReadLimit&, const ReadLimit&) = default;
+};
+
 /// How the cluster is set up, beyond its version and timing.
 struct Shape {
     bool has_restore_command = false;
@@ -36,6 +54,7 @@ struct Shape {
     SimulatedSync sync = SimulatedSync::off;
     bool is_paused = false;         ///< From the start, until the incident `resume`.
     bool reports_timelines = true;  ///< Of standbys; see `has_local_replication_login`.
+    std::optional<ApplyDelay> apply_delay;
 };
 
 struct Incident {
@@ -107,7 +126,7 @@ struct Scenario {
     int readers = 0;         ///< The first ones also have a pool for replicas.
     bool readers_write = true;
     /// Of the readers, in turn.
-    std::vector<std::optional<std::uint64_t>> max_lag_bytes = {std::nullopt};
+    std::vector<ReadLimit> read_limits = {ReadLimit()};
     int late_clients = 0;  ///< The last ones start within a second after `late_start`.
     Duration start_spread = 0s;
     Duration late_start = 0s;  ///< Counted like `Incident::start`.

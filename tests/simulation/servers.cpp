@@ -39,8 +39,14 @@ std::string text_of(const ClusterState& cluster) {
 ClusterState make_shaped_cluster(const Scenario& scenario, WallTime now) {
     const Shape& shape = scenario.shape;
     SimulatedCluster options = scenario.cluster;
+    Value& tags = options.members[2].tags;
+    tags = Value::object();
     if (shape.has_cascade) {
-        options.members[2].tags = Value::object({{"replicatefrom", options.members[1].name}});
+        tags.set("replicatefrom", options.members[1].name);
+    }
+    if (shape.apply_delay && shape.apply_delay->has_tags) {
+        tags.set("nofailover", true);
+        tags.set("noloadbalance", true);
     }
     if (shape.upstream != Upstream::none) {
         options.standby_of = HostPort{"upstream", 5432};
@@ -209,12 +215,11 @@ bool Servers::is_observable(const MemberState& member) const {
            host.api_firewall == MemberHost::Packets::pass && is_trusted(member);
 }
 
-bool Servers::keeps_pace(const MemberState& replica) const {
-    return receives_stream(replica) && !replica.replay_paused &&
-           workload_.replay_of(replica) == Workload::Replay::normal;
+bool Servers::replays_promptly(const MemberState& standby) const {
+    return !standby.replay_paused && workload_.delayed_bytes(standby) == 0 &&
+           workload_.replay_of(standby) == Workload::Replay::normal;
 }
 
-/// True if WAL flows from the leader to the replica, also through a cascade.
 bool Servers::receives_stream(const MemberState& replica) const {
     if (!cluster_.streaming(replica) || replica.receives_nothing()) {
         return false;

@@ -50,7 +50,9 @@ public:
     bool is_trusted(const MemberState& member) const;
     /// True if the member has a key, and no incident keeps clients from querying its Patroni.
     bool is_observable(const MemberState& member) const;
-    bool keeps_pace(const MemberState& replica) const;
+    /// True if WAL flows from the leader to the replica, also through a cascade.
+    bool receives_stream(const MemberState& replica) const;
+    bool replays_promptly(const MemberState& standby) const;
     Seeds seeds() const;
 
     /// Begins or ends the incident.
@@ -61,7 +63,6 @@ public:
 private:
     // servers.cpp
     bool is_etcd_usable(int client) const;
-    bool receives_stream(const MemberState& replica) const;
     void add_host(MemberState& member);
     void add_etcd_node(const std::string& host);
     void catch_up();

@@ -21,6 +21,7 @@ void WaitingRules::update(Duration now) {
         end_of_wal_ = leader->location;
     }
     for (const MemberState& member : servers_.cluster().members) {
+        missing_wal_[member.name].update(member, end_of_wal_, now);
         seems_stopped_[member.name].update(seems_stopped(member), now);
         if (accepts_writes(member) && seems_stopped(member)) {
             has_unverified_successor_ = true;
@@ -93,16 +94,16 @@ bool WaitingRules::awaits_verification() const {
     return has_unverified_successor_ && !servers_.has_working_watch(client_);
 }
 
-bool WaitingRules::may_refuse_reads(const MemberState& member,
-                                    std::optional<std::uint64_t> max_lag_bytes) const {
+bool WaitingRules::may_refuse_reads(const MemberState& member, const ReadLimit& limit) const {
     if (!member.running() || has_diverged(servers_.cluster(), member)) {
         return true;
     }
     if (member.primary) {
         return may_hold_writes(member);
     }
-    return max_lag_bytes &&
-           (end_of_wal_ > member.replayed + *max_lag_bytes || !servers_.is_trusted(member));
+    const bool is_beyond_limit = (limit.bytes && end_of_wal_ > member.replayed + *limit.bytes) ||
+                                 (limit.age && missing_wal_.at(member.name).age(now_) > *limit.age);
+    return is_beyond_limit || (limit.is_set() && !servers_.is_trusted(member));
 }
 
 bool WaitingRules::can_learn_addresses() const {

@@ -21,8 +21,7 @@ public:
     void update(Duration now);
 
     bool may_hold_writes(const MemberState& primary) const;
-    bool may_refuse_reads(const MemberState& member,
-                          std::optional<std::uint64_t> max_lag_bytes) const;
+    bool may_refuse_reads(const MemberState& member, const ReadLimit& limit) const;
 
     /// True if a new client can get the addresses of PostgreSQL from its source.
     bool can_learn_addresses() const;
@@ -43,6 +42,7 @@ private:
     int client_;
     Duration now_{0};
     std::uint64_t end_of_wal_ = 0;  ///< Of the last leader.
+    std::map<std::string, MissingWal> missing_wal_;
     std::map<std::string, Condition> seems_stopped_;
     /// A Patroni has stopped, and since then a member has had an untrusted certificate.
     bool has_unverified_successor_ = false;

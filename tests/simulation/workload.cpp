@@ -26,6 +26,20 @@ Rate rate_of(Wal wal) {
 
 }  // namespace
 
+Workload::Workload(const Scenario& scenario) : wal_(scenario.wal), dice_(scenario.seed) {
+    if (scenario.shape.apply_delay) {
+        delayed_member_ = scenario.cluster.members[2].name;
+        apply_delay_ = scenario.shape.apply_delay->time;
+    }
+}
+
+std::uint64_t Workload::delayed_bytes(const simulation::MemberState& member) const {
+    if (member.name != delayed_member_) {
+        return 0;
+    }
+    return rate_of(wal_).bytes * static_cast<std::uint64_t>(apply_delay_ / interval());
+}
+
 std::chrono::milliseconds Workload::interval() const {
     return rate_of(wal_).interval;
 }
@@ -33,7 +47,7 @@ std::chrono::milliseconds Workload::interval() const {
 void Workload::set_replay(simulation::MemberState& member, Replay replay) {
     replays_[member.name] = replay;
     if (replay == Replay::normal) {
-        member.replay_lag = 0;
+        member.replay_lag = delayed_bytes(member);
     }
 }
 
@@ -51,9 +65,11 @@ void Workload::write(simulation::ClusterState& cluster, WallTime now) {
         switch (replay_of(member)) {
             case Replay::normal:
                 member.replay_lag = member.receive_lag + up_to(trailing_bytes);
-                if (!member.replay_paused &&
-                    (!cluster.follows(member) || member.receives_nothing())) {
-                    member.replayed = member.location;  // The replay needs no stream.
+                if (delayed_bytes(member) > 0) {
+                    member.replay_lag = delayed_bytes(member);
+                } else if (!member.replay_paused &&
+                           (!cluster.follows(member) || member.receives_nothing())) {
+                    replay_to(cluster, member, member.location);  // The replay needs no stream.
                 }
                 break;
             case Replay::slow:
