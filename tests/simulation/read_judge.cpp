@@ -56,6 +56,7 @@ void ReadJudge::on_round(const Reader& reader, const Reader::Round& round) {
         check_staleness(reader, member);
         check_age(reader, member);
     }
+    note_unknown_ages(reader);
     check_availability(reader, round);
     check_shares(reader, round);
     check_moves(reader, round);
@@ -110,6 +111,29 @@ void ReadJudge::check_age(const Reader& reader, const std::string& member) {
     }
 }
 
+/// Only the time of the last commit can date WAL from before the start of a client.
+void ReadJudge::note_unknown_ages(const Reader& reader) {
+    Pool& pool = pools_.at(reader.number());
+    const Duration now = world_.now();
+    pool.first_round = pool.first_round.value_or(now);
+    for (const auto& [member, truth] : truths_for(reader)) {
+        if (truth.age(now) > now - *pool.first_round &&
+            truth.lacks_recent_commit.is_true_since(now)) {
+            pool.age_unknown_at[member] = now;
+        }
+    }
+}
+
+bool ReadJudge::has_replica_before_leader(const Reader& reader) const {
+    const auto& unknown_at = pools_.at(reader.number()).age_unknown_at;
+    return std::ranges::any_of(truths_for(reader), [&](const auto& entry) {
+        const auto& [member, truth] = entry;
+        const bool is_age_known =
+            !unknown_at.contains(member) || unknown_at.at(member) <= ago(k_settle_time);
+        return is_age_known && truth.precedes_leader.is_true_since(ago(k_settle_time));
+    });
+}
+
 void ReadJudge::check_availability(const Reader& reader, const Reader::Round& round) {
     const Pool& pool = pools_.at(reader.number());
     if (!pool.first_full_round || count_settled(reader, &ReplicaTruth::usable) == 0) {
@@ -120,7 +144,7 @@ void ReadJudge::check_availability(const Reader& reader, const Reader::Round& ro
     }
     for (const auto& [member, truth] : truths_for(reader)) {
         if (round.reads.contains(member) && truth.leader.is_true_since(ago(k_settle_time)) &&
-            count_settled(reader, &ReplicaTruth::precedes_leader) > 0) {
+            has_replica_before_leader(reader)) {
             report(8, reader, "reads from the leader, although a replica is replicating");
         }
         if (pool.reads.contains(member) && pool.reads.at(member) > 1 &&

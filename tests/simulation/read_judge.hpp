@@ -32,13 +32,18 @@ private:
     using Truths = std::map<std::string, ReplicaTruth>;
 
     struct Pool {
+        std::optional<Duration> first_round;
         std::optional<Duration> first_full_round;
+        /// When the client last could not know that a member is within its limit in seconds.
+        std::map<std::string, Duration> age_unknown_at;
         std::map<std::string, int> reads;  ///< Of its last round.
     };
 
     void update_truths(Duration now);
     void check_staleness(const Reader& reader, const std::string& member);
     void check_age(const Reader& reader, const std::string& member);
+    void note_unknown_ages(const Reader& reader);
+    bool has_replica_before_leader(const Reader& reader) const;
     void check_availability(const Reader& reader, const Reader::Round& round);
     void check_shares(const Reader& reader, const Reader::Round& round);
     void check_moves(const Reader& reader, const Reader::Round& round);

@@ -1,5 +1,7 @@
 #include "simulation/replica_truth.hpp"
 
+#include "base/wall_now.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -53,7 +55,9 @@ void ReplicaTruth::update(const Servers& servers, const MemberState& member, con
     const bool is_diverged = member.running() && has_diverged(cluster, member);
     const bool is_beyond_limit = is_replica && limit.bytes && lag > *limit.bytes;
     missing_wal_.update(member, end_of_wal_, now);
-    const bool is_old = is_replica && age(now) > limit.age.value_or(k_default_max_age);
+    const std::chrono::seconds max_age = limit.age.value_or(k_default_max_age);
+    const bool is_old = is_replica && age(now) > max_age;
+    lacks_recent_commit.update(member.replayed_at < wall_now() - max_age, now);
     const bool is_usable = is_replica && !is_diverged && !is_beyond_limit &&
                            !(is_old && limit.age) && !member.has_tag("noloadbalance") &&
                            cluster.lock != member.name && servers.is_observable(member) &&

@@ -66,6 +66,8 @@ public:
     Condition precedes_leader;
     /// It is usable, streams, and keeps pace.
     Condition healthy;
+    /// Its last replayed commit has no time, or is older than the limit in seconds.
+    Condition lacks_recent_commit;
 
     Duration age(Duration now) const { return missing_wal_.age(now); }
 
