@@ -89,7 +89,12 @@ void LiveReplicas::add_leader_position(Lsn position, Time now) {
 void LiveReplicas::on_keys(const Cluster& cluster, Time now) {
     if (cluster.leader_lsn > Lsn() && cluster.leader_lsn != published_position_) {
         published_position_ = cluster.leader_lsn;
-        add_leader_position(*published_position_, now);
+        // A DCS that responds again first repeats older positions than the leader has reported.
+        const bool is_catching_up =
+            watched_since_ > Time() && watched_since_ > now - k_late_ha_loop;
+        if (!is_catching_up || published_position_ > newcomer_.leader().at(now)) {
+            add_leader_position(*published_position_, now);
+        }
     }
     leader_.on_keys(cluster, now);
     for (const PublishedMember& key : cluster.members) {
@@ -364,7 +369,9 @@ std::optional<LiveReplicas::Time> LiveReplicas::sample_due(const Replica& replic
         return std::nullopt;
     }
     if (!seen_at) {
-        return limits_.is_strict() ? std::optional(Time()) : std::nullopt;
+        // Without a DCS, a member can return to the list long before its next poll.
+        const bool has_returned = limits_.seconds && !watched_since_ && replica.report.position();
+        return limits_.is_strict() || has_returned ? std::optional(Time()) : std::nullopt;
     }
     // A position only grows, so the last one is enough until the leader is too far beyond it.
     std::optional<Time> due;

@@ -19,6 +19,13 @@ milliseconds time_between(SampleTime begin, SampleTime end) {
     return std::max(std::chrono::floor<milliseconds>(end - begin), milliseconds(0));
 }
 
+/// True if the leader has passed the position before the first sample, or during a long outage.
+bool was_written_unseen(const LeaderTrail& leader, Lsn position) {
+    constexpr std::chrono::seconds k_long_outage{40};
+    const auto within = leader.last_within(position);
+    return !within || leader.passed_at(position) > *within + k_long_outage;
+}
+
 void confirm(SampledPosition& position, SampleTime time) {
     if (position.lsn && position.accepts(time)) {
         position.add(*position.lsn, time);
@@ -154,7 +161,7 @@ ReplicaAge ReplicaSampler::age() const {
         age.at_most = longest_time_without(*end, replayed_.seen_at);
         // A first member key can be older than the first position of the leader.
         age.lacks_earlier_wal =
-            !leader_.last_within(*end) && (responded_at_ || age.at_least >= k_pace_time);
+            was_written_unseen(leader_, *end) && (responded_at_ || age.at_least >= k_pace_time);
     }
     if (age.at_most && by_receipt > age.at_most) {  // It has stopped after that sample.
         age.at_most = longest_time_without(*end, received_.seen_at);
