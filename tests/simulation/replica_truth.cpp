@@ -74,7 +74,7 @@ void ReplicaTruth::update(const Servers& servers, const MemberState& member, con
     stands_still.update(is_replica && lag > 0, now);
     usable.update(is_usable, now);
     const bool has_evidence = has_working_leader(servers) && servers.is_observable(member);
-    too_old.update(is_old && (limit.age || has_evidence), now);
+    too_old.update(is_old && (limit.age ? cluster.source() != nullptr : has_evidence), now);
     const bool is_stuck =
         !limit.age && age(now) > k_longest_query_delay &&
         stands_still.is_true_since(std::max<Duration>(now, 0s) - 2 * cluster.loop_wait);
