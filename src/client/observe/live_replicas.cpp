@@ -29,6 +29,11 @@ milliseconds time_of(double limit_seconds) {
         std::chrono::duration<double>(std::min(limit_seconds, k_longest_limit_seconds)));
 }
 
+/// A DCS that responds again first sends keys that can be older than the members' last responses.
+bool repeats_old_keys(std::optional<SampleTime> watched_since, SampleTime now) {
+    return watched_since > SampleTime() && watched_since > now - k_late_ha_loop;
+}
+
 }  // namespace
 
 bool LiveReplicas::Replica::stays_diverged() const {
@@ -89,10 +94,8 @@ void LiveReplicas::add_leader_position(Lsn position, Time now) {
 void LiveReplicas::on_keys(const Cluster& cluster, Time now) {
     if (cluster.leader_lsn > Lsn() && cluster.leader_lsn != published_position_) {
         published_position_ = cluster.leader_lsn;
-        // A DCS that responds again first repeats older positions than the leader has reported.
-        const bool is_catching_up =
-            watched_since_ > Time() && watched_since_ > now - k_late_ha_loop;
-        if (!is_catching_up || published_position_ > newcomer_.leader().at(now)) {
+        if (!repeats_old_keys(watched_since_, now) ||
+            published_position_ > newcomer_.leader().at(now)) {
             add_leader_position(*published_position_, now);
         }
     }
@@ -112,8 +115,13 @@ void LiveReplicas::on_replica_key(const PublishedMember& key, const Cluster& clu
     if (report != before) {
         replica.reported_at = now;
     }
-    if (report.received != before.received || report.replayed != before.replayed) {
+    if (report.received == before.received && report.replayed == before.replayed) {
+        return;
+    }
+    if (!repeats_old_keys(watched_since_, now)) {
         replica.samples.add({report.received, report.replayed}, now);
+    } else if (report.received >= replica.samples.received()) {
+        replica.samples.add({report.received, report.replayed}, now - loop_wait_ - k_late_ha_loop);
     }
 }
 
