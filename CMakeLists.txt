@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 file(STRINGS VERSION patroni_release)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS VERSION)
 project(libpatroni VERSION ${patroni_release} LANGUAGES C CXX
@@ -27,6 +27,7 @@ set(PATRONI_LINK_SYSROOT "" CACHE PATH "With PATRONI_STATIC_DEPENDENCIES: link t
 set(PATRONI_GOOGLETEST_SOURCES "" CACHE PATH "Build GoogleTest from these sources, for another standard library")
 set(PATRONI_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (address,undefined or thread)")
 
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # There are none, and the scan prevents a unity build.
 # A unity build takes a third of the time, and it is the one that the tests cover.
 if(NOT DEFINED CMAKE_UNITY_BUILD)
     set(CMAKE_UNITY_BUILD ON)

@@ -1,6 +1,10 @@
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+    message(FATAL_ERROR "libpatroni needs GCC 16 or clang 22, but this is GCC ${CMAKE_CXX_COMPILER_VERSION}. Set CXX to a newer compiler")
+endif()
+
 # An interface target with the compiler settings of this project's own code.
 add_library(patroni_compiler INTERFACE)
-target_compile_features(patroni_compiler INTERFACE cxx_std_20)
+target_compile_features(patroni_compiler INTERFACE cxx_std_23)
 if(NOT PROJECT_IS_TOP_LEVEL)
     # As a subproject: the parent may treat warnings as errors and use a newer compiler.
     target_compile_options(patroni_compiler INTERFACE -w)
@@ -9,23 +13,10 @@ else()
         -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wnon-virtual-dtor -Wold-style-cast
         -Woverloaded-virtual)
     target_compile_definitions(patroni_compiler INTERFACE LIBPATRONI_EXTRA_WARNINGS)
-    # GCC 12 warns falsely about variants and optionals that are moved at -O2.
+    # GCC warns falsely about variants and optionals that are moved at -O2.
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
         target_compile_options(patroni_compiler INTERFACE -Wno-maybe-uninitialized)
     endif()
-    # stable_sort of libstdc++ 12 uses a deprecated function of its own, and clang reports that in the caller.
-    if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-        target_compile_options(patroni_compiler INTERFACE -Wno-deprecated-declarations)
-    endif()
-endif()
-# The public headers need std::stop_token, which is experimental in libc++ 18 and 19.
-include(CheckCXXSymbolExists)
-check_cxx_symbol_exists(_LIBCPP_VERSION version PATRONI_HAS_LIBCXX)
-set(patroni_public_flags "")
-if(PATRONI_HAS_LIBCXX AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 20)
-    set(patroni_public_flags -fexperimental-library)
-    target_compile_options(patroni_compiler INTERFACE ${patroni_public_flags})
-    target_link_options(patroni_compiler INTERFACE ${patroni_public_flags})
 endif()
 if(PATRONI_WERROR)
     target_compile_options(patroni_compiler INTERFACE -Werror)

@@ -6,9 +6,7 @@ set(patroni_private_headers
 function(patroni_library target)
     add_library(${target} ${ARGN})
     set_target_properties(${target} PROPERTIES LINKER_LANGUAGE CXX)
-    target_compile_features(${target} PUBLIC cxx_std_20)
-    target_compile_options(${target} INTERFACE ${patroni_public_flags})
-    target_link_options(${target} INTERFACE ${patroni_public_flags})
+    target_compile_features(${target} PUBLIC cxx_std_23)
     target_include_directories(${target} PUBLIC
         $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>
         $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)

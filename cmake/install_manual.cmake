@@ -3,7 +3,7 @@
 # The manual is the README, the directory docs, and every file that can be reached from their pages by links. The files keep their
 # places, so the links work, and so does a path such as docs/reference/status.md in a message. A link to a directory adds the files
 # that are directly in it.
-cmake_policy(VERSION 3.22)
+cmake_policy(VERSION 4.4)
 
 # Sets `result` to the existing files that a page links to. tests/docs/check_links.py reports the other links.
 function(patroni_linked_files result page)

@@ -1,6 +1,6 @@
 # Builds the examples with an installed libpatroni:
 #     cmake -S examples -B build/examples -DCMAKE_PREFIX_PATH=DIR && cmake --build build/examples
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(patroni_examples LANGUAGES CXX)
 
 find_package(patroni REQUIRED OPTIONAL_COMPONENTS asio)

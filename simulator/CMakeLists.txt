@@ -3,7 +3,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/*.cpp")
 add_library(patroni_simulator ${sources})
 add_library(patroni::simulator ALIAS patroni_simulator)
 set_target_properties(patroni_simulator PROPERTIES EXPORT_NAME simulator DEFINE_SYMBOL "" ${patroni_library_version})
-target_compile_features(patroni_simulator PUBLIC cxx_std_20)
+target_compile_features(patroni_simulator PUBLIC cxx_std_23)
 target_include_directories(patroni_simulator PRIVATE
     "${PROJECT_SOURCE_DIR}" ${patroni_private_headers})
 # Base, codec and Asio's compiled part come from the library.

@@ -5,8 +5,8 @@ has_programs() { type -P "$@" >/dev/null; }
 compiler() { # prints the C++ compiler that cmake/dev_compiler.cmake chooses
     if [ -n "${CXX-}" ]; then
         echo "$CXX"
-    elif has_programs clang++-19 ld.lld-19; then
-        echo clang++-19
+    elif has_programs clang++-22 ld.lld-22 g++; then
+        echo "clang++-22 --gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")"
     else
         echo c++
     fi
@@ -17,7 +17,7 @@ preprocessor_confirms() { # CONDITION [HEADER]
     read -ra command <<<"$(compiler) ${CXXFLAGS-}"
     IFS=: read -ra prefixes <<<"${CMAKE_PREFIX_PATH-}"
     for prefix in "${prefixes[@]}"; do command+=(-isystem "$prefix/include"); done
-    printf '#include <%s>\n#if !(%s)\n#error\n#endif\n' "${2:-version}" "$1" | "${command[@]}" -std=c++20 -E -x c++ -
+    printf '#include <%s>\n#if !(%s)\n#error\n#endif\n' "${2:-version}" "$1" | "${command[@]}" -std=c++23 -E -x c++ -
 }
 
 has_header() { preprocessor_confirms "__has_include(<$1>)"; }
@@ -36,8 +36,8 @@ need() { # NAME 'PACKAGE...' PROBE...
 missing_for_group() {
     case $1 in
         build)
-            need "GCC 11+ or clang 19+" g++ preprocessor_confirms '__GNUC__ >= 11 || __clang_major__ >= 19'
-            need "CMake 3.22+" cmake has_cmake 3.22
+            need "GCC 16+" g++ preprocessor_confirms '_GLIBCXX_RELEASE >= 16 || _LIBCPP_VERSION >= 220000'
+            need "CMake 4.4+" cmake has_cmake 4.4
             need Ninja ninja-build has_programs ninja
             need "Boost 1.81+" libboost-dev preprocessor_confirms 'BOOST_VERSION >= 108100' boost/version.hpp
             need "OpenSSL 3+" libssl-dev preprocessor_confirms 'OPENSSL_VERSION_MAJOR >= 3' openssl/opensslv.h

@@ -1,4 +1,4 @@
-"""Reads the declarations in the public headers of a release with clang++-19, and derives the binary interface."""
+"""Reads the declarations in the public headers of a release with clang++-22, and derives the binary interface."""
 
 import json
 import pathlib
@@ -8,7 +8,7 @@ import sys
 from collections.abc import Iterator
 from typing import Any
 
-COMPILER = "clang++-19"
+COMPILER = "clang++-22"
 Node = dict[str, Any]
 
 
@@ -20,7 +20,7 @@ def promised(include: pathlib.Path) -> list[str]:
 def dumped(include: pathlib.Path, *options: str) -> str:
     """Returns the output of clang for these headers."""
     source = "".join(f"#include <patroni/{name}>\n" for name in promised(include))
-    command = [COMPILER, "-std=c++20", f"-I{include}", "-fsyntax-only", "-x", "c++", "-"]
+    command = [COMPILER, "-std=c++23", f"-I{include}", "-fsyntax-only", "-x", "c++", "-"]
     for option in options:
         command += ["-Xclang", option]
     return subprocess.run(command, input=source, capture_output=True, text=True, check=True).stdout

@@ -17,7 +17,7 @@ import sys
 from documents import ROOT, SKIP, Report, read
 
 BLOCK = re.compile(r"(?:<!-- (examples/\S+) -->\n)?```cpp\n(.*?)```", re.DOTALL)
-FLAGS = ["-x", "c++", "-std=c++20", "-fsyntax-only", "-Wall", "-Wextra", "-Wpedantic", "-Wshadow", "-Wconversion", "-Werror", "-Iinclude", "-"]
+FLAGS = ["-x", "c++", "-std=c++23", "-fsyntax-only", "-Wall", "-Wextra", "-Wpedantic", "-Wshadow", "-Wconversion", "-Werror", "-Iinclude", "-"]
 compiler = os.environ.get("CXX", "g++")
 paths = [ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md"))]
 

@@ -63,9 +63,9 @@ class Ways(unittest.TestCase):
     def test_packages_of_the_system(self):
         for name, version, boost in (("debian", "12", "libboost1.81-dev"), ("debian", "13", "libboost-dev"), ("ubuntu", "24.04", "libboost-dev")):
             self.add_apt(name, version)
-            self.assertRegex(self.output_of_demo(), f"sudo scripts/lib/install_packages --no-remove .* clang-19 .* {boost} .* libgmock-dev")
+            self.assertRegex(self.output_of_demo(), f"sudo scripts/lib/install_packages --no-remove .* clang-22 .* {boost} .* libgmock-dev")
 
-    def test_a_release_without_clang_19(self):
+    def test_a_release_without_clang_22(self):
         self.add_apt("debian", "15")
         self.add_program("apt-get", "exit 100")
         self.assertIn("install_packages --no-remove ccache cmake g++", self.output_of_demo())
@@ -94,7 +94,7 @@ class Ways(unittest.TestCase):
         for script in ("scripts/demo", "scripts/test"):
             code, output = self.run_script(script)
             self.assertNotEqual(code, 0)
-            self.assertRegex(output, "(?s)CMake 3.22.*packages of your system.*conda-forge")
+            self.assertRegex(output, "(?s)CMake 4.4.*packages of your system.*conda-forge")
             self.assertNotIn("Ninja", output)
 
     def test_further_postgres_versions(self):

@@ -9,7 +9,7 @@ PACKAGED_FILES = ("README.md", "bindings/*", "scripts/lib/*.bash", "scripts/pack
 
 def headers(_options: Options) -> list[Step]:
     """each public header by itself, with GCC and clang"""
-    return [Step("headers/alone", "tests/packaging/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/packaging/headers/*",))]
+    return [Step("headers/alone", "tests/packaging/headers/run g++ clang++-22", Load.COMPILES, reads=("tests/packaging/headers/*",))]
 
 
 def release(_options: Options) -> list[Step]:

@@ -1,5 +1,5 @@
 # The README's first program, as a user builds it.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(first_program LANGUAGES CXX)
 
 add_subdirectory(../../.. libpatroni)

@@ -1,5 +1,5 @@
 # A program that builds libpatroni from source. tests/packaging/examples/run names this checkout, so nothing is downloaded.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(fetch_content_consumer LANGUAGES CXX)
 
 set(URL https://patroni.invalid/libpatroni.git CACHE STRING "Of the git repository")

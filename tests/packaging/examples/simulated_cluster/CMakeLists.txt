@@ -1,5 +1,5 @@
 # Runs a simulated cluster for an example. It is built against an installation.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(simulated_cluster LANGUAGES CXX)
 
 find_package(patroni 0.1 REQUIRED)
