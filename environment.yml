@@ -24,6 +24,6 @@ dependencies:
   - gmock
   - libpq
   - libpqxx
-  - python=3.13
+  - python=3.15
   - postgresql
   - etcd

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Measures how faults of replicas affect programs that read:  bench/reads.py [--reader FILE] [--patroni VERSION] [SCENARIO...]
 
 Pools and routers with default settings read from a real cluster, beside HAProxy and libpq. A run takes about ten

@@ -4,7 +4,7 @@ system_release() { # prints "debian 12", for example. Debian testing has no numb
     (. "${OS_RELEASE:-/etc/os-release}" && echo "${ID-} ${VERSION_ID-}") 2>/dev/null
 }
 
-has_recent_packages() { # Earlier releases lack Boost 1.81 and Python 3.11.
+has_recent_packages() { # Earlier releases lack Boost 1.81, and the Python 3.11 for the lab's Patronis.
     local name version
     type -P apt-get dpkg-query >/dev/null || return 1
     read -r name version < <(system_release)

@@ -27,7 +27,7 @@ has_cmake() { # MINIMUM
     read -r _ _ version < <(cmake --version) && printf '%s\n' "$1" "$version" | sort --version-sort --check
 }
 
-is_suitable_python() { "$1" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; }
+is_suitable_python() { "$1" -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2>/dev/null; }
 
 need() { # NAME 'PACKAGE...' PROBE...
     if ! "${@:3}" >/dev/null 2>&1; then printf '%s\t%s\n' "$1" "$2"; fi
@@ -59,7 +59,7 @@ missing_for_group() {
             need "the program openssl" openssl has_programs openssl
             ;;
         python)
-            need "Python 3.11+" python3 is_suitable_python python3
+            need "Python 3.15+" python3 is_suitable_python python3
             need "Python's venv" python3-venv python3 -c 'import ensurepip'
             ;;
         servers)

@@ -12,21 +12,20 @@ uses_conda() { [ -e "$root/build/conda/.complete" ]; }
 use_conda_environment() {
     if [[ :$PATH: != *":$conda_environment/bin:"* ]]; then PATH=$conda_environment/bin:$PATH; fi
     export CC=gcc CXX=g++ CMAKE_PREFIX_PATH=$conda_environment
-    export PATRONI_LAB=${PATRONI_LAB:-$conda_environment/lab} # Its Patronis need the Python of this environment.
+    export PATRONI_LAB=${PATRONI_LAB:-$conda_environment/lab} # Its libraries need the Python of this environment.
 }
 
-# Makes one interpreter the python3 of all scripts. That of the system comes first, because every user can run it.
+# Makes one interpreter the python3 of all scripts, by its real path. Other users may be unable to follow a shim or a link in a home directory.
 use_suitable_python() {
     local name python wrapper=$root/build/python/python3
     if [ "$(command -v python3)" = "$wrapper" ]; then return; fi
-    for name in /usr/bin/python3 python3 python3.{11..14}; do
-        if ! python=$(command -v "$name") || ! is_suitable_python "$python"; then continue; fi
-        if [ "$python" != "$(command -v python3)" ]; then
-            # Not a link, because virtual environments would then depend on this checkout.
-            mkdir -p "${wrapper%/*}" && printf '#!/bin/sh\nexec %q "$@"\n' "$python" >"$wrapper.$$" &&
-                chmod +x "$wrapper.$$" && mv "$wrapper.$$" "$wrapper" && PATH=${wrapper%/*}:$PATH
-        fi
-        return
+    for name in python3 python3.15; do
+        if ! is_suitable_python "$name"; then continue; fi
+        python=$("$name" -c 'import os, sys; print(os.path.realpath(sys.executable))')
+        # Not a link, because virtual environments would then depend on this checkout.
+        mkdir -p "${wrapper%/*}" && printf '#!/bin/sh\nexec %q "$@"\n' "$python" >"$wrapper.$$" &&
+            chmod +x "$wrapper.$$" && mv "$wrapper.$$" "$wrapper" && PATH=${wrapper%/*}:$PATH
+        return 0
     done
 }
 

@@ -5,6 +5,7 @@ import json
 import pathlib
 import re
 import subprocess
+import sys
 import threading
 import time
 import urllib.parse
@@ -31,7 +32,8 @@ from .record import ClientRecord, Usage
 from .sources import REGISTRATOR, member_urls
 
 WRITERS = parts.REPOSITORY / "tests/servers/chaos/writers"
-PYTHON_WRITER = f"PATCTL={PROGRAMS}/patctl /usr/bin/python3 -B {PROGRAMS}/python/writer.py"
+PYTHON = pathlib.Path(sys.executable).resolve()  # The virtual environment of the tests may be out of reach for the hosts.
+PYTHON_WRITER = f"PATCTL={PROGRAMS}/patctl {PYTHON} -B {PROGRAMS}/python/writer.py"
 PYTHON_READER = PYTHON_WRITER.replace("writer.py", "reader.py")
 READERS_FILE = "/etc/patroni/readers.yml"
 NO_LAG_LIMIT = 1 << 60  # bytes
@@ -42,8 +44,10 @@ MOST_STARTS = 16  # of a writer; each start has its own table
 
 def build_python(checkout: pathlib.Path, folder: pathlib.Path) -> pathlib.Path:
     """Returns a new directory with the writer and the reader in Python, the package of this checkout, and psycopg."""
+    if PYTHON.is_relative_to("/root") or PYTHON.is_relative_to("/home"):
+        raise parts.Missing(f"the hosts have their own homes, so they cannot run {PYTHON} (run the tests with a Python in another directory)")
     requirements = (checkout / "bindings/python/tests/requirements.txt").read_text().split()
-    call(parts.venv(parts.MODERN) / "bin/pip", "install", "--quiet", "--disable-pip-version-check", "--target", folder / "python",
+    call(sys.executable, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--target", folder / "python",
          *(one for one in requirements if re.match(r"psycopg(-\w+)?==", one)))
     call("cp", "--recursive", *checkout.glob("bindings/python/**/libpatroni/"), *WRITERS.glob("*.py"), folder / "python")
     return folder / "python"

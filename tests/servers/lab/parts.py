@@ -9,6 +9,7 @@ import shutil
 import socket
 import subprocess
 import sys
+import sysconfig
 
 MODERN = "4.1.6"
 OLD = "0.90"
@@ -52,10 +53,10 @@ def venv(version):
 
 
 def library(name):
-    """Imports a module from the virtual environment of the lab's Patroni, such as kazoo.client or psycopg2."""
-    for folder in venv(MODERN).glob("lib/python3*/site-packages"):
-        if str(folder) not in sys.path:
-            sys.path.append(str(folder))
+    """Imports a module of requirements.txt from the lab, such as kazoo.client or psycopg2."""
+    folder = sysconfig.get_path("platlib", "venv", {"platbase": home() / "libraries"})
+    if folder not in sys.path:
+        sys.path.append(folder)
     try:
         return importlib.import_module(name)
     except ImportError:

@@ -16,7 +16,7 @@ MORE_JARS = ("netty-codec.jar", "netty-resolver.jar", "netty-transport-native-un
 
 
 def client_library():
-    """Returns the module kazoo from the virtual environment of the lab's Patroni."""
+    """Returns the module kazoo from the lab."""
     parts.library("kazoo.client")
     logging.getLogger("kazoo").setLevel(logging.CRITICAL)
     return parts.library("kazoo")

@@ -24,6 +24,7 @@ def pytest_generate_tests(metafunc):
 def question(request, patroni):
     """Its module imports the chosen Patroni."""
     parts.patctl()
+    parts.library("psycopg2")  # The one beside Patroni is compiled for another Python.
     with pytest.MonkeyPatch.context() as patch:
         for folder in parts.venv(patroni).glob("lib/python3*/site-packages"):
             patch.syspath_prepend(folder)
