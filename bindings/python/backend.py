@@ -14,7 +14,6 @@ import base64
 import contextlib
 import hashlib
 import io
-import json
 import pathlib
 import re
 import shutil
@@ -22,7 +21,9 @@ import struct
 import subprocess
 import sys
 import tarfile
+import tomllib
 import zipfile
+from typing import Any
 
 HERE = pathlib.Path(__file__).resolve().parent
 PROJECT = HERE.parents[1]
@@ -165,14 +166,10 @@ def platforms_of(program: pathlib.Path) -> list[str]:
     return [f"manylinux_2_{max(17, *versions)}_{architecture}" if versions else f"linux_{architecture}"]
 
 
-def section(name: str) -> str:
-    """Returns a section of pyproject.toml. Python before 3.11 has no TOML parser."""
-    return (HERE / "pyproject.toml").read_text(encoding="utf-8").split(f"[{name}]")[1].split("\n[")[0]
-
-
-def project() -> dict[str, str]:
+def project() -> dict[str, Any]:
     """Returns the fields of pyproject.toml, and the version of the project."""
-    return {**dict(re.findall(r'^([\w-]+) = "(.*)"$', section("project"), re.MULTILINE)), "version": project_version()}
+    fields = tomllib.loads((HERE / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    return {**fields, "version": project_version()}
 
 
 def project_version() -> str:
@@ -180,19 +177,16 @@ def project_version() -> str:
     if (HERE / "PKG-INFO").exists():
         return str(re.findall(r"\nVersion: (.*)", (HERE / "PKG-INFO").read_text(encoding="utf-8"))[0])
     script = PROJECT / "scripts" / "version"
-    if not script.exists():
-        raise SystemExit(f"libpatroni: {script} is missing, because pip before 21.3 copies this directory alone. "
-                         "Run `pip install --upgrade pip`, then try again.")
     return subprocess.run([script], cwd=PROJECT, stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
 
 
-def metadata(fields: dict[str, str], licences: list[str]) -> bytes:
+def metadata(fields: dict[str, Any], licences: list[str]) -> bytes:
     """Returns METADATA of the wheel, which is also PKG-INFO of the sdist."""
     lines = ["Metadata-Version: 2.4", f"Name: {fields['name']}", f"Version: {fields['version']}", f"Summary: {fields['description']}",
              f"License-Expression: {fields['license']}", *(f"License-File: {name}" for name in licences),
              f"Requires-Python: {fields['requires-python']}", "Description-Content-Type: text/markdown"]
-    for extra, requirements in re.findall(r"^(\w+) = (\[.*\])$", section("project.optional-dependencies"), re.MULTILINE):
-        lines += [f"Provides-Extra: {extra}", *(f'Requires-Dist: {one}; extra == "{extra}"' for one in json.loads(requirements))]
+    for extra, requirements in fields["optional-dependencies"].items():
+        lines += [f"Provides-Extra: {extra}", *(f'Requires-Dist: {one}; extra == "{extra}"' for one in requirements)]
     return "\n".join([*lines, "", (HERE / fields["readme"]).read_text(encoding="utf-8")]).encode()
 
 

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Coroutine, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, Self, Unpack
 
 from .atomic_file import replace_file
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
@@ -21,11 +21,6 @@ from .records import Config, History
 from .request import Request
 from .status import StatusReport
 from .subscription import Subscription
-
-if TYPE_CHECKING:
-    from typing_extensions import Self, Unpack
-
-T = TypeVar("T")
 
 
 class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
@@ -131,7 +126,7 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
                 return
             yield event
 
-    async def _wait(self, request: Request[T], limit: float) -> T:
+    async def _wait[T](self, request: Request[T], limit: float) -> T:
         future = asyncio.wrap_future(self._follower.send(request))
         try:
             await asyncio.wait([future], timeout=limit)

@@ -1,4 +1,4 @@
-"""The pool of asyncpg 0.32 or newer, connected to the selected member.
+"""The pool of asyncpg, connected to the selected member.
 
     async with AsyncMonitor("etcd3://10.0.0.1", "demo") as monitor, create_pool(monitor, user="app", database="app") as pool:
         await pool.execute("INSERT INTO visits DEFAULT VALUES")
@@ -16,8 +16,8 @@ import contextlib
 import functools
 import time
 import uuid
-from collections.abc import AsyncIterator, Awaitable
-from typing import TYPE_CHECKING, Any, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
+from typing import TYPE_CHECKING, Any
 
 import asyncpg
 
@@ -129,10 +129,10 @@ class Pool(asyncpg.Pool):
         while True:
             try:
                 connection = await super()._acquire(left)
-            except asyncio.TimeoutError as error:
+            except TimeoutError as error:
                 if isinstance(error, PatroniError):
                     raise
-                explained = asyncio.TimeoutError(f"no connection is available: {self._last_error or 'the time limit has passed'}")
+                explained = TimeoutError(f"no connection is available: {self._last_error or 'the time limit has passed'}")
                 mark(explained, is_temporary=True)
                 raise explained from error
             if connection._con is not None:  # None: asyncpg has noticed the end of the connection in the meantime.

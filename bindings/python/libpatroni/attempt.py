@@ -202,6 +202,6 @@ def _own_commit() -> UnknownCommitError:
 
 
 def _has_replaced_interruption(error: BaseException) -> bool:
-    """psycopg waits for the end of a cancelled statement. If the connection fails in that time, it can raise that error instead."""
+    """A statement in a `finally` block of the function can fail, and its error then hides the cancellation."""
     earlier = error.__context__
     return earlier is not None and (not isinstance(earlier, Exception) or _has_replaced_interruption(earlier))

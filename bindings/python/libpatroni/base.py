@@ -7,10 +7,10 @@ import math
 import os
 import sys
 import weakref
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
-from typing import Any, Callable, TypeVar
+from typing import Any
 
 from .channel import UNIX, SharedSocket, socket_path
 from .credentials import Credentials
@@ -29,8 +29,6 @@ from .single_server import SCHEMES, SingleServer, server_address
 RESPONSE_MARGIN = 2.0
 #: The limit in seconds for a request without its own timeout.
 QUERY_LIMIT = 60.0
-
-T = TypeVar("T")
 
 
 class BaseMonitor:
@@ -160,7 +158,7 @@ class BaseMonitor:
         return Request("select", read, wait=wait, target=target, max_lag_seconds=age_limit, max_lag_bytes=max_lag_bytes, tags=tags, names=names,
                        or_primary=or_primary, scope=scope or own, group=group, backend_port=backend_port, pooler=pooler or None)
 
-    def _status(self, convert: Callable[[Mapping[str, Any]], T]) -> Request[T]:
+    def _status[T](self, convert: Callable[[Mapping[str, Any]], T]) -> Request[T]:
         own = self._follower.scope
 
         def read(report: Mapping[str, Any]) -> T:
@@ -169,7 +167,7 @@ class BaseMonitor:
 
         return Request("status", read)
 
-    def _record(self, ask: str, read: Callable[[Mapping[str, Any]], T], scope: str | None, group: int | None) -> Request[T]:
+    def _record[T](self, ask: str, read: Callable[[Mapping[str, Any]], T], scope: str | None, group: int | None) -> Request[T]:
         return Request(ask, read, scope=scope or self._follower.scope, group=group)
 
     def _forget(self, member: str, scope: str | None, group: int | None) -> Request[bool]:

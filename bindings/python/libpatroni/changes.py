@@ -6,21 +6,16 @@ import abc
 import json
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING, Any, Generic, Literal, TypeVar
+from typing import Any, Literal, Unpack
 
 from .errors import ConfigurationError
 from .options import CallOptions
 from .plan import Change
 
-if TYPE_CHECKING:
-    from typing_extensions import Unpack
-
-#: An Outcome, or a coroutine that returns one.
-R = TypeVar("R")
 Role = Literal["leader", "primary", "standby-leader", "replica"]
 
 
-class Changes(abc.ABC, Generic[R]):
+class Changes[R](abc.ABC):  # R is an Outcome, or a coroutine that returns one.
     """Each change returns an `Outcome` if it has succeeded, and raises `ChangeError` or another `PatroniError` if not. It is never repeated.
 
     `anyway` overrides the checks of patctl, and can lose commits. `announce` informs all pools that many seconds earlier. `at` needs a time

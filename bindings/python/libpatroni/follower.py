@@ -10,9 +10,9 @@ import os
 import threading
 import time
 import weakref
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import Future
-from typing import Any, Callable, Optional, TypeVar
+from typing import Any
 
 from .channel import FORMAT, SILENCE_LIMIT, Channel, Unresponsive
 from .errors import ConfigurationError, PatroniError, error_from
@@ -38,8 +38,7 @@ START_LIMIT = 5.0
 OBSERVE_ID = 0
 UNKNOWN_COMMIT = "Repeat the transaction, unless it was being committed: that commit may have succeeded"
 
-T = TypeVar("T")
-Key = tuple[Optional[str], Optional[int]]
+Key = tuple[str | None, int | None]
 
 
 class Follower:
@@ -155,7 +154,7 @@ class Follower:
         self.run += 1
         self._reset()
 
-    def send(self, request: Request[T]) -> Future[T]:
+    def send[T](self, request: Request[T]) -> Future[T]:
         """Sends a request. The future is always completed, even if the process ends."""
         notice_fork()
         with self._lock:
@@ -176,7 +175,7 @@ class Follower:
             if request and request.is_cancelled:
                 self._send_cancel(number)
 
-    def stop(self, request: Request[T]) -> None:
+    def stop[T](self, request: Request[T]) -> None:
         """Stops a change. If it was sent, its future still gets the response."""
         with self._lock:
             if not request.is_sent:

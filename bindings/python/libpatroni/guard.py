@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 import inspect
 import os
 import time
-from collections.abc import Iterator, Mapping
-from typing import Any, Callable, TypeVar
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any
 
 from .base import BaseMonitor, check_age_limit, check_pooler
 from .errors import PatroniError
@@ -29,8 +28,6 @@ SELECT_WAIT = 1.0
 ATTEMPTS = 3
 #: Seconds between the attempts to connect to a pooler.
 POOLER_DELAY = 0.5
-
-T = TypeVar("T")
 
 
 class Guard:
@@ -69,7 +66,7 @@ class Guard:
             elif sqlstate:
                 is_temporary = sqlstate.startswith(("08", "53", "57P"))
             else:
-                is_temporary = isinstance(error, (OSError, asyncio.TimeoutError)) or is_retryable(error, idempotent=True)
+                is_temporary = isinstance(error, OSError) or is_retryable(error, idempotent=True)
             mark(error, is_temporary=is_temporary)
             if self._should_skip(error):
                 self._monitor.report_error(self.selection, "53300", is_connected=False)
@@ -178,9 +175,9 @@ def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async
     check_pooler(select.get("backend_port"), select.get("pooler", False))
 
 
-def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection], wait: float, connect: Callable[[Selection], T],
-                      admit: Callable[[Guard, T, float], None], operational_error: type[Exception],
-                      sleep: Callable[[float], None] = time.sleep) -> tuple[Guard, T]:
+def connect_to_member[T](monitor: BaseMonitor, select: Callable[[float], Selection], wait: float, connect: Callable[[Selection], T],
+                         admit: Callable[[Guard, T, float], None], operational_error: type[Exception],
+                         sleep: Callable[[float], None] = time.sleep) -> tuple[Guard, T]:
     """Opens a connection for a framework. `select` gets the seconds that are left of `wait`. Its errors become an `operational_error`.
     `admit` is that of the PoolSelector."""
     deadline, attempts_left = time.monotonic() + wait, ATTEMPTS

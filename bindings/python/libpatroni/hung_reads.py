@@ -11,7 +11,8 @@ import socket
 import threading
 import time
 import weakref
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
 from .log import log
 from .model import Selection
@@ -87,5 +88,5 @@ def responds(server: Any, limit: float) -> bool:
             probe.settimeout(max(MIN_RESPONSE_TIME, deadline - time.monotonic()))
             probe.recv(1)
     except OSError as error:  # A refusal is a response, and a lack of descriptors is not the fault of the server.
-        return not isinstance(error, socket.timeout) and error.errno not in (errno.ETIMEDOUT, errno.EHOSTUNREACH, errno.ENETUNREACH)
+        return not isinstance(error, TimeoutError) and error.errno not in (errno.ETIMEDOUT, errno.EHOSTUNREACH, errno.ENETUNREACH)
     return True

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import dataclasses
 import os
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from .kinds import (
     ClusterKind,
@@ -18,16 +19,12 @@ from .kinds import (
     OutcomeReason,
 )
 from .lifetimes import Lifetime
-from .times import aware_time
 
 if TYPE_CHECKING:
     from .status import MemberStatus
 
-T = TypeVar("T")
-M = TypeVar("M", "Member", "MemberStatus")
 
-
-def known_fields(kind: type[T], fields: Mapping[str, Any], **others: Any) -> T:
+def known_fields[T](kind: type[T], fields: Mapping[str, Any], **others: Any) -> T:
     """Returns an object of the dataclass `kind` with its known `fields`. `others` override them."""
     names = {field.name for field in dataclasses.fields(kind)}  # type: ignore[arg-type]
     return kind(**{**{name: value for name, value in fields.items() if name in names}, **others})
@@ -242,7 +239,7 @@ class Outcome:
     new_leader_alias: str | None = None
 
 
-def find_member(members: Sequence[M], name: str | None) -> M | None:
+def find_member[M: (Member, MemberStatus)](members: Sequence[M], name: str | None) -> M | None:
     """`name` takes precedence, because one member's alias can be the name of another member."""
     if name is None:
         return None
@@ -254,8 +251,20 @@ def find_member(members: Sequence[M], name: str | None) -> M | None:
 
 
 def time_from(text: str | None) -> datetime | None:
-    """Python before 3.11 does not support the suffix Z."""
-    return datetime.fromisoformat(text.replace("Z", "+00:00")) if text else None
+    """Reads a time that patctl has written."""
+    return datetime.fromisoformat(text) if text else None
+
+
+def aware_time(text: object) -> datetime | None:
+    """Reads a time that a server or a user has written. Returns None without a known time zone. An abbreviation such as CST is ambiguous."""
+    if not isinstance(text, str):
+        return None
+    iso_8601 = re.sub(r" ?(UTC|GMT|Z)$", "Z", text).replace(" +", "+").replace(" -", "-")  # PostgreSQL puts a space before the zone.
+    try:
+        time = datetime.fromisoformat(iso_8601)
+    except ValueError:
+        return None
+    return time if time.tzinfo else None
 
 
 def _host_port(fields: Mapping[str, Any] | None) -> HostPort | None:

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, Self, Unpack
 
 from .atomic_file import replace_file
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
@@ -21,11 +21,6 @@ from .records import Config, History
 from .request import Request
 from .status import StatusReport
 from .subscription import Subscription
-
-if TYPE_CHECKING:
-    from typing_extensions import Self, Unpack
-
-T = TypeVar("T")
 
 
 class Monitor(BaseMonitor, Changes[Outcome]):
@@ -142,7 +137,7 @@ class Monitor(BaseMonitor, Changes[Outcome]):
                 return
             yield event
 
-    def _wait(self, request: Request[T], limit: float) -> T:
+    def _wait[T](self, request: Request[T], limit: float) -> T:
         future = self._follower.send(request)
         try:
             concurrent.futures.wait([future], limit)

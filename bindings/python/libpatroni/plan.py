@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
-from typing import Any, Callable, TypeVar
+from typing import Any
 
 from .errors import (
     EXIT_USAGE,
@@ -17,8 +17,6 @@ from .errors import (
 from .log import log
 from .model import Outcome, known_fields
 from .request import Request
-
-P = TypeVar("P")
 
 #: Seconds to wait for the result of a stopped change. A withdrawal takes up to 5 s.
 STOP_LIMIT = 10.0
@@ -51,7 +49,7 @@ class Change:
             arguments += ["--", positional]
         return cls(tuple(arguments), scope)
 
-    def prepare(self, make_plan: Callable[..., P]) -> Request[P]:
+    def prepare[P](self, make_plan: Callable[..., P]) -> Request[P]:
         """Requests a plan. `make_plan` gets the fields of BasePlan, `notes` and `is_doubtful`."""
 
         def read(response: Mapping[str, Any]) -> P:

@@ -1,4 +1,4 @@
-"""The pools of psycopg_pool 3.2 or newer, connected to the selected member.
+"""The pools of psycopg_pool, connected to the selected member.
 
     with Monitor("etcd3://10.0.0.1", "demo") as monitor, ConnectionPool(monitor, "dbname=app user=app") as pool:
         with pool.connection() as connection:
@@ -18,9 +18,9 @@ import inspect
 import os
 import time
 import weakref
-from collections.abc import AsyncIterator, Awaitable, Iterator, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Callable, Union
+from typing import Any, Self
 
 import psycopg
 import psycopg_pool
@@ -38,15 +38,12 @@ from .pooler_modes import psycopg_defaults
 from .retry import is_retryable, mark
 from .statement_errors import cut_error, handle_error
 
-if TYPE_CHECKING:
-    from typing_extensions import Self
-
 #: Seconds that a client waits for a connection after a lasting error. This is enough to get an idle connection.
 SHORT_WAIT = 0.01
 
 Parameters = Mapping[str, Any]
 #: For connection parameters that change, such as a password that expires.
-GivenParameters = Union[Parameters, Callable[[], Parameters], Callable[[], Awaitable[Parameters]], None]
+GivenParameters = Parameters | Callable[[], Parameters] | Callable[[], Awaitable[Parameters]] | None
 
 
 class _MonitorClosed(psycopg_pool.PoolClosed, psycopg_pool.PoolTimeout):

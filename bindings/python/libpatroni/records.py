@@ -8,8 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from .kinds import SynchronousModeSetting
-from .model import known_fields
-from .times import aware_time
+from .model import aware_time, known_fields
 
 
 @dataclass(frozen=True)

@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from concurrent.futures import Future
-from typing import Any, Callable, Generic, TypeVar
+from typing import Any
 
 from .errors import PatroniError
 from .retry import mark
 
-T = TypeVar("T")
 
-
-class Request(Generic[T]):
+class Request[T]:
     """`read` converts the response to the result of the future. If a request with `wait` is repeated, it has the remaining time."""
 
     def __init__(self, ask: str, read: Callable[[Mapping[str, Any]], T], *, wait: float | None = None, is_repeatable: bool = True,

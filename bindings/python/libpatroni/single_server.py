@@ -7,7 +7,7 @@ import json
 import queue
 import urllib.parse
 from collections.abc import Iterator, Mapping
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import Any, get_args
 
 from .channel import FORMAT, Channel
@@ -84,7 +84,7 @@ class SingleServer(Channel):
 
 
 def _now() -> str:
-    return datetime.now(timezone.utc).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+    return datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
 
 def with_backend_port(postgres: HostPort | None, question: Mapping[str, Any]) -> HostPort | None:

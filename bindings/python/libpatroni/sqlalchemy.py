@@ -1,4 +1,4 @@
-"""For engines of SQLAlchemy 2.0 or newer, with psycopg, psycopg2 or asyncpg.
+"""For engines of SQLAlchemy with psycopg, psycopg2 or asyncpg.
 
     engine = create_engine("postgresql+psycopg://app@/app")
     with Monitor("etcd3://10.0.0.1", "demo") as monitor:
@@ -17,7 +17,8 @@ from __future__ import annotations
 
 import asyncio
 import time
-from typing import TYPE_CHECKING, Any, Callable
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, Unpack
 
 from sqlalchemy import create_engine, event, exc
 from sqlalchemy.util import await_only
@@ -35,7 +36,6 @@ from .statement_errors import handle_error
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Engine
     from sqlalchemy.ext.asyncio import AsyncEngine
-    from typing_extensions import Unpack
 
     from .async_monitor import AsyncMonitor
     from .model import Selection
@@ -85,7 +85,6 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
     @event.listens_for(engine, "do_connect")
     def connect(dialect: Any, record: Any, arguments: Any, parameters: dict[str, Any]) -> Any:
         def connect_to(selection: Selection) -> Any:
-            # A new dictionary, because before SQLAlchemy 2.0.48 all threads share `parameters`.
             if is_asyncpg:
                 defaults = {"timeout": CONNECT_TIMEOUT, **sqlalchemy_asyncpg_defaults(selection, parameters)}
                 return dialect.connect(*arguments, **{**defaults, **parameters, **asyncpg_address(selection)})

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import contextlib
 import sys
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from functools import partial
-from typing import Any, Callable
+from typing import Any
 
 from sqlalchemy import Connection, Engine, event
 from sqlalchemy.orm import Session, sessionmaker
@@ -60,7 +60,6 @@ def _transaction(handle: Connection | Session, attempt: Attempt) -> Iterator[Non
         raise TypeError("run_transaction cannot repeat a two-phase commit. Use a sessionmaker without twophase")
     bind = handle.bind if isinstance(handle, Session) else None
     is_nested = isinstance(bind, Connection) and bind.in_transaction()
-    transaction: Any  # The annotation of SQLAlchemy 2.0.24 lacks `is_active`.
     with handle.begin() as transaction:
         connection = handle.connection() if isinstance(handle, Session) else handle
         _check(connection)

@@ -22,8 +22,14 @@ from .kinds import (
     Verdict,
     WriteEvidence,
 )
-from .model import HostPort, ScheduledSwitchover, find_member, known_fields, time_from
-from .times import aware_time
+from .model import (
+    HostPort,
+    ScheduledSwitchover,
+    aware_time,
+    find_member,
+    known_fields,
+    time_from,
+)
 
 
 @dataclass(frozen=True)

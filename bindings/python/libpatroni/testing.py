@@ -19,8 +19,8 @@ import threading
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime, timezone
-from typing import TYPE_CHECKING, Any, get_args
+from datetime import UTC, datetime
+from typing import Any, Self, get_args
 
 from .channel import FORMAT, UNIX
 from .errors import PatroniError
@@ -29,9 +29,6 @@ from .model import Cluster, HostPort, Member
 from .options import Target
 from .request import Request
 from .single_server import with_backend_port
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 #: Seconds between `alive` events, between checks of time limits, and until a Monitor must have read its events.
 HEARTBEAT, TICK, READ_LIMIT = 5.0, 0.02, 30.0
@@ -55,7 +52,7 @@ class Client:
 
     def send(self, event: str, **fields: Any) -> None:
         """Sends one line. An error is ignored, because the next read shows it."""
-        line = {"format": FORMAT, "event": event, "at": datetime.now(timezone.utc).isoformat(timespec="milliseconds"),
+        line = {"format": FORMAT, "event": event, "at": datetime.now(UTC).isoformat(timespec="milliseconds"),
                 **dict.fromkeys(("id", "scope", "group", "member", "why", "cluster", "clear", "answer", "error")), **fields}
         with contextlib.suppress(OSError):
             self.connection.sendall(json.dumps(line, default=dataclasses.asdict).encode() + b"\n")

@@ -6,8 +6,8 @@ import asyncio
 import inspect
 import random
 import time
-from collections.abc import Awaitable, Iterator
-from typing import Any, Callable, TypeVar
+from collections.abc import Awaitable, Callable, Iterator
+from typing import Any
 
 from .attempt import Attempt
 from .errors import ConfigurationError
@@ -18,10 +18,8 @@ MAX_ATTEMPTS = 3
 #: separate in that time, and the Monitor learns which other connections are stale.
 FIRST_PAUSE, LONGEST_PAUSE = 0.05, 1.0
 
-T = TypeVar("T")
 
-
-def run_transaction(database: Any, work: Callable[[Any], T], *, max_attempts: int = MAX_ATTEMPTS) -> T:
+def run_transaction[T](database: Any, work: Callable[[Any], T], *, max_attempts: int = MAX_ATTEMPTS) -> T:
     """Calls `work` in a transaction, commits, and returns its result.
 
     | `database` | the argument of `work` |
@@ -69,7 +67,7 @@ def run_transaction(database: Any, work: Callable[[Any], T], *, max_attempts: in
     return result
 
 
-async def run_async_transaction(database: Any, work: Callable[[Any], Awaitable[T]], *, max_attempts: int = MAX_ATTEMPTS) -> T:
+async def run_async_transaction[T](database: Any, work: Callable[[Any], Awaitable[T]], *, max_attempts: int = MAX_ATTEMPTS) -> T:
     """The same as `run_transaction`, for an `AsyncConnectionPool`, a pool of `libpatroni.asyncpg`, an `AsyncEngine` or an `async_sessionmaker`.
 
     A cancelled call is never repeated. If its commit had begun, the `__cause__` of the CancelledError is a PatroniError. Its `delivery` is

@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import uuid
-from collections.abc import Iterator
-from typing import Any, Callable
+from collections.abc import Callable, Iterator
+from typing import Any
 
 import pytest
 
@@ -28,7 +28,7 @@ from libpatroni.asyncpg import create_pool
 from libpatroni.psycopg_pool import AsyncConnectionPool, ConnectionPool
 from libpatroni.sqlalchemy import follow
 
-SYNC = ["psycopg", "engine+psycopg", "engine+psycopg2", "session+psycopg", "django", *(["django+pool"] if django.VERSION >= (5, 1) else [])]
+SYNC = ["psycopg", "engine+psycopg", "engine+psycopg2", "session+psycopg", "django", "django+pool"]
 ASYNC = ["async_psycopg", "asyncpg", "async_engine+psycopg", "async_engine+asyncpg", "async_session+asyncpg"]
 KINDS = SYNC + ASYNC
 

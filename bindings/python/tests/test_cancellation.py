@@ -6,8 +6,8 @@ import asyncio
 import contextlib
 import signal
 import threading
-from collections.abc import Iterator
-from typing import Any, Callable
+from collections.abc import Callable, Iterator
+from typing import Any
 
 import pytest
 from adapters import ASYNC, KINDS, Adapter
@@ -112,12 +112,7 @@ def test_an_interrupted_commit_is_unknown(server: Server, kind: str) -> None:
         with server.when_waiting("SyncRep", lambda: interrupt(adapter)), pytest.raises((UnknownCommitError, asyncio.CancelledError)) as caught:
             adapter.run(lambda execute: execute(INSERT))
         adapter.loop.run_until_complete(asyncio.to_thread(wait_for, lambda: not server.waiting("SyncRep"), LIMIT))
-    assert adapter.calls == 1 and (kind not in ASYNC or isinstance(cause_of_cancellation(caught.value), UnknownCommitError))
-
-
-def cause_of_cancellation(error: BaseException) -> BaseException | None:
-    """Before Python 3.11, a task raises a new CancelledError."""
-    return error.__cause__ or error.__context__.__cause__
+    assert adapter.calls == 1 and (kind not in ASYNC or isinstance(caught.value.__cause__, UnknownCommitError))
 
 
 @pytest.mark.parametrize("kind", ["psycopg", "async_psycopg"])

@@ -3,7 +3,7 @@
 import asyncio
 import signal
 import threading
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from conftest import wait_for
@@ -33,7 +33,7 @@ def test_each_change(monitor):
     assert monitor.drain("pg3", anyway=True).new_leader in ("pg1", "pg2")
     assert monitor.rolling_restart().new_leader
     assert monitor.reload(role="replica").kind == monitor.reinit("pg3").kind == "done"
-    assert monitor.restart("pg3", at=datetime.now(timezone.utc) + timedelta(hours=1)).kind == "scheduled"
+    assert monitor.restart("pg3", at=datetime.now(UTC) + timedelta(hours=1)).kind == "scheduled"
     prefix = '%m <"%u"> \\ # é: '
     monitor.edit_config({"ttl": 40}, parameters={"log_line_prefix": prefix, "wal_level": None}, no_wait=True)
     config = monitor.config()
@@ -47,7 +47,7 @@ def test_each_change(monitor):
 
 
 def in_an_hour() -> datetime:
-    return datetime.now(timezone.utc).replace(microsecond=0) + timedelta(hours=1)
+    return datetime.now(UTC).replace(microsecond=0) + timedelta(hours=1)
 
 
 def test_a_scheduled_switchover_is_cancelled(monitor: Monitor) -> None:

@@ -7,13 +7,14 @@ import pathlib
 import subprocess
 import sys
 import textwrap
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
 import pytest
 from conftest import PACKAGE
 from test_identity import primary  # noqa: F401  A fixture.
 
-pytest.importorskip("django", minversion="5.1")
+pytest.importorskip("django")
 
 PROJECT = """\
 import asyncio, io, os, sys, django, pytest

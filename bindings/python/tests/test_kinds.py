@@ -2,7 +2,7 @@
 
 import json
 import re
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import get_args
 
 import pytest
@@ -71,7 +71,7 @@ def test_a_later_value_is_passed_on() -> None:
     assert (error.kind, error.delivery) == ("later", "queued")
 
 
-THREE_O_CLOCK = datetime(2030, 1, 31, 3, tzinfo=timezone.utc)
+THREE_O_CLOCK = datetime(2030, 1, 31, 3, tzinfo=UTC)
 
 
 @pytest.mark.parametrize(("text", "expected"), [
@@ -80,6 +80,7 @@ THREE_O_CLOCK = datetime(2030, 1, 31, 3, tzinfo=timezone.utc)
     ("2030-01-31 08:30:00+0530", THREE_O_CLOCK),
     ("2030-01-30T23:30:00-03:30", THREE_O_CLOCK),
     ("2030-01-31 03:00:00.000 UTC", THREE_O_CLOCK),
+    ("2030-01-31 06:00:00.000 +03", THREE_O_CLOCK),
     ("2030-01-31T03:00:00.5+00:00", THREE_O_CLOCK.replace(microsecond=500000)),
     ("2030-01-31T03:00:00.123456789Z", THREE_O_CLOCK.replace(microsecond=123456)),
     ("2030-01-31 03:00:00.407 CST", None),

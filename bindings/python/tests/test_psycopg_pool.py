@@ -17,7 +17,6 @@ psycopg_pool = pytest.importorskip("psycopg_pool")
 from libpatroni.psycopg_pool import AsyncConnectionPool, ConnectionPool
 
 LOGIN = "dbname=app user=app"
-with_functions = pytest.mark.skipif(psycopg_pool.__version__.startswith("3.2."), reason="`kwargs` can be a function since psycopg-pool 3.3")
 
 
 @pytest.fixture
@@ -104,14 +103,12 @@ def test_the_async_address_is_always_that_of_the_member(fake, server, elsewhere,
     assert (len(server.sessions), len(elsewhere.sessions)) == (1, 0)
 
 
-@with_functions
 def test_parameters_can_come_from_a_function(fake, server):
     with ConnectionPool(fake("works"), kwargs=lambda: {"user": "app", "application_name": "made"}, min_size=1, open=True) as pool, \
             pool.connection(5) as connection:
         assert connection.info.get_parameters()["application_name"] == "made"
 
 
-@with_functions
 def test_async_parameters_can_come_from_a_function(fake, server):
     async def parameters():
         return {"user": "app", "application_name": "made"}

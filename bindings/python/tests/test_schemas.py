@@ -4,7 +4,6 @@ import dataclasses
 import datetime
 import json
 import sys
-import types
 import typing
 from collections.abc import Mapping
 
@@ -28,7 +27,7 @@ def schema_of(name):
 def compare(hint, schema, root, where):
     if "$ref" in schema:
         schema = root["$defs"][schema["$ref"].rpartition("/")[2]]
-    hints = typing.get_args(hint) if typing.get_origin(hint) in (types.UnionType, typing.Union) else [hint]
+    hints = typing.get_args(hint) if typing.get_origin(hint) is typing.Union else [hint]
     expected = schema.get("type", "string")  # An enumeration has none.
     actual = {"object" if dataclasses.is_dataclass(one) else NAMES[typing.get_origin(one) or one] for one in hints}
     assert actual == ({expected} if isinstance(expected, str) else set(expected)), where
@@ -41,7 +40,6 @@ def compare(hint, schema, root, where):
             compare(inner, schema["properties"][name], root, f"{where}.{name}")
 
 
-@pytest.mark.skipif(sys.version_info < (3, 10), reason="Python 3.9 cannot evaluate the annotations")
 @pytest.mark.parametrize(("kind", "name"), [(StatusReport, "status"), (History, "history"), (Config, "config"), (Outcome, "follow"),
                                             (Discovery, "discover")])
 def test_a_type_matches_its_schema(kind, name):

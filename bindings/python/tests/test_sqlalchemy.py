@@ -10,7 +10,6 @@ sqlalchemy = pytest.importorskip("sqlalchemy")
 pytest.importorskip("psycopg")
 pytest.importorskip("psycopg2")
 
-from sqlalchemy import event
 from sqlalchemy.ext.asyncio import create_async_engine
 
 from libpatroni.sqlalchemy import follow
@@ -61,17 +60,6 @@ def test_the_address_is_always_that_of_the_member(fake, server, monkeypatch, tmp
     engine.dispose()
     elsewhere.close()
     assert (len(server.sessions), len(elsewhere.sessions)) == (1, 0)
-
-
-def test_threads_do_not_share_parameters(fake, server):
-    """SQLAlchemy before 2.0.48 passes the same ones to each `do_connect`."""
-    engine = sqlalchemy.create_engine("postgresql+psycopg://app@/app", **WITHOUT_QUERIES)
-    seen = []
-    event.listen(engine, "do_connect", lambda dialect, record, arguments, parameters: seen.append(parameters))
-    follow(engine, fake("works"))
-    engine.raw_connection().close()
-    engine.dispose()
-    assert "host" not in seen[0]
 
 
 def test_an_engine_that_opens_its_own_connections_is_refused(fake):

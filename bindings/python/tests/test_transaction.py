@@ -6,9 +6,8 @@ import asyncio
 import contextlib
 import pickle
 import threading
-from collections.abc import Iterator
-from importlib.metadata import version
-from typing import Any, Callable
+from collections.abc import Callable, Iterator
+from typing import Any
 
 import pytest
 from adapters import ASYNC, KINDS, SYNC, Adapter, sqlalchemy
@@ -272,10 +271,8 @@ def test_a_cancelled_call_is_not_repeated(stage: Stage, adapter: Adapter, moment
             await asyncio.sleep(60)
 
     async def call() -> Any:
-        with pytest.raises((asyncio.CancelledError, UnknownCommitError)) as caught:
+        with pytest.raises(asyncio.CancelledError) as caught:
             await run_async_transaction(adapter.database, work)
-        if version("psycopg").startswith("3.2.") and caught.type is UnknownCommitError:  # Its error replaces the cancellation.
-            return caught.value
         return caught.value.__cause__
 
     def cancel() -> None:

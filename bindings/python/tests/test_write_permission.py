@@ -3,7 +3,7 @@
 import math
 import time
 import types
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -14,7 +14,7 @@ WRITER = types.SimpleNamespace(scope="demo", group=None, is_for_writes=True)
 
 
 def now():
-    return datetime.now(timezone.utc)
+    return datetime.now(UTC)
 
 
 def test_a_new_process_renews_it_only_after_it_has_found_the_primary():

@@ -189,14 +189,13 @@ def places(_options: Options) -> list[Step]:
 # ---------------------------------------------------------------- parts that wait
 
 def drivers(options: Options) -> list[Step]:
-    """the packages for Python and Go, with the oldest version of each driver and with today's newest; needs micromamba"""
+    """the packages for Python and Go, with the oldest version of each driver and with today's newest"""
     options = options.for_long_tests
     variables, required = variables_for_bindings(options), (follow_stories(options), needs.SERVERS)
     steps = []
-    needs_newer_driver = ("*test_django_pool.py*", "*since psycopg-pool 3.3")
-    for age, may_skip in (("oldest", needs_newer_driver), ("newest", ())):
+    for age in ("oldest", "newest"):
         steps += [Step(f"drivers/python-{age}", f"{OFFLINE} env {variables} build/python-{age}/bin/pytest -q -rs bindings/python", options.load,
-                       (*required, needs.python_drivers(age)), BINDING_FILES, may_skip),
+                       (*required, needs.python_drivers(age)), BINDING_FILES),
                   Step(f"drivers/go-{age}", f"env {variables} bindings/go/check --drivers={age}", options.load, required, BINDING_FILES)]
     return steps
 

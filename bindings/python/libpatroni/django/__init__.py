@@ -1,4 +1,4 @@
-"""A database backend for Django 4.2 or newer, with psycopg or psycopg2.
+"""A database backend for Django, with psycopg or psycopg2.
 
     DATABASES = {"default": {"ENGINE": "libpatroni.django", "NAME": "app", "USER": "app", "PATRONI": {"source": "etcd3://10.0.0.1"}}}
 
@@ -6,6 +6,6 @@
 Databases with the same arguments share one Monitor, which starts at the first connection. `HOST` and `PORT` are ignored. With a pooler in
 `select`, the default of `DISABLE_SERVER_SIDE_CURSORS` is True.
 
-With Django 5.1 or newer and psycopg 3, `"OPTIONS": {"pool": True}` uses a `libpatroni.psycopg_pool.ConnectionPool` in each process. A dictionary
+With psycopg 3, `"OPTIONS": {"pool": True}` uses a `libpatroni.psycopg_pool.ConnectionPool` in each process. A dictionary
 instead of `True` has its options. The default of its `timeout` is the `wait` of `select`.
 """

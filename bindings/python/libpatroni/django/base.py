@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import contextlib
 import inspect
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Callable
+from typing import TYPE_CHECKING, Any
 
 from django.core.exceptions import ImproperlyConfigured
 from django.db import transaction
@@ -178,8 +178,6 @@ class DatabaseWrapper(base.DatabaseWrapper):
     @sensitive_variables()
     def _create_pool(self) -> ConnectionPool:
         where = f'DATABASES["{self.alias}"]'
-        if not hasattr(base.DatabaseWrapper, "pool"):
-            raise ImproperlyConfigured(f"{where}: the option pool needs Django 5.1 or newer. Use CONN_MAX_AGE instead")
         if self.settings_dict["CONN_MAX_AGE"] != 0:
             raise ImproperlyConfigured(f"{where}: the option pool does not support persistent connections. Remove CONN_MAX_AGE")
         parameters = {**self.get_connection_params(), "autocommit": True}
