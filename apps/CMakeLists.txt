@@ -5,6 +5,7 @@ file(GLOB daemon_sources CONFIGURE_DEPENDS "daemon_support/*.cpp")
 add_library(patroni_daemon_support STATIC ${daemon_sources})
 target_include_directories(patroni_daemon_support PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" ${patroni_private_headers})
 target_link_libraries(patroni_daemon_support PUBLIC patroni_whole patroni_boost OpenSSL::SSL PRIVATE patroni_compiler)
+target_compile_options(patroni_daemon_support PRIVATE -Wno-deprecated-declarations) # Beast 1.81 uses std::aligned_storage.
 
 add_subdirectory(patctl)
 add_subdirectory(compat)

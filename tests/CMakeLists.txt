@@ -249,3 +249,9 @@ foreach(tour IN ITEMS broker_tour pool_tour)
     target_link_libraries(${tour} PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)
     set_target_properties(${tour} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)
 endforeach()
+
+# These also test the deprecated functions.
+foreach(target IN ITEMS tests_change_steps tests_entries tests_entry_points tests_faults tests_monitor registrator_tour)
+    target_compile_options(${target} PRIVATE -Wno-deprecated-declarations)
+endforeach()
+target_compile_options(pool_tour PRIVATE -Wno-cpp) # libpqxx 6 includes <ciso646>.

@@ -9,10 +9,14 @@
 #include <exception>
 #include <functional>
 #include <optional>
-#include <pqxx/pqxx>
 #include <string>
 #include <type_traits>
 #include <utility>
+
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wcpp"  // libpqxx 6 includes <ciso646>.
+#include <pqxx/pqxx>
+#pragma GCC diagnostic pop
 
 namespace [[gnu::visibility("default")]] patroni {
 namespace libpq_detail {
