@@ -164,8 +164,11 @@ void Port::log_change(const PortState& before) {
                     first_line(state.why));
     }
     const bool is_reopened = before.kind != PortState::Kind::open && counters_.changes > 1;
+    const auto cluster = route_.topology();
+    const std::string old_replica =
+        cluster ? topology::outranked_replica(*cluster, settings().selector) : "";
     log_(settings().name + " now routes to " + names_of(state.servers) +
-         (is_reopened ? released_clients() : "") +
+         (old_replica.empty() ? "" : "; " + old_replica) + (is_reopened ? released_clients() : "") +
          (refused == 0 ? "" : "; refused " + counted(refused, "client")));
 }
 

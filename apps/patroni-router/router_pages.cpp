@@ -263,11 +263,15 @@ std::string why_text(const Port& port) {
     const auto topology = port.route().topology();
     for (const TopologyMember& member :
          topology ? topology->members : std::vector<TopologyMember>()) {
-        const std::string why_not = port.route().mismatch_reason(*topology, member);
+        // As a fallback, the leader gets the sessions without matching the role.
+        const bool is_used = std::ranges::contains(state.servers, member.name, &Server::member);
+        const std::string why_not = is_used ? "" : port.route().mismatch_reason(*topology, member);
         text += "  " + shown_word(member.name) + "  " +
                 (why_not.empty() ? std::string("matches") : why_not);
         const std::string age = topology::age_text(member);
-        text += age.empty() || contains(why_not, age) ? "\n" : "; data age " + age + "\n";
+        text += age.empty() || contains(why_not, age)
+                    ? "\n"
+                    : "; data age " + age + " at its last sample\n";
     }
     return text;
 }

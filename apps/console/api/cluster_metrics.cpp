@@ -263,7 +263,7 @@ void add_lags(ClusterMetrics& clusters) {
                                      [](const auto& member) { return member.replay_lag_bytes; });
                  });
     clusters.add(
-        "lag_seconds", "Age of the data on the oldest standby, at most; absent if unknown.",
+        "lag_seconds", "Age of the data on the oldest standby at the last poll; absent if unknown.",
         [](const auto& one) {
             return furthest(one.status(), [](const auto& member) { return member.lag_seconds; });
         });

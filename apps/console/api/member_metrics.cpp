@@ -189,9 +189,9 @@ std::string member_metrics(const FleetMonitor& fleet) {
             }
         }
     }
-    page.begin(
-        "patroni_lag_seconds", "gauge",
-        "Age of the data on a standby, at most; absent if unknown. Patroni has no such metric.");
+    page.begin("patroni_lag_seconds", "gauge",
+               "Age of the data on a standby at the last poll; absent if unknown. Patroni has no "
+               "such metric.");
     for (const PolledMember& member : members) {
         if (member.health.lag_seconds) {
             page.add(member.labels, *member.health.lag_seconds);

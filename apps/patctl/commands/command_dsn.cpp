@@ -8,6 +8,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/cluster_access.hpp"
+#include "routing/freshness.hpp"
 #include "routing/selection.hpp"
 
 #include <patroni/monitor.hpp>
@@ -128,6 +129,18 @@ void warn_of_hung_patroni(const patroni::TopologyMember& member, const ResolvedS
     }
 }
 
+/// Such a replica is selected only if no other member matches.
+void warn_of_old_data(const patroni::TopologyMember& member, const Selector& selector,
+                      Terminal& terminal) {
+    using patroni::topology::ReadRank;
+    if (patroni::topology::read_rank(member, selector) > ReadRank::leader) {
+        print_warning(
+            terminal,
+            render::safe(member.name) + " " + patroni::topology::rank_reason(member, selector) +
+                (selector.or_primary ? "" : ". To prefer the leader then, add --or-primary"));
+    }
+}
+
 /// Only its response shows how old the data of a replica is, and a selection needs just one.
 std::shared_ptr<const patroni::Topology> with_all_responses(patroni::Monitor& monitor,
                                                             const Selection& selection,
@@ -214,6 +227,7 @@ int run_dsn(const Options& options, Terminal& terminal) {
         access.warn_of_unresponsive_source(source_error->reason);
     }
     warn_of_hung_patroni(selection->member, source, terminal);
+    warn_of_old_data(selection->member, selector, terminal);
     if (options.pooler && !selection->member.pooler) {
         return report_failure(
             refused(

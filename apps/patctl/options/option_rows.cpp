@@ -257,7 +257,7 @@ constexpr std::array k_rows = {
          "", "", k_own, "dsn"}},
     Row{&put<&Options::or_primary>,
         {"or-primary", "--or-primary", k_switch,
-         "with --role replica: use the leader if no replica is fresh", "", "", k_own, "dsn"}},
+         "with --role replica: prefer the leader to a stale replica", "", "", k_own, "dsn"}},
     Row{&put<&Options::uri>,
         {"uri", "--uri", k_switch, "print a URI with several hosts; libpq picks the right one", "",
          "", k_own, "dsn"}},

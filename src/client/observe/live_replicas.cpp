@@ -112,6 +112,9 @@ void LiveReplicas::on_replica_key(const PublishedMember& key, const Cluster& clu
     const Report report{key.timeline, key.position, key.replay_lsn, kind_of(key, cluster)};
     replica.delay = published_delay(key);
     const Report before = std::exchange(replica.report, report);
+    if (report.kind != before.kind) {
+        replica.responded_source = WalSource::unknown;
+    }
     if (report != before) {
         replica.reported_at = now;
     }
@@ -156,6 +159,7 @@ void LiveReplicas::on_replica_response(const std::string& name, const Contact& c
     Replica& replica = entry(name);
     const MemberStatus& status = *contact.response();
     replica.hides_loop_wait = status.version && status.version->major < 1;
+    replica.responded_source = kind_of(status).wal_source;
     const auto clock_lag = leader_.clock_lag() ? leader_.clock_lag() : status.clock_lag;
     replica.replayed_until =
         replayed_until(status.replayed_timestamp, status.postmaster_start_time);
@@ -257,6 +261,9 @@ ReplicaEvidence LiveReplicas::evidence_of(const Replica& replica) const {
                              .is_leader_new = changed_at > reported_at - 2 * loop_wait_,
                              .delay = delay_of(replica),
                              .must_stream_from_upstream = must_stream_from_upstream_};
+    if (report.kind.wal_source == WalSource::unknown && !is_stream(replica.responded_source)) {
+        evidence.kind.wal_source = replica.responded_source;
+    }
     // The replicas can follow a new leader before this client has found it.
     if (!watched_since_ && leader_.is_silent(reported_at) && report.timeline > leader_.timeline()) {
         evidence.is_leader_new = true;

@@ -76,6 +76,9 @@ private:
         Time reported_at{};
         DelayEvidence delay;                     ///< From the same key or status as `report`.
         std::optional<WallTime> replayed_until;  ///< By its last response.
+        /// By a response since its key last changed the kind. A key without a stream looks like
+        /// that of a PostgreSQL that reports none.
+        WalSource responded_source = WalSource::unknown;
         ReplicaSampler samples;
         std::chrono::milliseconds proven_age{0};
         ReplicaJudgement judgement;  ///< Without regard to the replica that it streams from.

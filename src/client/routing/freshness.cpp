@@ -72,7 +72,7 @@ ReadRank read_rank(const TopologyMember& member, const Selector& selector) {
 
 std::string rank_reason(const TopologyMember& member, const Selector& selector) {
     if (has_stopped(member, selector)) {
-        return "has stopped replicating";
+        return member.has_lost_stream ? "receives no WAL" : "has stopped its replay";
     }
     if (read_rank(member, selector) == ReadRank::second) {
         return "does not follow the leader closely, unlike another replica";

@@ -76,7 +76,7 @@ TEST_F(RouterWithOneReplica, KeepsSessionsWhileOnlyTheReplayIsLate) {
     sim_.pause_replay("pg2");
     write_for(120);
     EXPECT_THAT(why(), HasSubstr("routes to pg1"));
-    EXPECT_THAT(why(), ContainsRegex("pg2  has stopped replicating; data age "));
+    EXPECT_THAT(why(), ContainsRegex("pg2  receives no WAL; data age "));
     EXPECT_EQ(terminations(), "");
 }
 
