@@ -81,8 +81,9 @@ def write_changes(etcd: FleetEtcd, clusters: int, seconds: float, should_continu
     return written, time.perf_counter() - begin
 
 
-ALTERNATING = multiprocessing.Value("b", 0)  # 1: standbys alternate between streaming and the archive
-REQUESTS = multiprocessing.Value("q", 0)  # that all members have received
+FORK = multiprocessing.get_context("fork")  # Only a forked process shares the next two values.
+ALTERNATING = FORK.Value("b", 0)  # 1: standbys alternate between streaming and the archive
+REQUESTS = FORK.Value("q", 0)  # that all members have received
 
 
 class Members(asyncio.Protocol):
@@ -121,7 +122,7 @@ def serve_members(pipe: Connection) -> None:
 def responding_members() -> Iterator[int]:
     """Yields the port on which all members respond."""
     receiver, sender = multiprocessing.Pipe()
-    process = multiprocessing.Process(target=serve_members, args=(sender,), daemon=True)
+    process = FORK.Process(target=serve_members, args=(sender,), daemon=True)
     process.start()
     try:
         yield receiver.recv()

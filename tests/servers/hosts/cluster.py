@@ -10,6 +10,7 @@ import pathlib
 import ssl
 
 from lab import parts
+from lab.certificates import CA_KEY_USAGE
 from lab.waiting import wait_until
 
 from . import dcs
@@ -106,11 +107,11 @@ class Lab(Machines):
         return f"DNS:{host},DNS:{host}.{DOMAIN},IP:{ADDRESS[host]},IP:127.0.0.1"
 
     def _make_certificate(self, name):
-        signed = [] if name == "ca" else [
+        extensions = ["-addext", CA_KEY_USAGE] if name == "ca" else [
             "-CA", "ca.crt", "-CAkey", "ca.key", "-addext", "basicConstraints=CA:FALSE",
             "-addext", f"subjectAltName={self._certified_names(name)}"]
         call("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "365",
-             "-subj", f"/CN={name}", "-keyout", f"{name}.key", "-out", f"{name}.crt", *signed, cwd=self.folder)
+             "-subj", f"/CN={name}", "-keyout", f"{name}.key", "-out", f"{name}.crt", *extensions, cwd=self.folder)
 
     def _install_common(self, host):
         self.must(host, f"""rm -rf /etc/patroni /etc/patroni.yml /etc/postgresql /etc/resolv.conf /etc/hosts

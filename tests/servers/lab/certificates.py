@@ -5,6 +5,8 @@ import subprocess
 
 from . import parts
 
+CA_KEY_USAGE = "keyUsage=critical,keyCertSign,cRLSign"  # Python refuses a CA without this extension.
+
 
 class Authority:
     """Creates ca.crt in `folder`, and NAME.crt and NAME.key for each `issue`."""
@@ -16,7 +18,7 @@ class Authority:
         self.certificate = self.folder / "ca.crt"
         self._key = self.folder / "ca.key"
         self._openssl("req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2",
-                      "-subj", f"/CN={name}", "-keyout", self._key, "-out", self.certificate)
+                      "-addext", CA_KEY_USAGE, "-subj", f"/CN={name}", "-keyout", self._key, "-out", self.certificate)
 
     def issue(self, name, days=2, address="127.0.0.1", host=None):
         """Returns the files (certificate, key) for a server or a client. The certificate has expired if `days` is negative.
