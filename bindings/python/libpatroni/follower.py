@@ -67,7 +67,7 @@ class Follower:
         self._lock = threading.RLock()
         self._closing = ProcessEvent()
         self._thread: threading.Thread | None = None
-        self._link_thread: threading.Thread | None = None
+        self._checks_links = False
         self._channel: Channel | None = None
         self._requests: dict[int, Request[Any]] = {}
         self._last_id = 0
@@ -258,10 +258,10 @@ class Follower:
         notice_fork()
         with self._lock:
             self._watched.add(watched)
-            if not self._link_thread:
-                thread = threading.Thread(target=self._check_links, name="libpatroni links", daemon=True)
-                thread.start()
-                self._link_thread = thread
+            if not self._checks_links:
+                # Keep no reference. After a fork in C, a child can crash when it frees a thread that has ended without a `join`.
+                threading.Thread(target=self._check_links, name="libpatroni links", daemon=True).start()
+                self._checks_links = True
         if self._hung_reads and not watched.selection.is_for_writes:
             self._hung_reads.watch(watched)
 

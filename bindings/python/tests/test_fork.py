@@ -12,6 +12,7 @@ import threading
 import time
 import traceback
 import types
+import weakref
 
 import pytest
 from conftest import PACKAGE, wait_for
@@ -184,3 +185,20 @@ def test_eventlet_is_refused(simulator, patctl):
     pytest.importorskip("eventlet")
     errors = run_patched("import eventlet; eventlet.monkey_patch()", "Monitor(sys.argv[1], program=sys.argv[2])", simulator.source, patctl)[2]
     assert "ConfigurationError: eventlet is not supported" in errors
+
+
+def test_a_closed_monitor_keeps_no_thread_for_a_child(fake, monkeypatch, in_child):
+    """Python detaches an ended thread when it frees the object. After a fork in C, that can crash the child."""
+    pytest.importorskip("psycopg_pool")
+    from libpatroni.psycopg_pool import ConnectionPool
+
+    server = Postgres()
+    monkeypatch.setenv("FAKE_PORT", str(server.port))
+    monitor, before = fake("works"), set(threading.enumerate())
+    with ConnectionPool(monitor, "dbname=app user=app", min_size=1, open=True) as pool:
+        pool.wait()
+        [thread] = (weakref.ref(one) for one in set(threading.enumerate()) - before if one.name == "libpatroni links")
+    monitor.close()
+    server.close()
+    wait_for(lambda: thread() is None, 60)
+    in_child(monitor.close)
