@@ -5,15 +5,21 @@
 
 #include <patroni/monitor.hpp>
 
+#include <algorithm>
 #include <utility>
 
 namespace patctl {
 namespace {
 
+/// Outside of Kubernetes, the addresses of pods usually do not respond at all.
+constexpr std::chrono::milliseconds k_response_time{1000};
+
+/// A session through kubectl needs no route to PostgreSQL.
 patroni::Result<std::string> first_match(patroni::Topology cluster,
                                          const patroni::Selector& selector) {
     for (patroni::TopologyMember& member : cluster.members) {
         member.unreachable = false;
+        member.postgres = member.postgres.value_or(patroni::HostPort());
     }
     const auto matching = patroni::topology::matching_members(cluster, selector);
     if (matching.empty()) {
@@ -32,14 +38,20 @@ patroni::Result<std::string> member_for_reads(const ResolvedSource& source,
     seeds.scope = selector.scope;
     patroni::Monitor monitor(
         std::move(seeds), {.member_tls = source.client.member_tls, .trace = source.client.trace});
-    try {
-        return monitor.select(selector, limit).member.name;
-    } catch (const patroni::Failure& failure) {
-        const auto cluster = monitor.topology(selector.scope, selector.group);
-        if (!cluster) {
-            return failure.error();
+    const auto deadline = std::chrono::steady_clock::now() + limit;
+    while (true) {
+        try {
+            return monitor.select(selector, std::min(limit, k_response_time)).member.name;
+        } catch (const patroni::Failure& failure) {
+            const auto cluster = monitor.topology(selector.scope, selector.group);
+            if (cluster && !cluster->members.empty()) {
+                return first_match(*cluster, selector);
+            }
+            if (failure.error().kind != patroni::ErrorKind::timeout ||
+                std::chrono::steady_clock::now() >= deadline) {
+                return failure.error();
+            }
         }
-        return first_match(*cluster, selector);
     }
 }
 
