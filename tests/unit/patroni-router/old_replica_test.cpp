@@ -71,12 +71,12 @@ protected:
 };
 
 TEST_F(RouterWithOneReplica, KeepsSessionsWhileOnlyTheReplayIsLate) {
-    EXPECT_THAT(why(), ContainsRegex("pg2  matches; data age [^\n]* s\n"));
+    EXPECT_THAT(why(), ContainsRegex("pg2  matches; data age [^\n]* s at its last sample\n"));
     open_session();
     sim_.pause_replay("pg2");
     write_for(120);
     EXPECT_THAT(why(), HasSubstr("routes to pg1"));
-    EXPECT_THAT(why(), ContainsRegex("pg2  receives no WAL; data age "));
+    EXPECT_THAT(why(), ContainsRegex("pg2  has stopped its replay; data age "));
     EXPECT_EQ(terminations(), "");
 }
 
