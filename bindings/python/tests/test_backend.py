@@ -50,7 +50,7 @@ def test_the_metadata_has_the_version_and_the_extras(checkout):
     assert metadata["Version"] == VERSION
     assert metadata.get_all("Provides-Extra") == ["psycopg", "sqlalchemy", "asyncpg", "django"]
     assert 'asyncpg>=0.32.0; extra == "asyncpg"' in metadata.get_all("Requires-Dist")
-    assert 'SQLAlchemy[asyncio]>=2.0.24; extra == "sqlalchemy"' in metadata.get_all("Requires-Dist")
+    assert 'SQLAlchemy[asyncio]>=2.1.11; extra == "sqlalchemy"' in metadata.get_all("Requires-Dist")
     assert all("; extra == " in one for one in metadata.get_all("Requires-Dist")), "the package has no dependencies"
 
 
