@@ -137,8 +137,8 @@ func (c *conn) mayCommit() bool {
 	return c.watcher.MayWrite(c.selection) && c.life.Err() == nil
 }
 
-// beginStatement is begin for a statement that can write, and so can commit. lib/pq, and pgx 5.9 to 5.12, return driver.ErrBadConn even after
-// they have sent the statement. database/sql would then run the statement a second time.
+// beginStatement is begin for a statement that can write, and so can commit. lib/pq returns driver.ErrBadConn even after it has sent the
+// statement. database/sql would then run the statement a second time.
 func (c *conn) beginStatement(caller context.Context) (context.Context, func(error) error, error) {
 	if !c.selection.pool.isForWrites {
 		ctx, done := c.begin(caller)

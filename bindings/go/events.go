@@ -28,13 +28,11 @@ func (w *Watcher) Events(ctx context.Context) <-chan Event {
 	w.readers[r] = struct{}{}
 	r.unread = w.current()
 	r.wake <- struct{}{}
-	w.work.Add(1)
-	go func() {
-		defer w.work.Done()
+	w.work.Go(func() {
 		defer close(events)
 		defer w.forget(r)
 		w.deliver(ctx, r, events)
-	}()
+	})
 	return events
 }
 

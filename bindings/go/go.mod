@@ -1,3 +1,3 @@
 module libpatroni.internal/patroni
 
-go 1.21
+go 1.27

@@ -91,7 +91,6 @@ func (w *Watcher) hasReadAll(now time.Time) bool {
 
 // enforcePermission closes the sessions whose permission had ended at the previous check, and was not renewed since.
 func (w *Watcher) enforcePermission() {
-	defer w.work.Done()
 	for {
 		checkedAt := time.Now()
 		select {

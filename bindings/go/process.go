@@ -122,15 +122,8 @@ func (p *process) exchange(
 ) (wait func(), err error) {
 	stop := context.AfterFunc(ctx, func() { output.Close() })
 	var helpers sync.WaitGroup
-	helpers.Add(2)
-	go func() {
-		defer helpers.Done()
-		p.write(ctx, json.NewEncoder(input))
-	}()
-	go func() {
-		defer helpers.Done()
-		p.endIfHung(ctx, end)
-	}()
+	helpers.Go(func() { p.write(ctx, json.NewEncoder(input)) })
+	helpers.Go(func() { p.endIfHung(ctx, end) })
 
 	p.inbox = socket.NewInbox(output)
 	err = p.read(p.inbox, handle, end)

@@ -103,7 +103,7 @@ func classify(err error, isLogin bool) errorClass {
 	case io.EOF, io.ErrUnexpectedEOF, driver.ErrBadConn, net.ErrClosed, os.ErrDeadlineExceeded, context.DeadlineExceeded, context.Canceled:
 		return lost
 	}
-	if strings.HasPrefix(typeName, "*pgconn.") && err.Error() == "conn closed" { // Older versions of pgx identify this error only by its text.
+	if strings.HasPrefix(typeName, "*pgconn.") && err.Error() == "conn closed" { // pgconn.ErrConnClosed, which this package cannot import.
 		return lost
 	}
 	return classify(errors.Unwrap(err), isLogin)

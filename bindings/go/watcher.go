@@ -149,9 +149,8 @@ func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher
 	}
 
 	w := newWatcher(command, variables, settings)
-	w.work.Add(2)
-	go w.keepRunning()
-	go w.enforcePermission()
+	w.work.Go(w.keepRunning)
+	w.work.Go(w.enforcePermission)
 	if _, err := w.running(ctx, true); err != nil {
 		w.Close()
 		return nil, err
@@ -225,7 +224,6 @@ func (w *Watcher) Close() error {
 
 // keepRunning starts patctl or connects to it, and does so again after its end.
 func (w *Watcher) keepRunning() {
-	defer w.work.Done()
 	delay, longest := firstDelay, longestDelay
 	if w.settings.socket != "" {
 		longest = socketDelay

@@ -134,15 +134,13 @@ func TestManyAtATime(t *testing.T) {
 	var all sync.WaitGroup
 	for number := 0; number < 50; number++ {
 		target := []Target{Primary, Replica, Any}[number%3]
-		all.Add(1)
-		go func() {
-			defer all.Done()
+		all.Go(func() {
 			for again := 0; again < 5; again++ {
 				if selected, err := w.Select(within(t, 20*time.Second), target); err != nil || !w.IsCurrent(selected) {
 					t.Error(selected, err)
 				}
 			}
-		}()
+		})
 	}
 	all.Wait()
 }

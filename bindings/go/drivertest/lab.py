@@ -50,8 +50,6 @@ auth_file = {users}
 pool_mode = transaction
 server_login_retry = 0.2
 default_pool_size = 3
-; lib/pq 1.10 always sends it.
-ignore_startup_parameters = extra_float_digits
 """
 
 

@@ -7,11 +7,9 @@ import (
 )
 
 func (c *Cluster) start(task func()) {
-	c.work.Add(1)
-	go func() {
-		defer c.work.Done()
+	c.work.Go(func() {
 		task()
-	}()
+	})
 }
 
 // listen serves each connection in its own goroutine, until the end of the test.

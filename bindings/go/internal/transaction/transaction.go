@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand"
+	"math/rand/v2"
 	"time"
 
 	"libpatroni.internal/patroni/internal/readonly"
@@ -85,7 +85,7 @@ func (l Loop[Tx]) Run(ctx context.Context, work func(Tx) error) error {
 // sleep waits between half and all of this time, so that conflicting transactions part. It returns false if the context ends.
 func sleep(ctx context.Context, most time.Duration) bool {
 	select {
-	case <-time.After(most/2 + time.Duration(rand.Int63n(int64(most/2)))):
+	case <-time.After(most/2 + rand.N(most/2)):
 	case <-ctx.Done():
 	}
 	return ctx.Err() == nil
