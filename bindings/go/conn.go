@@ -27,6 +27,7 @@ type conn struct {
 	socket    net.Conn    // nil if the driver hides it.
 	pgx       pgxConn     // nil for another driver.
 	isRetired atomic.Bool // Only this connection is stale.
+	hasTx     bool        // From BeginTx until Commit or Rollback.
 
 	skipsPrepare func(query string) bool // See poolerMode.
 }
@@ -137,6 +138,17 @@ func (c *conn) mayCommit() bool {
 	return c.watcher.MayWrite(c.selection) && c.life.Err() == nil
 }
 
+// refuse cuts the connection instead of sending a statement, and returns notSent. If a statement of the program has ended its sql.Tx, the outcome
+// is unknown instead: that may have been a commit, which a repetition would duplicate.
+func (c *conn) refuse(notSent error) error {
+	hasEndedItself := c.hasTx && transactionStatus(c.Conn, c.pgx) == transaction.StatusIdle
+	c.cut(CutError(c.selection)) // The server rolls back, and nothing waits for a hung host.
+	if hasEndedItself {
+		return context.Cause(c.life)
+	}
+	return notSent
+}
+
 // beginStatement is begin for a statement that can write, and so can commit. lib/pq returns driver.ErrBadConn even after it has sent the
 // statement. database/sql would then run the statement a second time.
 func (c *conn) beginStatement(caller context.Context) (context.Context, func(error) error, error) {
@@ -145,8 +157,8 @@ func (c *conn) beginStatement(caller context.Context) (context.Context, func(err
 		return ctx, done, nil
 	}
 	if !c.mayCommit() {
-		c.cut(CutError(c.selection))
-		return nil, nil, context.Cause(c.life)
+		message := "the statement was not sent, because " + c.selection.Member.Name + " may no longer be the primary"
+		return nil, nil, c.refuse(&Error{Kind: ErrReset, Message: message, Delivery: NotSent})
 	}
 	ctx, done := c.begin(caller)
 	return ctx, func(err error) error {
@@ -284,6 +296,7 @@ func (c *conn) BeginTx(caller context.Context, options driver.TxOptions) (driver
 		return nil, done(err)
 	}
 	c.guard.End() // An idle transaction does not wait for the server.
+	c.hasTx = true
 	return &tx{begun, c, caller, done}, nil
 }
 
@@ -302,18 +315,15 @@ func (t *tx) Commit() error {
 	if c.mayCommit() {
 		return unlessCancelled(t.caller, t.end(t.Tx.Commit))
 	}
-	hasEndedItself := transactionStatus(c.Conn, c.pgx) == transaction.StatusIdle
-	c.cut(CutError(c.selection)) // The server rolls back, and nothing waits for a hung host.
+	err := c.refuse(transaction.Refused(&Error{Kind: ErrReset, Message: transaction.RefusalMessage(c.selection.Member.Name), Delivery: NotSent}))
 	_ = t.Rollback()
-	if hasEndedItself {
-		return context.Cause(c.life)
-	}
-	return transaction.Refused(&Error{Kind: ErrReset, Message: transaction.RefusalMessage(c.selection.Member.Name), Delivery: NotSent})
+	return err
 }
 
 func (t *tx) Rollback() error { return t.end(t.Tx.Rollback) }
 
 func (t *tx) end(statement func() error) error {
+	t.conn.hasTx = false
 	t.conn.guard.Begin()
 	return t.done(statement())
 }

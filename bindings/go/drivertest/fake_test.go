@@ -250,9 +250,7 @@ func (s *server) talk(session net.Conn) {
 	backend.Send(&pgproto3.AuthenticationOk{})
 	backend.Send(&pgproto3.ParameterStatus{Name: "client_encoding", Value: "UTF8"})
 	backend.Send(&pgproto3.ParameterStatus{Name: "standard_conforming_strings", Value: "on"})
-	key := new(pgproto3.BackendKeyData)
-	_ = key.Decode([]byte{0, 0, 0, 1, 0, 0, 0, 1}) // The type of its field depends on the version of pgx.
-	backend.Send(key)
+	backend.Send(&pgproto3.BackendKeyData{ProcessID: 1, SecretKey: []byte{0, 0, 0, 1}})
 	backend.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'})
 	for status, isFirst := byte('I'), true; backend.Flush() == nil; isFirst = false {
 		message, err := backend.Receive()
