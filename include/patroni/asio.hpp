@@ -57,11 +57,6 @@
 /// ### Boost versions
 /// - libpatroni has a private copy of Boost, and no Boost type crosses its ABI. So the program may
 ///   use any Boost version and any BOOST_ASIO_ macros, with the static and the shared library.
-///
-/// ### GCC 12
-/// GCC 12 destroys an aggregate with strings twice if it is created within a `co_await` expression.
-/// So requests that own memory are accepted only as lvalues: give them a name on the line before.
-/// Do the same with your own aggregates.
 
 #include <patroni/asio_detail.hpp>
 #include <patroni/asio_pool.hpp>
@@ -77,7 +72,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -123,10 +117,6 @@ public:
             },
             std::forward<Token>(token));
     }
-    /// Give the request a name: GCC 12 would destroy a temporary twice in a coroutine.
-    template <class Request, class Token>
-        requires(!std::is_reference_v<Request> && !std::is_trivially_destructible_v<Request>)
-    void async_call(Request&& request, CallOptions options, Token&& token) = delete;
 
 private:
     asio_detail::Hosted<Member> hosted_;
@@ -220,9 +210,6 @@ public:
             },
             std::forward<Token>(token));
     }
-    /// Give the selector a name: GCC 12 would destroy a temporary twice in a coroutine.
-    template <class Token>
-    void async_select(Selector&& selector, std::chrono::milliseconds wait, Token&& token) = delete;
 
     /// `Monitor::start_status`: void(Result<StatusReport>).
     template <class Token>
@@ -305,9 +292,6 @@ public:
             },
             std::forward<Token>(token));
     }
-    /// Give the write a name: GCC 12 would destroy a temporary twice in a coroutine.
-    template <class Token>
-    void async_write(StoreWrite&& write, std::chrono::milliseconds timeout, Token&& token) = delete;
 
 private:
     asio_detail::Hosted<Store> hosted_;
@@ -325,8 +309,7 @@ public:
 
     executor_type get_executor() const noexcept { return hosted_.get_executor(); }
 
-    /// `Maintenance::start`: void(Result<typename Task::Report>). In a coroutine, give the task and
-    /// the options names: GCC 12 would destroy a temporary twice.
+    /// `Maintenance::start`: void(Result<typename Task::Report>).
     template <class Task, class Token>
     auto async_run(const Task& task, const RunOptions& options, Token&& token) {
         using Report = typename Task::Report;

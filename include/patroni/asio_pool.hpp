@@ -73,11 +73,6 @@ struct AsioPoolCallOptions {
 ///
 /// After `fork`, a call in the child ends with Failure (config), and the child may destroy its
 /// copy.
-///
-/// ### GCC 11 and 12
-/// They destroy the captures of a lambda twice if it is created within a `co_await` expression. So
-/// with them, a lambda that owns memory does not compile as an rvalue. Capture by reference, or
-/// give the lambda a name. If it cannot be copied, store it in a named Callback, and move that.
 template <PoolDriver Driver>
 class AsioPool {
 public:
@@ -160,10 +155,6 @@ private:
 
     template <class Run, class Work, class Token>
     auto launch(Run run, Work&& work, AsioPoolCallOptions options, Token&& token) {
-        static_assert(!asio_detail::is_unsafe_temporary<Work>(),
-                      "GCC 11 and 12 would destroy the captures of this work twice in a co_await "
-                      "expression. Capture by reference, or give it a name. If it cannot be "
-                      "copied, store it in a named patroni::Callback, and move that");
         auto call = [run, pool = &pool_, kept = std::forward<Work>(work)](
                         const PoolCallOptions& limits, PoolCore::Time wait_deadline) mutable {
             return run(*pool, kept, limits, wait_deadline);

@@ -26,18 +26,6 @@ namespace [[gnu::visibility("default")]] patroni {
 
 namespace asio_detail {
 
-/// True if this compiler may destroy the members of such an argument twice in a `co_await`
-/// expression. A lambda with captures is recognized by its missing assignment.
-template <class Argument>
-constexpr bool is_unsafe_temporary() {
-#if defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 13
-    return std::is_class_v<Argument> && !std::is_trivially_destructible_v<Argument> &&
-           (std::is_aggregate_v<Argument> || !std::is_move_assignable_v<Argument>);
-#else
-    return false;
-#endif
-}
-
 /// What a handler gets beside an exception. Its type also carries the result after a success.
 template <class T>
 auto no_result(std::type_identity<T>) {

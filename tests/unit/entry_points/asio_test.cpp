@@ -88,15 +88,13 @@ TEST(Asio, ReturnsAFuture) {
 asio::awaitable<void> ask_all(AsioMember* member, AsioMonitor* monitor, int* answers) {
     auto status = co_await member->async_call(GetStatus{}, {}, asio::use_awaitable);
     *answers += status && status->data.name == "pg1" ? 1 : 0;
-    // A temporary request that owns memory does not compile.
     const RawRequest request{.target = "/cluster", .headers = {{"X-Long", std::string(100, 'x')}}};
     auto raw = co_await member->async_call(request, {.timeout = seconds(5)}, asio::use_awaitable);
     *answers += raw && raw->status == 200 ? 1 : 0;
-    auto later = member->async_call(request, {}, asio::deferred);
+    auto later = member->async_call(RawRequest(request), {}, asio::deferred);  // It keeps a copy.
     auto again = co_await std::move(later)(asio::use_awaitable);
     *answers += again ? 1 : 0;
-    const Selector for_writes;
-    auto primary = co_await monitor->async_select(for_writes, seconds(5), asio::use_awaitable);
+    auto primary = co_await monitor->async_select(Selector{}, seconds(5), asio::use_awaitable);
     *answers += primary && primary->member.name == "pg1" ? 1 : 0;
     auto report = co_await monitor->async_status({}, seconds(5), asio::use_awaitable);
     *answers += report && report->cluster({}).primary == "pg1" ? 1 : 0;
@@ -113,14 +111,6 @@ TEST(Asio, IsAwaitable) {
     io.run();
     EXPECT_EQ(answers, 5);
 }
-
-template <class Request>
-concept temporary_is_taken = requires(AsioMember& member, Request request) {
-    member.async_call(std::move(request), CallOptions{}, asio::detached);
-};
-static_assert(temporary_is_taken<GetStatus>);
-static_assert(!temporary_is_taken<RawRequest>);
-static_assert(!temporary_is_taken<Switchover>);
 
 class AsioCancel : public ::testing::Test {
 protected:

@@ -145,15 +145,13 @@ TEST_F(AsioPoolTest, ACoroutineGetsEachKindOfResult) {
         co_await pool.async_transaction([&](auto&) { local = "changed"; }, asio::use_awaitable);
         EXPECT_EQ(local, "changed");
 
-        const auto copying = [local](Transaction&) { return local; };
-        const std::string text =
-            co_await pool.async_transaction(copying, {.timeout = 1h}, asio::use_awaitable);
+        const std::string text = co_await pool.async_transaction(
+            [local](Transaction&) { return local; }, {.timeout = 1h}, asio::use_awaitable);
         EXPECT_EQ(text, "changed");
 
-        Callback<std::unique_ptr<int>(Transaction&)> owning =
-            [number = std::make_unique<int>(1)](Transaction&) mutable { return std::move(number); };
-        const std::unique_ptr<int> one =
-            co_await pool.async_transaction(std::move(owning), asio::use_awaitable);
+        const std::unique_ptr<int> one = co_await pool.async_transaction(
+            [number = std::make_unique<int>(1)](Transaction&) mutable { return std::move(number); },
+            asio::use_awaitable);
         EXPECT_EQ(*one, 1);
 
         const std::optional<WithoutDefault> two = co_await pool.async_transaction(
