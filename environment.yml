@@ -5,10 +5,10 @@ channels:
   - conda-forge
   - nodefaults
 dependencies:
-  - gcc
-  - gxx
+  - gcc>=16
+  - gxx>=16
   - binutils
-  - cmake
+  - cmake>=4.4
   - ninja
   - pkg-config
   - ccache

@@ -32,7 +32,7 @@ absent_packages() { # PACKAGE...: prints those that are not installed
 # One broken repository fails the update, although the others may have the packages.
 apt_update() { as_root apt-get -q update || say "apt-get could not update all of its lists of packages" >&2; }
 
-apt_offers() { apt-get --simulate install "$@" >/dev/null 2>&1; }
+apt_offers() { apt-get --simulate satisfy "$1" >/dev/null 2>&1; } # DEPENDENCY, such as "cmake (>= 4.4)"
 
 apt_install() { # ARGUMENT of apt-get install...
     local libc_before

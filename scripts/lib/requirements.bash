@@ -2,11 +2,15 @@
 
 has_programs() { type -P "$@" >/dev/null; }
 
+clang_command() { # prints clang with the standard library of the g++ on PATH, instead of that of the distribution
+    echo "clang++-22 --gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")"
+}
+
 compiler() { # prints the C++ compiler that cmake/dev_compiler.cmake chooses
     if [ -n "${CXX-}" ]; then
         echo "$CXX"
     elif has_programs clang++-22 ld.lld-22 g++; then
-        echo "clang++-22 --gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")"
+        clang_command
     else
         echo c++
     fi
@@ -61,6 +65,9 @@ missing_for_group() {
         python)
             need "Python 3.15+" python3 is_suitable_python python3
             need "Python's venv" python3-venv python3 -c 'import ensurepip'
+            ;;
+        docs)
+            need "CMake 4.4+" cmake has_cmake 4.4
             ;;
         servers)
             need "a PostgreSQL server" postgresql scripts/lib/find_postgres

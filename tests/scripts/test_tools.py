@@ -67,7 +67,7 @@ class Ways(unittest.TestCase):
 
     def test_a_release_without_clang_22(self):
         self.add_apt("debian", "15")
-        self.add_program("apt-get", "exit 100")
+        self.add_program("apt-get", 'case "$*" in *clang-22*) exit 100; esac')
         self.assertIn("install_packages --no-remove ccache cmake g++", self.output_of_demo())
 
     def test_each_kind_of_conda(self):
@@ -83,6 +83,12 @@ class Ways(unittest.TestCase):
     def test_conda_if_the_system_is_too_old(self):
         self.add_apt("ubuntu", "22.04")
         self.assert_only_conda_is_used()
+
+    def test_conda_if_a_package_is_too_old(self):
+        self.add_apt("debian", "13")
+        for dependency in ("g++ (>= 4:16)", "cmake (>= 4.4)"):
+            self.add_program("apt-get", f'[ "$*" != "--simulate satisfy {dependency}" ]')
+            self.assert_only_conda_is_used()
 
     def test_conda_if_apt_would_remove_boost(self):
         self.add_apt("debian", "12", installed="libboost1.74-dev")
