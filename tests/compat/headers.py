@@ -20,7 +20,9 @@ def promised(include: pathlib.Path) -> list[str]:
 def dumped(include: pathlib.Path, *options: str) -> str:
     """Returns the output of clang for these headers."""
     source = "".join(f"#include <patroni/{name}>\n" for name in promised(include))
-    command = [COMPILER, "-std=c++23", f"-I{include}", "-fsyntax-only", "-x", "c++", "-"]
+    libgcc = subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True)
+    standard_library = f"--gcc-install-dir={pathlib.Path(libgcc).parent}"  # That of the distribution can be older.
+    command = [COMPILER, standard_library, "-std=c++23", f"-I{include}", "-fsyntax-only", "-x", "c++", "-"]
     for option in options:
         command += ["-Xclang", option]
     return subprocess.run(command, input=source, capture_output=True, text=True, check=True).stdout

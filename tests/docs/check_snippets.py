@@ -18,7 +18,7 @@ from documents import ROOT, SKIP, Report, read
 
 BLOCK = re.compile(r"(?:<!-- (examples/\S+) -->\n)?```cpp\n(.*?)```", re.DOTALL)
 FLAGS = ["-x", "c++", "-std=c++23", "-fsyntax-only", "-Wall", "-Wextra", "-Wpedantic", "-Wshadow", "-Wconversion", "-Werror", "-Iinclude", "-"]
-compiler = os.environ.get("CXX", "g++")
+compiler = os.environ.get("CXX", "g++").split()
 paths = [ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md"))]
 
 if "--update" in sys.argv[1:]:
@@ -62,13 +62,13 @@ if not blocks:
     sys.exit("check_snippets: no ```cpp block found")
 if report.errors:
     report.end()
-if not shutil.which(compiler):
-    print(f"skipped: no compiler {compiler}")
+if not shutil.which(compiler[0]):
+    print(f"skipped: no compiler {compiler[0]}")
     sys.exit(SKIP)
 
 
 def compiles(block):
-    return subprocess.run([compiler, *FLAGS], input=block[1], cwd=ROOT, capture_output=True, text=True, check=False)
+    return subprocess.run([*compiler, *FLAGS], input=block[1], cwd=ROOT, capture_output=True, text=True, check=False)
 
 
 with concurrent.futures.ThreadPoolExecutor(4) as pool:
