@@ -1,6 +1,7 @@
 // The libc++ of the system is built without the thread sanitizer, which therefore misses the atomic
 // counts of weak pointers and of futures of `void`, and reports a race. These definitions of the
-// functions that lower a count are visible to it.
+// functions that lower a count are visible to it. The preset tsan lets them override those of the
+// static libc++, which it links because the shared one of Debian 12 is older than its headers.
 #include <future>
 #include <memory>
 
