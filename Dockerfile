@@ -1,8 +1,10 @@
 # patctl and patroni-router as an image:  docker build -t patctl .
 FROM debian:trixie AS build
+COPY --from=mambaorg/micromamba /bin/micromamba /usr/local/bin/
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates
 COPY . /libpatroni
 WORKDIR /libpatroni
-RUN scripts/install-dependencies && scripts/package /packages
+RUN scripts/install-toolchain && scripts/install-dependencies && scripts/package /packages
 
 FROM debian:trixie-slim
 COPY --from=build /packages/patctl_*.deb /tmp/

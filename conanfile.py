@@ -1,4 +1,4 @@
-"""The Conan 2 recipe of the library:  conan create . --test-folder tests/packaging/conan -s compiler.cppstd=20"""
+"""The Conan 2 recipe of the library:  conan create . --test-folder tests/packaging/conan -s compiler.cppstd=23"""
 
 import os
 import subprocess
@@ -32,7 +32,7 @@ class Libpatroni(ConanFile):  # type: ignore[misc]
         self.requires("libyaml/[>=0.2.5 <1]")
 
     def validate(self) -> None:
-        check_min_cppstd(self, 20)
+        check_min_cppstd(self, 23)
 
     def layout(self) -> None:
         cmake_layout(self)

@@ -24,15 +24,22 @@ jobs:
       CCACHE_DIR: /var/cache/ccache
     steps:
       # Without git, the checkout would have no history.
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git zstd
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git libatomic1 zstd
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # the linters compare with main, or with the last release
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v5
         with:
-          go-version-file: bindings/go/drivertest/go.mod
+          go-version-file: bindings/go/go.mod
           cache: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: scripts/install-toolchain
       - uses: actions/cache@v4
         with:
           path: /var/cache/ccache

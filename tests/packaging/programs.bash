@@ -36,6 +36,7 @@ linked_archives() { # BUILD
 }
 package_with() { # BUILD ARCHIVE
     local package
+    case ${2##*/} in libstdc++.a | libgcc*.a | libatomic*.a) echo gcc; return ;; esac # The compiler need not be from a package.
     if [[ $2 != */"$1"/libraries/* ]]; then
         dpkg-query --search "$2" | cut -d : -f 1
         return
