@@ -9,7 +9,7 @@ PACKAGED_FILES = ("README.md", "bindings/*", "scripts/lib/*.bash", "scripts/pack
 
 def headers(_options: Options) -> list[Step]:
     """each public header by itself, with GCC and clang"""
-    return [Step("headers/alone", "tests/packaging/headers/run g++ clang++-22", Load.COMPILES, reads=("tests/packaging/headers/*",))]
+    return [Step("headers/alone", "tests/packaging/headers/run", Load.COMPILES, reads=("tests/packaging/headers/*",))]
 
 
 def release(_options: Options) -> list[Step]:
@@ -24,5 +24,5 @@ def release(_options: Options) -> list[Step]:
 
 
 def installs(_options: Options) -> list[Step]:
-    """one set of packages on a bare Debian 12 and 13, with several versions of Python and Go"""
+    """one set of packages on a bare Debian 12 and 13, with Python, Go and C++"""
     return [Step("installs", "tests/packaging/installs/run", Load.COMPILES, (needs.PROGRAMS, needs.RELEASE), (*PACKAGED_FILES, "tests/packaging/installs/*"))]

@@ -173,7 +173,7 @@ def fuzz(_options: Options) -> list[Step]:
 
 
 def toolchains(_options: Options) -> list[Step]:
-    """builds with GCC 11 and CMake 3.22; the client for musl and macOS; needs micromamba"""
+    """the README's program as a subproject; the client for musl and macOS; needs micromamba"""
     return [Step("toolchains", "tests/scripts/toolchains/run", Load.COMPILES, reads=("README.md", "tests/scripts/toolchains/*"))]
 
 
