@@ -76,7 +76,7 @@ func follow(members []string) {
 					if pod := os.Getenv("FAKE_POD"); pod != "" {
 						postgres["host"], postgres["ip"] = pod, "127.0.0.1"
 					}
-					answer = map[string]any{"scope": "demo", "postgres": postgres, "generation": request.ID,
+					answer = map[string]any{"scope": "demo", "postgres": postgres, "address": postgres, "generation": request.ID,
 						"member": map[string]any{"name": member}}
 					failure = nil
 					break
