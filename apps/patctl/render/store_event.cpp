@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
-#include "codec/stored_passwords.hpp"
+#include "entry_points/stored_passwords.hpp"
 #include "patctl/render/key_changes.hpp"
 #include "patctl/render/words.hpp"
 
@@ -70,7 +70,7 @@ std::string event_columns() {
 }
 
 std::string event_line(const StoreEvent& stored, patroni::WallTime at, Format format, bool all) {
-    const StoreEvent event = patroni::codec::without_passwords(stored);
+    const StoreEvent event = patroni::without_passwords(stored);
     if (format == Format::json || format == Format::yaml) {
         return patroni::codec::to_json(patroni::codec::watch_document(event, at)) + "\n";
     }
@@ -91,7 +91,7 @@ std::string event_line(const StoreEvent& stored, patroni::WallTime at, Format fo
 
 std::string dump_text(const std::string& prefix, const std::string& store,
                       const std::map<std::string, patroni::StoredKey>& stored, Format format) {
-    const auto keys = patroni::codec::without_passwords(stored);
+    const auto keys = patroni::without_passwords(stored);
     if (format == Format::tsv) {
         std::string text = tsv_line({"key", "revision", "value"});
         for (const auto& [name, key] : keys) {

@@ -1,10 +1,10 @@
-#include "codec/stored_passwords.hpp"
+#include "entry_points/stored_passwords.hpp"
 
 #include "base/text.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 
-namespace patroni::codec {
+namespace patroni {
 namespace {
 
 /// Patroni does not escape the password, so it can contain `@`, `/` and blanks.
@@ -21,12 +21,12 @@ void hide_login(StoredKey& key) {
     if (!contains(key.value, "@")) {
         return;
     }
-    auto data = parse_json(key.value);
+    auto data = codec::parse_json(key.value);
     if (!data) {  // The bare URL of Patroni < 0.4, or a damaged key.
         key.value = without_login(key.value);
-    } else if (const std::string* url = find_text(*data, "conn_url")) {
+    } else if (const std::string* url = codec::find_text(*data, "conn_url")) {
         data->set("conn_url", without_login(*url));
-        key.value = to_json(*data);
+        key.value = codec::to_json(*data);
     }
 }
 
@@ -51,4 +51,4 @@ StoreEvent without_passwords(StoreEvent event) {
     return event;
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni

@@ -1,16 +1,16 @@
 #pragma once
 
 #include <patroni/cluster.hpp>
-#include <patroni/store.hpp>
+#include <patroni/store_watch.hpp>
 
 #include <map>
 #include <string>
 
-namespace patroni::codec {
+namespace patroni {
 
 /// Patroni 0.90 publishes its replication login in each member key. These functions replace it with
 /// "...". Call them before you print the values of keys.
 std::map<std::string, StoredKey> without_passwords(std::map<std::string, StoredKey> keys);
 StoreEvent without_passwords(StoreEvent event);
 
-}  // namespace patroni::codec
+}  // namespace patroni
