@@ -95,7 +95,7 @@ std::optional<Error> MembersOfSeeds::error_of_seeds() const {
 bool MembersOfSeeds::examine(Census& listed, roster::Observations& observations,
                              Overviews& overviews, Time /*now*/) {
     note_addresses(listed);
-    overview_->set_members(own_members());
+    overview_->set_members(own_members(listed));
     const Findings found{seeds(), listed, observations, overviews, {}, {}};
     std::vector<std::size_t> all(listed.members.size());
     std::iota(all.begin(), all.end(), 0);
@@ -105,9 +105,17 @@ bool MembersOfSeeds::examine(Census& listed, roster::Observations& observations,
     return false;
 }
 
-/// Another cluster may get an address.
-Addresses MembersOfSeeds::own_members() const {
+/// A member without a key counts while it responds, because its responses show when it has reached
+/// the DCS again. Another cluster may get an address.
+Addresses MembersOfSeeds::own_members(const Census& listed) const {
     Addresses own = members();
+    if (listed.seed_overview) {
+        for (const GoneMember& gone : listed.seed_overview->gone) {
+            if (contacts().at(gone.api).response() != nullptr) {
+                own.emplace(*gone.api, gone.postgres);
+            }
+        }
+    }
     if (const KnownOverview* last = overview_->last()) {
         const std::string scope = last->overview().scope.value_or("");
         std::erase_if(own, [&](const auto& member) {

@@ -29,7 +29,7 @@ private:
     Duration wait_for_others() const override { return Duration(0); }
 
     std::optional<Error> error_of_seeds() const;
-    Addresses own_members() const;
+    Addresses own_members(const Census& listed) const;
 
     std::shared_ptr<OverviewNeeds> overview_;
     Addresses spare_;
