@@ -217,6 +217,11 @@ monitoring::Destinations ClusterWatcher::destinations(const Topology& topology,
     monitoring::ReadChoice& choice = read_choice(*cluster->live.topology());
     monitoring::Destinations found = choice.destinations(selector, facts);
     measure_unused(*cluster, choice, selector, facts);
+    // If the leader's Patroni hangs later, its first measurement would delay the fallback.
+    if (topology::has_fallback(selector)) {
+        const Selector fallback = topology::fallback_of(selector, *usable);
+        cluster->measure(topology::matching_members(*usable, fallback));
+    }
     return found;
 }
 
