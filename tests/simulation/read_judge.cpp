@@ -181,7 +181,9 @@ void ReadJudge::check_moves(const Reader& reader, const Reader::Round& round) {
     }
     for (const auto& [member, count] : round.closed) {
         const ReplicaTruth& truth = truths.at(member);
-        const bool is_usable_leader = truth.leader.is_true_since(world_.now()) &&
+        // No client can know when a primary diverges whose lock another member has acquired.
+        const bool is_deposed = servers_.cluster().lock.value_or(member) != member;
+        const bool is_usable_leader = truth.leader.is_true_since(world_.now()) && !is_deposed &&
                                       !truth.beyond_limit.is_true_since(world_.now()) &&
                                       !truth.too_old.is_true_since(world_.now());
         if (truth.usable.is_true_since(ago(detection_time())) || is_usable_leader) {
