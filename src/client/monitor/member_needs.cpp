@@ -156,6 +156,11 @@ void MemberNeeds::add_probes(const Facts& facts, Time now, Needs& needs) {
     }
     if (wanted.reason != ProbeReason::routine || probe_->since > lost_at_) {
         needs.push_back(probe_after_event(*member, now));
+        // A reader's polls can have used up the budget when a second primary makes writes wait.
+        if (!is_watched() && wanted.reason == ProbeReason::promotion &&
+            !has_result_since(facts.contacts.at(member->api), reason_since_)) {
+            needs.back().pace = Pace::punctual;
+        }
     }
 }
 
