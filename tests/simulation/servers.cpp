@@ -1,6 +1,7 @@
 #include "simulation/servers.hpp"
 
 #include "base/wall_now.hpp"
+#include "simulation/control.hpp"
 #include "simulation/dice.hpp"
 #include "simulator/patroni/python_replies.hpp"
 #include "simulator/patroni/rest_api.hpp"
@@ -211,8 +212,11 @@ bool Servers::is_trusted(const MemberState& member) const {
 
 bool Servers::is_observable(const MemberState& member) const {
     const MemberHost& host = hosts_.at(member.name);
+    // A supported number of clients must not overload it.
+    const bool is_overloaded = scenario_.clients > k_supported_clients &&
+                               !host.patroni.would_respond_within(k_check_timeout);
     return member.alive && member.has_key && !member.hangs && !host.patroni.is_slow() &&
-           host.api_firewall == MemberHost::Packets::pass && is_trusted(member);
+           !is_overloaded && host.api_firewall == MemberHost::Packets::pass && is_trusted(member);
 }
 
 bool Servers::replays_promptly(const MemberState& standby) const {
