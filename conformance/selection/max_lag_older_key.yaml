@@ -15,5 +15,6 @@ phases:
   - at: 10s
     keys:
       pg2: {role: replica, state: running, version: 4.1.5, timeline: 1, xlog_location: 9000000, replay_lsn: 9000000, replication_state: streaming}
-  - at: 15s
+  # pg3 does not respond, so the client waits 5 s for its second sample.
+  - at: 18s
     expect: {select: {replica max_lag=1MB: [pg2]}}

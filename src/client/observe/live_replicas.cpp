@@ -229,6 +229,10 @@ void LiveReplicas::confirm_unchanged_key(Replica& replica, Time now) const {
         return;
     }
     replica.reported_at = std::max(replica.reported_at, *confirmed_at);
+    // A DCS that has just hung also leaves the key unchanged, so it is no second sample of a lag.
+    if (replica.samples.confirmed_lag().due()) {
+        return;
+    }
     // A response can show more than the key, which has only the replayed position in Patroni 0.90.
     if (replica.samples.received() <= replica.report.received) {
         replica.samples.confirm_received(*confirmed_at);
