@@ -65,7 +65,8 @@ std::set<std::string> ClusterTable::scopes() const {
 
 const std::string& ClusterTable::or_implied(const std::string& scope) const {
     if (!scope.empty()) {
-        return scope;
+        // Each commit comes here, so it makes no copy. No caller keeps the result.
+        return scope;  // NOLINT(bugprone-return-const-ref-from-parameter)
     }
     const bool has_one = !live_.empty() && live_.begin()->first == live_.rbegin()->first;
     return default_scope_.empty() && has_one ? live_.begin()->first : default_scope_;

@@ -78,7 +78,7 @@ std::optional<bool> LeaderHistory::is_foreign(std::optional<std::int64_t> timeli
     if (!timeline || timeline >= timeline_) {
         return std::nullopt;
     }
-    const auto end = end_of(*timeline);
+    const auto end = end_of(timeline);
     if (is_beyond(end) || is_beyond(first_on_timeline_)) {
         return true;
     }
