@@ -9,6 +9,7 @@
 #include <patroni/runtime.hpp>
 #include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/sql_options.hpp>
 
 #include <chrono>
 #include <functional>
@@ -35,7 +36,7 @@ struct MaintenanceOptions {
     bool checks_server_files = true;
     /// The login for those checks. An empty user: that of libpq's variables, such as PGUSER.
     std::string postgres_user = {};
-    Secret postgres_password = {};  ///< Only with `postgres_user`. Empty: libpq looks for one.
+    Secret postgres_password = {};  ///< Empty: libpq looks for one.
     /// For a program that stores the members between its runs. It returns those of one cluster; if
     /// there are none, `known` applies. It is called on the thread of the task, also during a wait.
     /// Without it, the object remembers the members from one WaitFor to the next.
@@ -48,6 +49,8 @@ struct MaintenanceOptions {
     std::function<void(const Partnership&)> on_partner = {};
     /// The counterpart of `load_known`: called with `Client::known` after each status.
     std::function<void(const Seeds&, const Discovery&)> save_known = {};
+    /// The login for the checks of its own cluster, if there is no other one.
+    ConfiguredLogin superuser = {};
 };
 
 /// Something that has happened during a task.

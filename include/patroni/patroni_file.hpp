@@ -23,6 +23,8 @@ struct PatroniFile {
     /// The member that the file configures, for `ClientOptions::known` or `MonitorOptions::known`.
     /// It lists the others if the file's node of the DCS is down.
     Discovery known = {};
+    /// From `postgresql.authentication.superuser`, for `MaintenanceOptions::superuser`.
+    ConfiguredLogin superuser = {};
 
     /// Reads a `patroni.yml` or `patronictl.yaml`, or a directory of them. As in Patroni,
     /// `PATRONI_*` environment variables override the file. Without a name, it searches the same

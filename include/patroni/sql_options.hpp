@@ -4,6 +4,8 @@
 
 #include <chrono>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace [[gnu::visibility("default")]] patroni {
 
@@ -25,6 +27,13 @@ struct SqlOptions {
 
     /// True if either option is set.
     bool is_enabled() const noexcept { return logs_in || tests_writes; }
+};
+
+/// A login to PostgreSQL from Patroni's own configuration; see `PatroniFile::superuser`.
+struct ConfiguredLogin {
+    std::string scope = {};  ///< Only the members of this cluster get it.
+    /// With the keywords of libpq, such as "user", "password" and "sslmode". Empty: there is none.
+    std::vector<std::pair<std::string, Secret>> parameters = {};
 };
 
 }  // namespace patroni

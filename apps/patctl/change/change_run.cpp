@@ -92,7 +92,7 @@ private:
         if (read->seen.config.if_object() == nullptr && !options_.replace_file) {
             return {};
         }
-        auto made = make_action(read->seen, [this](patroni::Action draft) {
+        auto made = make_action(read->seen, server_login(), [this](patroni::Action draft) {
             access_.restart_limit();
             return access_.preview(cluster_, std::move(draft));
         });
@@ -102,6 +102,11 @@ private:
         action = *std::move(made);
         access_.restart_limit();
         return {};
+    }
+
+    patroni::postgres::ServerLogin server_login() const {
+        return patroni::postgres::choose_login({}, terminal_.environment,
+                                               access_.source().superuser(), cluster_);
     }
 
     bool is_refused_by_check() const {
@@ -183,16 +188,19 @@ private:
         if (parameters.if_object()->empty()) {
             return;
         }
+        const auto login = server_login();
         for (const auto& member : now.members) {
             // Patroni before 3.3 does not report which settings are pending.
             const auto& pending = member.pending_restart_reason;
             if (member.error || (member.pending_restart == true && pending.is_null())) {
                 continue;
             }
-            const auto settings =
-                patroni::postgres::server_settings(member.postgres, terminal_.environment);
+            const auto settings = patroni::postgres::server_settings(member.postgres, login);
             if (!settings) {
-                return print_warning(terminal_, settings.error().message);  // Do not wait again.
+                if (!login.is_configured) {
+                    print_warning(terminal_, settings.error().message);
+                }
+                return;  // Do not wait again.
             }
             for (const auto& [name, value] : *parameters.if_object()) {
                 const auto setting = settings->find(patroni::to_lower(name));

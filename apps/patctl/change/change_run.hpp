@@ -3,6 +3,7 @@
 #include "patctl/options/options.hpp"
 #include "patctl/source/cluster_access.hpp"
 #include "patctl/terminal.hpp"
+#include "postgres/server_login.hpp"
 
 #include <patroni/operation_plan.hpp>
 #include <patroni/result.hpp>
@@ -18,8 +19,9 @@ namespace patctl {
 using Preview = std::function<patroni::Result<patroni::OperationPlan>(patroni::Action)>;
 
 /// Makes an action from the present state of the cluster, for example from an edited configuration.
-using ActionMaker = std::function<patroni::Result<patroni::Action>(const patroni::Cluster& seen,
-                                                                   const Preview& preview)>;
+using ActionMaker = std::function<patroni::Result<patroni::Action>(
+    const patroni::Cluster& seen, const patroni::postgres::ServerLogin& login,
+    const Preview& preview)>;
 
 /// Runs a command that makes one change: shows the plan, asks for confirmation, carries the change
 /// out, and waits until the cluster shows it. The result of `make_action` replaces `action`.

@@ -20,6 +20,7 @@ namespace {
 using patroni::ChangeConfig;
 using patroni::Result;
 using patroni::Value;
+using patroni::postgres::ServerLogin;
 
 struct Draft {
     Value config;
@@ -128,17 +129,18 @@ ChangeConfig change_of(const patroni::Cluster& seen, const Draft& draft, const O
 }
 
 /// The server also has the parameters of its extensions, and the limits of its build.
-Result<void> check_with_server(const patroni::Cluster& seen, const ChangeConfig& change,
-                               Terminal& terminal) {
+Result<void> check_with_server(const patroni::Cluster& seen, const ServerLogin& login,
+                               const ChangeConfig& change, Terminal& terminal) {
     const auto* leader = seen.leader ? seen.find(*seen.leader) : nullptr;
     const Value parameters = parameters_in(change);
     if (change.anyway || leader == nullptr || parameters.if_object()->empty()) {
         return {};
     }
-    const auto settings =
-        patroni::postgres::server_settings(leader->postgres, terminal.environment);
+    const auto settings = patroni::postgres::server_settings(leader->postgres, login);
     if (!settings) {
-        print_warning(terminal, settings.error().message);
+        if (!login.is_configured) {
+            print_warning(terminal, settings.error().message);
+        }
         return {};
     }
     // Visible only to users that can see all parameters.
@@ -169,8 +171,8 @@ Result<void> check_with_server(const patroni::Cluster& seen, const ChangeConfig&
 }
 
 /// Opens the editor again if the text cannot be read or would be refused, so that no work is lost.
-Result<void> edit(const patroni::Cluster& seen, const Preview& preview, const Options& options,
-                  Terminal& terminal, Draft& draft) {
+Result<void> edit(const patroni::Cluster& seen, const ServerLogin& login, const Preview& preview,
+                  const Options& options, Terminal& terminal, Draft& draft) {
     if (!terminal.edit || !terminal.out_is_terminal) {
         return misuse("no setting to change: use edit-config SCOPE KEY=VALUE, or --apply FILE");
     }
@@ -190,7 +192,7 @@ Result<void> edit(const patroni::Cluster& seen, const Preview& preview, const Op
             const auto checked =
                 plan && plan->refusal && plan->refusal->reason == patroni::Reason::bad_request
                     ? Result<void>(refused(plan->refusal->message))
-                    : check_with_server(seen, change, terminal);
+                    : check_with_server(seen, login, change, terminal);
             if (checked) {
                 return {};
             }
@@ -222,11 +224,12 @@ std::vector<std::string> setting_path(std::string_view name) {
     }
 }
 
-Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const Preview& preview,
-                                 const Options& options, Terminal& terminal) {
+Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const ServerLogin& login,
+                                 const Preview& preview, const Options& options,
+                                 Terminal& terminal) {
     Draft draft{.config = seen.config, .places = {}};
     if (!options.replace_file && !options.apply_file && options.settings.empty()) {
-        auto edited = edit(seen, preview, options, terminal, draft);
+        auto edited = edit(seen, login, preview, options, terminal, draft);
         return edited ? Result<ChangeConfig>(change_of(seen, draft, options))
                       : std::move(edited).error();
     }
@@ -250,7 +253,7 @@ Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const Preview& pr
         }
     }
     ChangeConfig change = change_of(seen, draft, options);
-    auto checked = check_with_server(seen, change, terminal);
+    auto checked = check_with_server(seen, login, change, terminal);
     return checked ? Result<ChangeConfig>(std::move(change)) : std::move(checked).error();
 }
 

@@ -3,6 +3,7 @@
 #include "patctl/change/change_run.hpp"
 #include "patctl/options/options.hpp"
 #include "patctl/terminal.hpp"
+#include "postgres/server_login.hpp"
 
 #include <patroni/operation_plan.hpp>
 #include <patroni/result.hpp>
@@ -21,6 +22,7 @@ std::vector<std::string> setting_path(std::string_view name);
 /// from an editor. An Error of kind `config` has the line that cannot be read. With credentials for
 /// PostgreSQL (server_settings.hpp), the leader's server checks the values.
 patroni::Result<patroni::ChangeConfig> edit_config(const patroni::Cluster& seen,
+                                                   const patroni::postgres::ServerLogin& login,
                                                    const Preview& preview, const Options& options,
                                                    Terminal& terminal);
 

@@ -65,9 +65,9 @@ int run_edit_config(const Options& options, Terminal& terminal) {
                                     terminal);
     }
     return run_change("edit-config", patroni::ChangeConfig{}, options, terminal,
-                      [&](const patroni::Cluster& seen,
+                      [&](const patroni::Cluster& seen, const patroni::postgres::ServerLogin& login,
                           const Preview& preview) -> patroni::Result<patroni::Action> {
-                          auto change = edit_config(seen, preview, options, terminal);
+                          auto change = edit_config(seen, login, preview, options, terminal);
                           if (!change) {
                               return std::move(change).error();
                           }

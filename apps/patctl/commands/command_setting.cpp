@@ -148,11 +148,12 @@ private:
         }
     }
 
-    /// Returns nullopt without PGUSER, or after an error, which becomes a note.
+    /// Returns nullopt without a login, or after an error, which becomes a note.
     std::optional<patroni::postgres::ServerSettings> query_settings(
         const patroni::MemberHealth& member, const std::string& parameter) {
         constexpr std::chrono::milliseconds k_limit{10'000};
-        if (!terminal_.environment.set("PGUSER")) {
+        const auto login = patroni::postgres::choose_login({}, terminal_.environment);
+        if (!login.is_possible()) {
             notes_.insert(
                 "to include the settings of PostgreSQL, set PGUSER (and PGPASSWORD or ~/.pgpass)");
             return std::nullopt;
@@ -163,8 +164,7 @@ private:
                           " was not queried, because the others took too long");
             return std::nullopt;
         }
-        auto settings =
-            patroni::postgres::server_settings(member.postgres, terminal_.environment, parameter);
+        auto settings = patroni::postgres::server_settings(member.postgres, login, parameter);
         if (!settings) {
             notes_.insert(settings.error().message);
             return std::nullopt;

@@ -172,7 +172,8 @@ patroni::Maintenance ClusterAccess::maintenance() {
                                  .on_status = check_source,
                                  .known_partners = load_partnerships(terminal_.environment),
                                  .on_partner = remember_partner,
-                                 .save_known = save_known});
+                                 .save_known = save_known,
+                                 .superuser = source_.superuser()});
 }
 
 patroni::RunOptions ClusterAccess::run_options(OnStep on_step) {

@@ -1,6 +1,7 @@
 #include "patctl/source/member_choice.hpp"
 
 #include "client_config/known_members.hpp"
+#include "client_config/load.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/source/passwords.hpp"
 
@@ -21,6 +22,24 @@ Result<patroni::ChosenMembers> find_members(const ResolvedSource& source, const 
     return patroni::choose_members(source.seeds, source.client, query);
 }
 
+namespace {
+
+/// Patroni's variables apply even if an option names the source.
+std::optional<patroni::config::MemberAuth> configured_auth(
+    const ResolvedSource& source, const patroni::config::Environment& environment) {
+    if (source.configured) {
+        return source.configured->members->auth;
+    }
+    auto variables = patroni::config::load_member(std::nullopt, {}, environment);
+    if (!variables) {
+        return std::nullopt;
+    }
+    const patroni::config::Settings settings(*std::move(variables));
+    return settings.members ? settings.members->auth : std::nullopt;
+}
+
+}  // namespace
+
 Result<patroni::MemberOptions> member_options(const ResolvedSource& source, const Options& options,
                                               Terminal& terminal) {
     patroni::MemberOptions result;
@@ -33,7 +52,7 @@ Result<patroni::MemberOptions> member_options(const ResolvedSource& source, cons
         if (const auto& login = options.credentials.api) {
             result.user = login->user;
             result.password = login->password;
-        } else if (const auto* auth = source.member_auth()) {
+        } else if (const auto auth = configured_auth(source, terminal.environment)) {
             result.user = auth->user;
             result.password = auth->password;
         }

@@ -4,6 +4,7 @@
 #include "base/named_file.hpp"
 #include "base/pem.hpp"
 #include "base/text.hpp"
+#include "client_config/configured_login.hpp"
 #include "client_config/known_members.hpp"
 #include "client_config/kubernetes_login.hpp"
 #include "client_config/load.hpp"
@@ -436,6 +437,11 @@ Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
                       "--kubernetes or -c");
     }
     return source;
+}
+
+patroni::ConfiguredLogin ResolvedSource::superuser() const {
+    return configured ? patroni::config::configured_login(configured->configuration, "superuser")
+                      : patroni::ConfiguredLogin();
 }
 
 patroni::SqlOptions sql_options(const Options& options, const ResolvedSource& source) {

@@ -26,6 +26,8 @@ struct ResolvedSource {
     const patroni::config::MemberAuth* member_auth() const {
         return configured && configured->members->auth ? &*configured->members->auth : nullptr;
     }
+    /// That of the configuration; it has no parameters if an option names the source.
+    patroni::ConfiguredLogin superuser() const;
     SourceAdvice advice() const;
 };
 

@@ -1,3 +1,4 @@
+#include "client_config/configured_login.hpp"
 #include "client_config/load.hpp"
 #include "client_config/own_member.hpp"
 
@@ -24,6 +25,7 @@ Result<PatroniFile> PatroniFile::read(std::string_view file) {
     PatroniFile read{.seeds = std::move(settings->store->seeds), .members = {}};
     read.members.tls = std::move(settings->members->tls);
     read.sql = std::move(settings->members->sql);
+    read.superuser = config::configured_login(settings->configuration, "superuser");
     if (auto& auth = settings->members->auth) {
         read.members.user = std::move(auth->user);
         read.members.password = std::move(auth->password);

@@ -3,6 +3,7 @@
 #include "base/clock.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "postgres/server_login.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -45,15 +46,16 @@ std::string first_line(std::string_view text) {
 postgres::Parameters login_to(const Target& target, const SqlOptions& options) {
     const bool has_database = !options.database.empty() || std::getenv("PGDATABASE") != nullptr ||
                               std::getenv("PGSERVICE") != nullptr;
+    postgres::Parameters login = postgres::choose_login(options, {}).parameters;
     // libpq ignores empty values.
-    return {{"host", joined(std::vector(target.ips.size(), target.address->host), ",")},
-            {"hostaddr", joined(target.ips, ",")},
-            {"port", std::to_string(target.address->port)},
-            {"user", options.user},
-            {"password", options.password.reveal()},
-            {"dbname", has_database ? options.database : "postgres"},
-            {"target_session_attrs", "any"},
-            {"application_name", "patctl status"}};
+    login.insert(login.end(),
+                 {{"host", joined(std::vector(target.ips.size(), target.address->host), ",")},
+                  {"hostaddr", joined(target.ips, ",")},
+                  {"port", std::to_string(target.address->port)},
+                  {"dbname", has_database ? options.database : "postgres"},
+                  {"target_session_attrs", "any"},
+                  {"application_name", "patctl status"}});
+    return login;
 }
 
 /// Too few resources, a limit such as wraparound, or an I/O error.

@@ -5,6 +5,7 @@
 #include "base/proxy.hpp"
 #include "base/start_task.hpp"
 #include "base/text.hpp"
+#include "client_config/configured_login.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/host_logins.hpp"
 #include "doctor/host_reader.hpp"
@@ -12,6 +13,7 @@
 #include "doctor/member_reader.hpp"
 #include "doctor/server_reader.hpp"
 #include "observe/published_addresses.hpp"
+#include "postgres/server_login.hpp"
 
 #include <algorithm>
 #include <future>
@@ -63,12 +65,6 @@ Gap gap_of_login(const Error& error, bool is_pod) {
                         : "The login must work without a prompt. If it is slow, raise --timeout"};
 }
 
-/// Whoever runs another cluster could read the password. The groups of Citus share their logins.
-postgres::Parameters superuser_of(const std::string& scope, const MemberConfig& file) {
-    const bool is_own = !scope.empty() && file.text("scope") == ClusterName::parse(scope).scope;
-    return is_own ? configured_login(file, "superuser") : postgres::Parameters();
-}
-
 class ClusterReader {
 public:
     ClusterReader(const ClusterStatus& status, Value dynamic, const Request& request, Deadline end)
@@ -76,13 +72,12 @@ public:
         if (request.configured) {
             own_ = {request.configured->configuration};
         }
-        if (has_libpq_user(request.environment)) {
-            login_.emplace();  // libpq reads the variables.
-        } else if (auto login = superuser_of(status.scope, own_); !login.empty()) {
-            login_ = std::move(login);
-        } else if (const SqlOptions& sql = request.options.client.sql; sql.is_enabled()) {
-            // libpq ignores empty values.
-            login_ = postgres::Parameters{{"user", sql.user}, {"password", sql.password.reveal()}};
+        const SqlOptions& sql = request.options.client.sql;
+        postgres::ServerLogin login = postgres::choose_login(
+            sql.is_enabled() ? sql : SqlOptions(), request.environment,
+            config::configured_login(own_.configuration, "superuser"), status.scope);
+        if (login.is_possible() || sql.is_enabled()) {
+            login_ = std::move(login.parameters);
         }
     }
 
@@ -102,7 +97,7 @@ public:
         ClusterFacts cluster{.status = status_,
                              .source = request_.source,
                              .dynamic = dynamic_,
-                             .has_libpq_user = has_libpq_user(request_.environment)};
+                             .has_libpq_user = postgres::has_libpq_user(request_.environment)};
         for (auto& task : tasks) {
             MemberFacts facts = task.get();
             if (facts.host) {
@@ -120,7 +115,7 @@ public:
 
     bool has_login() const { return login_.has_value(); }
     std::string password() const {
-        const std::string configured = login_ ? password_in(*login_) : "";
+        const std::string configured = login_ ? postgres::password_in(*login_) : "";
         return configured.empty() ? request_.environment.set("PGPASSWORD").value_or("")
                                   : configured;
     }
@@ -161,7 +156,7 @@ private:
 
     ServerFacts read_with_libpq(MemberHealth member, const HostFacts& host) const {
         if (std::string socket = socket_directory(host);
-            host.is_local && !socket.empty() && !has_libpq_user(request_.environment)) {
+            host.is_local && !socket.empty() && !postgres::has_libpq_user(request_.environment)) {
             member.postgres = HostPort{std::move(socket), member.postgres->port};
         }
         const auto left =
@@ -190,7 +185,7 @@ private:
         host.config = std::move(found.config);
         host.invalid_file = std::move(found.invalid_file);
         examine_host(*shell, status_, member, dynamic_, output, host);
-        if (!route.is_local || !has_libpq_user(request_.environment)) {
+        if (!route.is_local || !postgres::has_libpq_user(request_.environment)) {
             facts.server =
                 read_server_on_host(*shell, host, depth(), end_ + request_.extra_host_time);
         }

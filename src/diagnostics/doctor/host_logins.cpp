@@ -2,9 +2,11 @@
 
 #include "base/host.hpp"
 #include "base/text.hpp"
+#include "client_config/configured_login.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "doctor/server_reader.hpp"
 #include "observe/published_addresses.hpp"
+#include "postgres/server_login.hpp"
 #include "server_files/server_settings.hpp"
 
 #include <algorithm>
@@ -14,9 +16,6 @@
 
 namespace patroni::doctor {
 namespace {
-
-constexpr std::array k_login_keys = {"password", "sslmode",     "sslrootcert",    "sslcert",
-                                     "sslkey",   "sslpassword", "channel_binding"};
 
 // $1 is the directory of the programs. The last arguments are variables, so that no command line
 // has a password.
@@ -114,7 +113,7 @@ std::string refusal_in(const HostShell::Output& output, const postgres::Paramete
             return escape_untrusted(
                 postgres::without_password(
                     std::string(line.substr(label == std::string_view::npos ? 0 : label)),
-                    password_in(login)),
+                    postgres::password_in(login)),
                 300);
         }
     }
@@ -158,7 +157,7 @@ Read<Attempt> attempt(HostShell& shell, const HostFacts& host, const char* datab
                    .network_error = network_error_in(*output)};
     if (failed.refusal.empty() && failed.network_error.empty()) {
         return shell.gap_of(
-            {.errors = postgres::without_password(output->errors, password_in(login)),
+            {.errors = postgres::without_password(output->errors, postgres::password_in(login)),
              .status = output->status});
     }
     return failed;
@@ -203,17 +202,7 @@ std::string socket_directory(const HostFacts& host) {
 }
 
 postgres::Parameters configured_login(const MemberConfig& config, const std::string& purpose) {
-    const std::string section = "postgresql.authentication." + purpose + ".";
-    postgres::Parameters login;
-    if (std::string user = config.text(section + "username"); !user.empty()) {
-        login.emplace_back("user", std::move(user));
-    }
-    for (const char* key : k_login_keys) {
-        if (std::string value = config.text(section + key); !value.empty()) {
-            login.emplace_back(key, std::move(value));
-        }
-    }
-    return login;
+    return postgres::parameters_of(config::configured_login(config.configuration, purpose));
 }
 
 postgres::Query open_session(HostShell& shell, const HostFacts& host) {

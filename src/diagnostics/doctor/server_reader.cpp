@@ -436,14 +436,4 @@ ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
     return facts;
 }
 
-bool has_libpq_user(const config::Environment& environment) {
-    return environment.set("PGUSER") || environment.set("PGSERVICE");
-}
-
-std::string password_in(const postgres::Parameters& login) {
-    const auto found =
-        std::ranges::find(login, "password", &postgres::Parameters::value_type::first);
-    return found != login.end() ? found->second : std::string();
-}
-
 }  // namespace patroni::doctor

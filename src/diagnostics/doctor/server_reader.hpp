@@ -44,10 +44,4 @@ Result<postgres::Connection> connect_to(const HostPort& server, postgres::Parame
                                         const config::Environment& environment,
                                         std::chrono::milliseconds limit);
 
-/// True if the variables of libpq select a user.
-bool has_libpq_user(const config::Environment& environment);
-
-/// Returns an empty text if the login has no password.
-std::string password_in(const postgres::Parameters& login);
-
 }  // namespace patroni::doctor

@@ -6,6 +6,7 @@
 #include "doctor/server_reader.hpp"
 #include "entry_points/sql_check.hpp"
 #include "observe/member_notes.hpp"
+#include "postgres/server_login.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -52,7 +53,7 @@ StatusReport read_status(Client& client, std::chrono::milliseconds timeout) {
 StatusReport with_sql_check(StatusReport status, const Request& request) {
     SqlOptions options = request.options.client.sql;
     if (!options.is_enabled()) {
-        if (!has_libpq_user(request.environment) || !is_direct(status) ||
+        if (!postgres::has_libpq_user(request.environment) || !is_direct(status) ||
             has_several_clusters(status)) {
             return status;
         }

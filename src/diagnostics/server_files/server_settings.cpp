@@ -69,7 +69,9 @@ Result<Connection> connect_to(const HostPort& postgres, const Parameters& login,
         return query_error(postgres, connection.error().message, environment);
     }
     if (!connection->is_open()) {
-        return query_error(postgres, connection->failure().text, environment);
+        return query_error(postgres,
+                           without_password(connection->failure().text, password_in(login)),
+                           environment);
     }
     return connection;
 }
@@ -166,17 +168,16 @@ bool ServerSetting::is_same(const Value& one, const Value& other) const {
 }
 
 Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
-                                       const config::Environment& environment,
-                                       std::string_view lines_of) {
-    if (!postgres || !environment.set("PGUSER")) {
+                                       const ServerLogin& login, std::string_view lines_of) {
+    if (!postgres || !login.is_possible()) {
         return ServerSettings();
     }
-    auto connection = connect_to(*postgres, {}, environment);
+    auto connection = connect_to(*postgres, login.parameters, login.environment);
     if (!connection) {
         return connection.error();
     }
-    auto settings =
-        read_settings(std::bind_front(&Connection::query, &*connection), *postgres, environment);
+    auto settings = read_settings(std::bind_front(&Connection::query, &*connection), *postgres,
+                                  login.environment);
     if (!settings) {
         return settings;
     }

@@ -2,6 +2,7 @@
 
 #include "client_config/environment.hpp"
 #include "postgres/connection.hpp"
+#include "postgres/server_login.hpp"
 
 #include <patroni/result.hpp>
 #include <patroni/url.hpp>
@@ -54,11 +55,10 @@ std::string without_password(std::string text, std::string_view password);
 /// By name, in lower case.
 using ServerSettings = std::map<std::string, ServerSetting, std::less<>>;
 
-/// Queries a server with the credentials of libpq, for 2 s at most. Returns an empty map without
-/// PGUSER. `lines_of`: the parameter, in lower case, whose `lines` are needed.
+/// Queries a server for 2 s at most. Returns an empty map without a login. `lines_of`: the
+/// parameter, in lower case, whose `lines` are needed.
 Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
-                                       const config::Environment& environment,
-                                       std::string_view lines_of = {});
+                                       const ServerLogin& login, std::string_view lines_of = {});
 
 /// A row of `pg_file_settings`. All texts come from the server.
 struct FileSetting {

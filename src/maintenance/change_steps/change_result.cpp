@@ -186,7 +186,7 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
 
 void Changer::check_new_files(const std::string& cluster, ChangeReport& report) {
     const auto now = session_.status(cluster);
-    const ServerLogin& login = session_.login();
+    const ServerLogin login = session_.login(report.plan.scope);
     if (now) {
         report.status_after = status_after_ = *now;
     }

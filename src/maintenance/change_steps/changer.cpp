@@ -168,8 +168,9 @@ Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& pa
         return checked;
     }
     if (plan.status && !plan.refusal) {
-        change::add_findings(
-            plan, check_files_before(plan, *plan.status, session_.login(), run_options().anyway));
+        change::add_findings(plan,
+                             check_files_before(plan, *plan.status, session_.login(plan.scope),
+                                                run_options().anyway));
     }
     if (plan.status && !plan.refusal) {
         auto findings = check_commits(session_.requests(), plan, *plan.status);
@@ -309,7 +310,8 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
         refusal.message = escape_untrusted(cluster) + ": " + plan.refusal->message;
         return std::vector{std::move(refusal)};
     }
-    const auto files = check_files_before(plan, now, session_.login(), run_options().anyway);
+    const auto files =
+        check_files_before(plan, now, session_.login(plan.scope), run_options().anyway);
     if (find_refusal(files) != nullptr) {
         return files;
     }

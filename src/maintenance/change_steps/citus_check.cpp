@@ -98,7 +98,7 @@ std::vector<Finding> check_coordinator(Session& session, const OperationPlan& pl
 void check_worker_address(Session& session, ChangeReport& report) {
     const OperationPlan& plan = report.plan;
     const PublishedMember* primary = plan.seen.find(report.outcome->new_leader.value_or(""));
-    if (!changes_worker(plan) || !session.login().is_possible() || primary == nullptr) {
+    if (!changes_worker(plan) || !session.login(plan.scope).is_possible() || primary == nullptr) {
         return;
     }
     const auto postgres = published_postgres(primary->api, primary->postgres);
@@ -108,7 +108,7 @@ void check_worker_address(Session& session, ChangeReport& report) {
     const std::string wanted = postgres->host + ":" + std::to_string(postgres->port);
     std::optional<std::string> address;
     const auto outdated = [&](const ClusterStatus& coordinator) -> std::optional<std::string> {
-        address = read_worker_address(coordinator, *plan.group, session.login());
+        address = read_worker_address(coordinator, *plan.group, session.login(plan.scope));
         if (!address || equals_ignoring_case(*address, wanted)) {
             return std::nullopt;
         }

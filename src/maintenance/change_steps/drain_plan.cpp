@@ -194,7 +194,7 @@ void Drainer::check_cluster(DrainedMember& local) {
         check_switchover(local, now);
     } else {
         append(local.findings,
-               check_files_of({local.member}, now, session_.login(), options.anyway));
+               check_files_of({local.member}, now, session_.login(local.cluster), options.anyway));
     }
 }
 

@@ -112,7 +112,7 @@ EffectCheck::EffectCheck(Session& session, const OperationPlan& plan, std::vecto
       cluster_(ClusterName{plan.scope, plan.group}.text()),
       loop_wait_(settings::loop_wait(plan.seen.config)),
       accepted_(std::move(accepted)) {
-    const ServerLogin& login = session_.login();
+    const ServerLogin login = session_.login(cluster_);
     if (!session_.loop().options().waits || !acts_now(plan) ||
         !(plan.leader_request || may_need_standby(plan) || login.is_possible())) {
         return;
@@ -164,7 +164,7 @@ void EffectCheck::judge(ChangeReport& report, std::optional<ClusterStatus> now) 
         return;
     }
     judge_commits(report);
-    const LoginResults results = try_logins(logins_, *after_, session_.login());
+    const LoginResults results = try_logins(logins_, *after_, session_.login(cluster_));
     judge_writes(report, results.read_only_primary);
     judge_logins(report, results);
 }

@@ -34,7 +34,7 @@ Result<void> check_hba(Session& session, OperationPlan& plan) {
     }
     ConfigEdit edit{plan.seen.config, std::move(after), *std::move(status), {}};
     for (const MemberHealth& member : edit.status.members) {
-        edit.servers.push_back(read_server_logins(member, session.login()));
+        edit.servers.push_back(read_server_logins(member, session.login(plan.scope)));
         if (session.loop().is_cancelled()) {
             return session.loop().interruption();
         }

@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "doctor/server_reader.hpp"
+#include "postgres/server_login.hpp"
 #include "server_files/server_settings.hpp"
 
 #include <chrono>
@@ -33,7 +34,7 @@ bool is_refusal(LoginError error) {
 
 std::string reason_of(const postgres::Connection& failed, const ServerLogin& login) {
     std::string text =
-        postgres::without_password(failed.failure().text, doctor::password_in(login.parameters));
+        postgres::without_password(failed.failure().text, postgres::password_in(login.parameters));
     text = postgres::without_password(text, login.environment.set("PGPASSWORD").value_or(""));
     return escape_untrusted(trim(text.substr(0, text.find('\n'))), 300);
 }

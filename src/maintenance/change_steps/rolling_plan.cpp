@@ -319,7 +319,7 @@ void RollingRestarter::choose_candidate() {
 }
 
 void RollingRestarter::check_files() {
-    append(report_.findings, check_files_before(restart_, before_, session_.login(),
+    append(report_.findings, check_files_before(restart_, before_, session_.login(restart_.scope),
                                                 session_.loop().options().anyway));
 }
 

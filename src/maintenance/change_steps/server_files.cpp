@@ -1,11 +1,14 @@
 #include "change_steps/server_files.hpp"
 
 #include "base/text.hpp"
+#include "change_steps/findings.hpp"
 #include "doctor/change_risks.hpp"
 #include "doctor/server_reader.hpp"
+#include "postgres/server_login.hpp"
 #include "server_files/start_faults.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -13,13 +16,20 @@ namespace patroni::maintenance {
 namespace {
 
 struct FileCheck {
-    std::string fault;  ///< Names the members that would not start, and why; empty: none.
-    std::vector<std::string> warnings;  ///< About members that could not be queried.
+    std::string fault;          ///< Names the members that would not start, and why; empty: none.
+    std::vector<Finding> gaps;  ///< About members that could not be queried.
 };
 
 FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& names,
                      const ServerLogin& login) {
     FileCheck check;
+    // The user has not asked for the login of Patroni's file, so its failure is no surprise.
+    const auto add_gap = [&](std::string message) {
+        check.gaps.push_back(
+            {.kind = Finding::Kind::server_files,
+             .severity = login.is_configured ? Finding::Severity::note : Finding::Severity::warning,
+             .message = std::move(message)});
+    };
     std::map<std::string, std::vector<std::string>> members_by_faults;
     std::vector<std::string> unchecked;
     std::string error;
@@ -39,13 +49,13 @@ FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& n
         if (!files) {
             unchecked.push_back(shown_word(member.name));
             error = postgres::without_password(files.error().message,
-                                               doctor::password_in(login.parameters));
+                                               postgres::password_in(login.parameters));
             continue;
         }
         // pg_hba_file_rules exists since 10.
         if (!files->hba_error.empty() && postgres::running_version(*files) >= 100000) {
-            check.warnings.push_back("pg_hba.conf of " + shown_word(member.name) +
-                                     " was not checked: " + files->hba_error);
+            add_gap("pg_hba.conf of " + shown_word(member.name) +
+                    " was not checked: " + files->hba_error);
         }
         if (const auto faults = postgres::start_faults(*files); !faults.empty()) {
             members_by_faults[joined(faults, "; ")].push_back(shown_word(member.name));
@@ -55,8 +65,7 @@ FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& n
         return "PostgreSQL on " + joined(entry.second) + " would not start again: " + entry.first;
     });
     if (!unchecked.empty()) {
-        check.warnings.push_back("the configuration files of " + joined(unchecked) +
-                                 " were not checked: " + error);
+        add_gap("the configuration files of " + joined(unchecked) + " were not checked: " + error);
     }
     return check;
 }
@@ -90,12 +99,15 @@ std::vector<Finding> check_servers(const doctor::AffectedMembers& members, const
                  .severity = Finding::Severity::refusal,
                  .message = check.fault + ". Correct the configuration first"}};
     }
+    std::vector<Finding> findings = std::move(check.gaps);
     if (!check.fault.empty()) {
-        check.warnings.push_back(std::move(check.fault));
+        findings.push_back(
+            {.kind = Finding::Kind::server_files, .message = std::move(check.fault)});
     }
-    std::vector<Finding> findings;
-    for (std::string& warning : check.warnings) {
-        findings.push_back({.kind = Finding::Kind::server_files, .message = std::move(warning)});
+    if (!login.is_possible() && !members.restarted.empty()) {
+        findings.push_back(make_note(
+            Finding::Kind::not_checked, "",
+            "not checked without a login (PGUSER): whether PostgreSQL would start again"));
     }
     for (const DoctorFinding& risk :
          doctor::change_risks(now, members, config, login.parameters, login.environment)) {
@@ -105,10 +117,6 @@ std::vector<Finding> check_servers(const doctor::AffectedMembers& members, const
 }
 
 }  // namespace
-
-bool ServerLogin::is_possible() const {
-    return !parameters.empty() || doctor::has_libpq_user(environment);
-}
 
 std::vector<Finding> check_files_of(const std::vector<std::string>& members,
                                     const ClusterStatus& now, const ServerLogin& login,
@@ -133,10 +141,9 @@ void check_files_after(const ClusterStatus& now, const ServerLogin& login, Chang
         names.push_back(member.name);
     }
     FileCheck check = read_files(now, names, login);
-    for (std::string& warning : check.warnings) {
-        report.warnings.push_back(
-            {.kind = Finding::Kind::server_files, .message = std::move(warning)});
-    }
+    std::ranges::copy_if(check.gaps, std::back_inserter(report.warnings), [](const Finding& gap) {
+        return gap.severity != Finding::Severity::note;
+    });
     if (!check.fault.empty()) {
         report.problem = {.kind = Finding::Kind::server_files,
                           .message = check.fault +

@@ -1,8 +1,7 @@
 // Finds configuration files with which a running PostgreSQL would not start again.
 #pragma once
 
-#include "client_config/environment.hpp"
-#include "postgres/connection.hpp"
+#include "postgres/server_login.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 
@@ -11,17 +10,10 @@
 
 namespace patroni::maintenance {
 
-/// How the checks log in to PostgreSQL.
-struct ServerLogin {
-    config::Environment environment = {};
-    /// The user and the password. Empty: those of libpq's variables.
-    postgres::Parameters parameters = {};
-
-    bool is_possible() const;
-};
+using postgres::ServerLogin;
 
 /// Queries members before their PostgreSQL is restarted. Returns warnings, or a refusal if a member
-/// would not start. With `anyway`, that is a warning too. Without a login, it finds nothing.
+/// would not start. With `anyway`, that is a warning too. Without a login, it returns a note.
 std::vector<Finding> check_files_of(const std::vector<std::string>& members,
                                     const ClusterStatus& now, const ServerLogin& login,
                                     bool anyway);

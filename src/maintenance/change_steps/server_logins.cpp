@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "doctor/server_reader.hpp"
 #include "postgres/row_reader.hpp"
+#include "postgres/server_login.hpp"
 
 #include <chrono>
 #include <functional>
@@ -95,7 +96,7 @@ ServerLogins read_server_logins(const MemberHealth& member, const ServerLogin& l
     if (!connection || !connection->is_open()) {
         const std::string text = postgres::without_password(
             connection ? connection->failure().text : connection.error().message,
-            doctor::password_in(login.parameters));
+            postgres::password_in(login.parameters));
         return {member.name, escape_untrusted(trim(split(text, '\n').front()), 200)};
     }
     return read_logins(member.name, std::bind_front(&postgres::Connection::query, &*connection));

@@ -40,18 +40,6 @@ Error interrupted(const std::string& last) {
                  .message = last.empty() ? "interrupted" : "interrupted; now: " + last};
 }
 
-ServerLogin login_of(const MaintenanceOptions& options) {
-    if (!options.checks_server_files) {
-        return {};
-    }
-    ServerLogin login{.environment = config::Environment::of_process()};
-    if (!options.postgres_user.empty()) {
-        login.parameters.emplace_back("user", options.postgres_user);
-        login.parameters.emplace_back("password", options.postgres_password.reveal());
-    }
-    return login;
-}
-
 ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accepts_published,
                                   PartnerOptions partners) {
     return {.client = {.member_tls = options.member.tls,
@@ -93,8 +81,7 @@ Session::Session(const Seeds& seeds, Options options)
       seeds_(seeds),
       options_(std::move(options.maintenance)),
       limits_(std::move(options.limits)),
-      reading_(reading_of(options_, options.accepts_published, std::move(options.partners))),
-      login_(login_of(options_)) {
+      reading_(reading_of(options_, options.accepts_published, std::move(options.partners))) {
     if (const auto timeout = loop_.options().timeout) {
         limits_.store_timeout = std::min(*timeout, limits_.store_timeout);
         limits_.member_timeout = *timeout;
@@ -108,6 +95,15 @@ Requests& Session::requests() {
         requests_.emplace(loop_, seeds_, options_.member, limits_, options_.known);
     }
     return *requests_;
+}
+
+ServerLogin Session::login(const std::string& cluster) const {
+    if (!options_.checks_server_files) {
+        return {};
+    }
+    return postgres::choose_login(
+        {.user = options_.postgres_user, .password = options_.postgres_password},
+        config::Environment::of_process(), options_.superuser, cluster);
 }
 
 milliseconds Session::request_timeout() const {

@@ -42,7 +42,7 @@ public:
     Requests& requests();
     const MaintenanceOptions& options() const { return options_; }
     const ClientOptions& client_options() const { return reading_.client; }
-    const ServerLogin& login() const { return login_; }
+    ServerLogin login(const std::string& cluster) const;
     const Seeds& seeds() const { return seeds_; }
     bool has_dcs() const { return is_store(seeds_.kind); }
     /// `topology::address_advice` for the last status; nullopt: none was read.
@@ -87,7 +87,6 @@ private:
     MaintenanceOptions options_;
     RequestLimits limits_;
     ClusterReader::Options reading_;
-    ServerLogin login_;
     std::optional<ClusterReader> reader_;  ///< Always set.
     std::optional<Requests> requests_;
     std::optional<std::string> address_advice_;

@@ -83,7 +83,7 @@ TEST(ServerSettings, APasswordThatTheServerRepeatsIsMasked) {
 TEST(ServerSettings, NeedPguser) {
     patroni::config::Environment environment;
     environment.variable = [](const std::string&) { return std::nullopt; };
-    const auto settings = server_settings(patroni::HostPort{"127.0.0.1", 1}, environment);
+    const auto settings = server_settings(patroni::HostPort{"127.0.0.1", 1}, {environment});
     ASSERT_TRUE(settings);
     EXPECT_THAT(*settings, IsEmpty());
 }

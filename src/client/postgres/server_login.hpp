@@ -1,0 +1,38 @@
+// Chooses the login to PostgreSQL for all checks.
+#pragma once
+
+#include "client_config/environment.hpp"
+#include "postgres/connection.hpp"
+
+#include <patroni/sql_options.hpp>
+
+#include <string>
+
+namespace patroni::postgres {
+
+struct ServerLogin {
+    config::Environment environment = {};
+    /// They replace libpq's variables.
+    Parameters parameters = {};
+    /// True for the superuser of Patroni's file. It may be admitted only on the server's own host.
+    bool is_configured = false;
+
+    /// False if nobody has given a login.
+    bool is_possible() const;
+};
+
+/// Returns the user's own login: that of `own`, or else that of libpq's variables. Without one, it
+/// returns `superuser` if that belongs to `cluster`. Whoever runs another cluster could read its
+/// password.
+ServerLogin choose_login(const SqlOptions& own, const config::Environment& environment,
+                         const ConfiguredLogin& superuser = {}, const std::string& cluster = {});
+
+/// True if the variables of libpq select a login.
+bool has_libpq_user(const config::Environment& environment);
+
+Parameters parameters_of(const ConfiguredLogin& login);
+
+/// Empty if it has none.
+std::string password_in(const Parameters& login);
+
+}  // namespace patroni::postgres
