@@ -35,10 +35,13 @@ type Switchover struct {
 	At        time.Time // Zero: now.
 	Announce  time.Duration
 	Anyway    bool
+
+	AcceptDataLoss bool // Even if the leader does not respond, so that a loss is unknown.
 }
 
 func (c Switchover) command() (arguments, error) {
-	return arguments{"switchover"}.text("candidate", c.Candidate).text("leader", c.Leader).scheduled(c.At).seconds("announce", c.Announce).flag("anyway", c.Anyway), nil
+	return arguments{"switchover"}.text("candidate", c.Candidate).text("leader", c.Leader).scheduled(c.At).seconds("announce", c.Announce).
+		flag("accept-data-loss", c.AcceptDataLoss).flag("anyway", c.Anyway), nil
 }
 
 // CancelSwitchover is the Change of Watcher.CancelSwitchover.
@@ -50,10 +53,12 @@ func (CancelSwitchover) command() (arguments, error) { return arguments{"flush",
 type Failover struct {
 	Candidate string // Required.
 	Anyway    bool
+
+	AcceptDataLoss bool // Even if the candidate is known to lack commits.
 }
 
 func (c Failover) command() (arguments, error) {
-	return arguments{"failover"}.text("candidate", c.Candidate).flag("anyway", c.Anyway), nil
+	return arguments{"failover"}.text("candidate", c.Candidate).flag("accept-data-loss", c.AcceptDataLoss).flag("anyway", c.Anyway), nil
 }
 
 // Restart is the argument of Watcher.Restart.
@@ -64,11 +69,13 @@ type Restart struct {
 	At       time.Time // Zero: now.
 	Announce time.Duration
 	Anyway   bool
+
+	AcceptDowntime bool // Even if At or Announce restarts all members at one time.
 }
 
 func (c Restart) command() (arguments, error) {
 	return arguments{"restart"}.text("role", string(c.Role)).flag("pending", c.Pending).scheduled(c.At).seconds("announce", c.Announce).
-		flag("anyway", c.Anyway).members(c.Members)
+		flag("accept-downtime", c.AcceptDowntime).flag("anyway", c.Anyway).members(c.Members)
 }
 
 // CancelRestart is the argument of Watcher.CancelRestart.
@@ -111,11 +118,13 @@ func (c Drain) command() (arguments, error) {
 type Reinit struct {
 	Member     string // Required.
 	FromLeader bool   // Needs Patroni 4.1.
-	Anyway     bool   // Even if the member is busy, or may have commits that the leader lacks.
+	Anyway     bool   // Even if the member is busy. Implies AcceptDataLoss.
+
+	AcceptDataLoss bool // Even if the member may have commits that the leader lacks.
 }
 
 func (c Reinit) command() (arguments, error) {
-	return arguments{"reinit"}.flag("from-leader", c.FromLeader).flag("anyway", c.Anyway).members([]string{c.Member})
+	return arguments{"reinit"}.flag("from-leader", c.FromLeader).flag("accept-data-loss", c.AcceptDataLoss).flag("anyway", c.Anyway).members([]string{c.Member})
 }
 
 // Reload is the argument of Watcher.Reload.
@@ -135,11 +144,13 @@ func (Pause) command() (arguments, error) { return arguments{"pause"}, nil }
 
 // Resume is the Change of Watcher.Resume.
 type Resume struct {
-	Anyway bool // Even if a second primary loses its writes. Pass such a change to Watcher.Plan.
+	Anyway bool // Implies AcceptDataLoss.
+
+	AcceptDataLoss bool // Even if a second primary loses its writes. Pass such a change to Watcher.Plan.
 }
 
 func (c Resume) command() (arguments, error) {
-	return arguments{"resume"}.flag("anyway", c.Anyway), nil
+	return arguments{"resume"}.flag("accept-data-loss", c.AcceptDataLoss).flag("anyway", c.Anyway), nil
 }
 
 // EditConfig is the argument of Watcher.EditConfig. The value nil removes a setting. A time.Duration keeps its unit.

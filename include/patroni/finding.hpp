@@ -66,6 +66,9 @@ struct Finding {
     /// True if the change would discard commits. Such a finding is a refusal, unless the action
     /// has `accept_data_loss`.
     bool loses_data = false;
+    /// True if all of several members would be down at once. Such a finding is a refusal, unless
+    /// the action has `accept_downtime`.
+    bool stops_cluster = false;
 };
 
 /// The name of the enumerator, such as "not_streaming".

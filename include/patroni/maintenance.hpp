@@ -88,8 +88,9 @@ struct RunOptions {
     /// beside a rolling restart receives no WAL, or a move between two sites would lose commits.
     bool anyway = false;
     /// Fingerprints from a dry run with the same `announce` and `anyway`. If the list is not empty,
-    /// any other plan is refused. A fingerprint includes the candidate of a leader change only if
-    /// the task names that candidate.
+    /// any other plan is refused. So is one with a new kind of warning, or whose member has been
+    /// restarted since. A fingerprint includes the candidate of a leader change only if the task
+    /// names that candidate.
     std::vector<std::string> approved_plans = {};
     /// Cancels the task: no further step begins. Before the first step, that is an Error of kind
     /// `cancelled`. Later, the report has what was done. A change that was already sent has an

@@ -59,6 +59,8 @@ struct WhichMembers {
 struct RestartMembers {
     WhichMembers which = {};
     Restart how = {};
+    /// Without this, all of several members are not restarted at one scheduled or announced time.
+    bool accept_downtime = false;
 };
 /// Cancels scheduled restarts.
 struct CancelRestarts {
@@ -114,9 +116,14 @@ struct StandbySource {
 /// Turns a cluster into a standby cluster, which is read-only.
 struct DemoteCluster {
     StandbySource source = {};  ///< The server to replicate from.
+    /// Without this, it is refused if that server is known to lack commits.
+    bool accept_data_loss = false;
 };
 /// Turns a standby cluster into an independent cluster that accepts writes.
-struct PromoteCluster {};
+struct PromoteCluster {
+    /// Without this, it is refused if WAL is missing, or if both sites would accept writes.
+    bool accept_data_loss = false;
+};
 
 /// Deletes all keys of the cluster (or group) in the DCS, including its configuration. Stop the
 /// members first, because running members write their keys again. With registrator as the source,

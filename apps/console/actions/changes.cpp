@@ -245,6 +245,7 @@ patctl::CommandTask Changes::task_for(const Change& change) const {
     }
 
     options.yes = true;
+    options.was_confirmed = true;
     options.verbosity = 1;
     for (const Value& step : change.plan) {
         if (std::string fingerprint = text_field(step, "fingerprint"); !fingerprint.empty()) {

@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
+#include "advice/survivors.hpp"
 #include "advice/words.hpp"
 #include "base/text.hpp"
 #include "console/text/words.hpp"
@@ -188,6 +189,9 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
         return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
     }
     if (const MemberHealth* next = patroni::advice::manual_successor(status)) {
+        if (const MemberHealth* survivor = patroni::advice::survivor_ahead_of(status, *next)) {
+            return "Take care: " + patroni::advice::avoidable_loss_text(*next, *survivor) + ".";
+        }
         return "You can fail over to " + next->name + " manually. It " +
                patroni::advice::missing_wal_text(*next) + ".";
     }

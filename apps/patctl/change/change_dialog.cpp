@@ -154,12 +154,13 @@ std::string ChangeDialog::advice_for(const patroni::ChangeReport& change) const 
     }
     if (outcome.reason == Reason::candidate_behind) {
         return "to find the cause, run patctl doctor with the same source. To accept the loss, use "
-               "patctl failover --anyway";
+               "patctl failover --accept-data-loss";
     }
     const Finding* refusal = find_refusal(change.plan.findings);
     if (refusal != nullptr && refusal->kind == Finding::Kind::no_leader &&
         !refusal->member.empty()) {
-        return "the override is --anyway. First check on its host that Patroni is running";
+        return "the override is --accept-data-loss. First check on its host that Patroni is "
+               "running";
     }
     if (outcome.reason != Reason::not_authenticated) {
         return "";

@@ -69,6 +69,7 @@ private:
             print_plan();
         };
         const auto confirm = [this](const patroni::ChangeReport& planned) {
+            print_risks();
             return dialog_.confirm(planned.plan.scope, is_destructive());
         };
         auto report = dialog_.run(patroni::Change{.action = std::move(action),
@@ -123,6 +124,15 @@ private:
         } else if (!is_document(format_)) {
             for (const auto& warning : report_.plan.warnings) {
                 print_warning(terminal_, warning);
+            }
+        }
+    }
+
+    /// A document has the plan only at the end, but the user must see these before the question.
+    void print_risks() {
+        for (const patroni::Finding& finding : report_.plan.findings) {
+            if (is_document(format_) && (finding.loses_data || finding.stops_cluster)) {
+                terminal_.err("patctl: warning: " + finding.message + "\n");
             }
         }
     }
@@ -220,7 +230,8 @@ private:
 
     bool is_destructive() const {
         const auto& action = report_.plan.action;
-        return std::holds_alternative<patroni::ReinitializeMembers>(action) ||
+        return std::ranges::any_of(report_.plan.findings, &patroni::Finding::loses_data) ||
+               std::holds_alternative<patroni::ReinitializeMembers>(action) ||
                std::holds_alternative<patroni::RemoveCluster>(action) ||
                std::holds_alternative<patroni::FailOver>(action);
     }
@@ -245,6 +256,10 @@ private:
 };
 
 }  // namespace
+
+bool has_person(const Options& options) {
+    return options.was_confirmed || (!options.yes && !options.is_for_program);
+}
 
 int run_change(std::string_view command, patroni::Action action, const Options& options,
                Terminal& terminal, const ActionMaker& make_action) {

@@ -23,6 +23,10 @@ using ActionMaker = std::function<patroni::Result<patroni::Action>(
     const patroni::Cluster& seen, const patroni::postgres::ServerLogin& login,
     const Preview& preview)>;
 
+/// True if a person confirms the warnings of the plan, or would without --dry-run. That accepts
+/// their risks.
+bool has_person(const Options& options);
+
 /// Runs a command that makes one change: shows the plan, asks for confirmation, carries the change
 /// out, and waits until the cluster shows it. The result of `make_action` replaces `action`.
 ///

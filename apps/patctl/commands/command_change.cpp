@@ -1,5 +1,4 @@
-// Each command here makes an Action from its options. It accepts a loss of data, because the user
-// sees the warning before the confirmation.
+// Each command here makes an Action from its options.
 #include "patctl/change/change_run.hpp"
 #include "patctl/change/config_edit.hpp"
 #include "patctl/commands/commands.hpp"
@@ -10,9 +9,12 @@
 namespace patctl {
 namespace {
 
-/// A person consents by confirming the warning.
+bool names_data_loss(const Options& options) {
+    return options.accepts_data_loss || options.anyway;
+}
+
 bool accepts_data_loss(const Options& options) {
-    return options.anyway || !options.is_for_program;
+    return names_data_loss(options) || has_person(options);
 }
 
 }  // namespace
@@ -22,15 +24,15 @@ int run_switchover(const Options& options, Terminal& terminal) {
         return report_failure(misuse("use either --scheduled or --announce"), terminal);
     }
     patroni::SwitchLeader action = options.switchover;
-    action.accept_data_loss = options.anyway;
+    action.accept_data_loss = names_data_loss(options);
     return run_change("switchover", action, options, terminal);
 }
 
 int run_failover(const Options& options, Terminal& terminal) {
     patroni::FailOver action = options.failover;
     action.accept_asynchronous = true;
-    action.accept_data_loss = true;
-    action.requires_catch_up = !options.anyway;
+    action.accept_data_loss = accepts_data_loss(options);
+    action.requires_catch_up = !names_data_loss(options);
     return run_change("failover", action, options, terminal);
 }
 
@@ -94,12 +96,14 @@ int run_remove(const Options& options, Terminal& terminal) {
 }
 
 int run_demote_cluster(const Options& options, Terminal& terminal) {
-    return run_change("demote-cluster", patroni::DemoteCluster{.source = options.standby_source},
-                      options, terminal);
+    const patroni::DemoteCluster action{.source = options.standby_source,
+                                        .accept_data_loss = names_data_loss(options)};
+    return run_change("demote-cluster", action, options, terminal);
 }
 
 int run_promote_cluster(const Options& options, Terminal& terminal) {
-    return run_change("promote-cluster", patroni::PromoteCluster{}, options, terminal);
+    const patroni::PromoteCluster action{.accept_data_loss = names_data_loss(options)};
+    return run_change("promote-cluster", action, options, terminal);
 }
 
 }  // namespace patctl

@@ -154,9 +154,11 @@ int run_restart(const Options& options, Terminal& terminal) {
         if (options.rolling) {
             return RollingCommand(options, terminal).run();
         }
-        return run_change("restart",
-                          patroni::RestartMembers{selected_members(options), options.restart},
-                          options, terminal);
+        const patroni::RestartMembers action{
+            .which = selected_members(options),
+            .how = options.restart,
+            .accept_downtime = options.accepts_downtime || options.anyway || has_person(options)};
+        return run_change("restart", action, options, terminal);
     } catch (const patroni::Failure& failure) {
         return report_failure(failure.error(), terminal);
     }

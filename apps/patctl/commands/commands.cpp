@@ -118,7 +118,7 @@ constexpr std::array k_commands = {
                "Promotes another member while the old leader is running. It is refused unless\n"
                "the candidate receives the leader's WAL within a few seconds. Without\n"
                "--candidate, Patroni chooses the healthiest member. If the leader does not\n"
-               "respond, --anyway sends the request through the DCS, with an unknown loss.",
+               "respond, --accept-data-loss sends the request through the DCS.",
                "patctl switchover batman --candidate pg2\n"
                "patctl switchover http://10.0.0.1:8008 --dry-run",
                run_switchover},
@@ -126,7 +126,7 @@ constexpr std::array k_commands = {
                "promote a member, even without a leader (may lose data)",
                "Promotes the candidate, even if there is no leader. Commits that it has not\n"
                "received are lost. While the primary is running, the candidate must catch up\n"
-               "with it, unless you use --anyway.",
+               "with it, unless you use --accept-data-loss.",
                "patctl failover batman --candidate pg2\n"
                "patctl failover etcd3://10.0.0.1 batman --candidate pg2 --dry-run",
                run_failover},

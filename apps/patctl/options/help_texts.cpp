@@ -51,8 +51,8 @@ constexpr OptionText k_option_texts[] = {
     {"promote-cluster", "anyway",
      "promote although WAL is missing, or both sites would accept writes"},
     {"reinit", "anyway",
-     "first cancel what a busy member is doing. Through patctl follow,\n"
-     "also accept the loss of a former primary's writes"},
+     "first cancel what a busy member is doing; implies\n"
+     "--accept-data-loss"},
     {"remove", "anyway", "also delete the keys of a running cluster"},
     {"restart", "announce",
      "announce each restart this long before, so that routers can\n"
@@ -60,9 +60,7 @@ constexpr OptionText k_option_texts[] = {
     {"restart", "anyway",
      "restart although a server may not start again, a replica is\n"
      "missing, or commits would be blocked"},
-    {"resume", "anyway",
-     "through patctl follow, accept the loss of a second primary's\n"
-     "writes. On the command line, the plan only warns of that loss"},
+    {"resume", "anyway", "implies --accept-data-loss"},
     {"serve", "store", "watch the DCS at URL, and call it NAME; repeatable"},
     {"status", "quiet", "with --check: print nothing if the cluster is healthy"},
     {"status", "verbose", "show more columns; -vv traces requests"},

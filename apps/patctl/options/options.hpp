@@ -125,7 +125,10 @@ struct ChangeOptions {
     std::optional<std::string> replace_file;
     std::vector<std::string> approved_plans;  ///< Fingerprints; empty: any plan.
     bool anyway = false;
+    bool accepts_data_loss = false;
+    bool accepts_downtime = false;
     bool is_for_program = false;  ///< No person sees the warnings before the change.
+    bool was_confirmed = false;   ///< A person has confirmed the `approved_plans` in the console.
     bool yes = false;
     bool dry_run = false;
     bool no_wait = false;

@@ -18,24 +18,27 @@ Role = Literal["leader", "primary", "standby-leader", "replica"]
 class Changes[R](abc.ABC):  # R is an Outcome, or a coroutine that returns one.
     """Each change returns an `Outcome` if it has succeeded, and raises `ChangeError` or another `PatroniError` if not. It is never repeated.
 
-    `anyway` overrides the checks of patctl, and can lose commits. `announce` informs all pools that many seconds earlier. `at` needs a time
+    A change that is known to lose commits needs `accept_data_loss`. `anyway` also overrides other checks of patctl.
+    `announce` informs all pools that many seconds earlier. `at` needs a time
     zone. `members=None` means all members.
     """
 
     def switchover(self, candidate: str | None = None, *, leader: str | None = None, at: datetime | None = None, announce: float | None = None,
-                   anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+                   accept_data_loss: bool = False, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
         """Promotes `candidate`, or the healthiest replica. With `leader`, it is rejected if another member is the leader."""
-        return self._change("switchover", options, candidate=candidate, leader=leader, scheduled=_time(at), announce=announce, anyway=anyway)
+        return self._change("switchover", options, candidate=candidate, leader=leader, scheduled=_time(at), announce=announce,
+                            accept_data_loss=accept_data_loss, anyway=anyway)
 
-    def failover(self, candidate: str, *, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
-        """Promotes `candidate`, even without a leader. Commits that it has not received are lost."""
-        return self._change("failover", options, candidate=candidate, anyway=anyway)
+    def failover(self, candidate: str, *, accept_data_loss: bool = False, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Promotes `candidate`, even without a leader. Needs `accept_data_loss` if it is known to lack commits."""
+        return self._change("failover", options, candidate=candidate, accept_data_loss=accept_data_loss, anyway=anyway)
 
     def restart(self, members: Sequence[str] | None = None, *, role: Role | None = None, pending: bool = False, at: datetime | None = None,
-                announce: float | None = None, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
-        """Restarts PostgreSQL, on the leader last. `role` and `pending` select members by role, and by a pending restart."""
+                announce: float | None = None, accept_downtime: bool = False, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Restarts PostgreSQL, on the leader last. `role` and `pending` select members by role, and by a pending restart.
+        With `at` or `announce`, they restart at one time, which needs `accept_downtime` for all members."""
         return self._change("restart", options, member=_names(members), role=role, pending=pending, scheduled=_time(at), announce=announce,
-                            anyway=anyway)
+                            accept_downtime=accept_downtime, anyway=anyway)
 
     def rolling_restart(self, *, pending: bool = False, resume: bool = False, announce: float | None = None, anyway: bool = False,
                         **options: Unpack[CallOptions]) -> R:
@@ -55,9 +58,10 @@ class Changes[R](abc.ABC):  # R is an Outcome, or a coroutine that returns one.
         """Moves the leader off a host, a member or a Kubernetes node. Without a `scope`, it does so in each cluster that the Monitor follows."""
         return self._change("drain", options, host=host, announce=announce, anyway=anyway)
 
-    def reinit(self, member: str, *, from_leader: bool = False, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
-        """Deletes the data directory of a replica, and copies the data again. Needs `anyway` if it may have commits that the leader lacks."""
-        return self._change("reinit", options, member=member, from_leader=from_leader, anyway=anyway)
+    def reinit(self, member: str, *, from_leader: bool = False, accept_data_loss: bool = False, anyway: bool = False,
+               **options: Unpack[CallOptions]) -> R:
+        """Deletes the data directory of a replica, and copies the data again. Needs `accept_data_loss` if it may have commits that the leader lacks."""
+        return self._change("reinit", options, member=member, from_leader=from_leader, accept_data_loss=accept_data_loss, anyway=anyway)
 
     def reload(self, members: Sequence[str] | None = None, *, role: Role | None = None, **options: Unpack[CallOptions]) -> R:
         """Makes members read their configuration files again."""
@@ -67,9 +71,9 @@ class Changes[R](abc.ABC):  # R is an Outcome, or a coroutine that returns one.
         """Pauses automatic failover."""
         return self._change("pause", options)
 
-    def resume(self, *, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
-        """Resumes automatic failover. Needs `anyway` if a second primary would lose its writes."""
-        return self._change("resume", options, anyway=anyway)
+    def resume(self, *, accept_data_loss: bool = False, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Resumes automatic failover. Needs `accept_data_loss` if a second primary would lose its writes."""
+        return self._change("resume", options, accept_data_loss=accept_data_loss, anyway=anyway)
 
     def edit_config(self, settings: Mapping[str, Any] | None = None, *, parameters: Mapping[str, str | float | bool | timedelta | None] | None = None,
                     anyway: bool = False, **options: Unpack[CallOptions]) -> R:

@@ -56,6 +56,8 @@ class CallOptions(TypedDict, total=False):
 class ChangeOptions(TypedDict, total=False):
     """The options of `Monitor.prepare`. `patctl COMMAND --help` describes them, with `-` instead of `_`."""
 
+    accept_data_loss: bool
+    accept_downtime: bool
     announce: float | str | None
     any: bool
     anyway: bool

@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
+#include "advice/survivors.hpp"
 #include "base/own_name.hpp"
 #include "base/refused.hpp"
 #include "base/text.hpp"
@@ -21,6 +22,9 @@ namespace {
 std::string detail_without_leader(const ClusterStatus& cluster) {
     const MemberHealth* candidate = cluster.heir();
     if (!cluster.lock_holder && candidate != nullptr) {
+        if (const MemberHealth* survivor = survivor_ahead_of(cluster, *candidate)) {
+            return ". Take care: " + avoidable_loss_text(*candidate, *survivor);
+        }
         return ". For a failover, " + escape_untrusted(candidate->name) + " " +
                missing_wal_text(*candidate);
     }
@@ -91,6 +95,7 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
     // A promotion waits until all WAL is replayed, and a long query can block the replay.
     std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
         return std::tuple(codec::is_being_deleted(member->pod),
+                          !topology::paused_promotion(*member).empty(),
                           member->has_reason(problem_kind::not_streaming), member->replays_late(),
                           !standby_with_lower_limits(cluster, *member).empty(),
                           !check_end_of_failsafe(cluster, *member));
@@ -107,6 +112,9 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
     if (codec::is_being_deleted((*found)->pod)) {
         return refused("the only failover candidate has a pod that is being deleted: " +
                        escape_untrusted((*found)->name));
+    }
+    if (const std::string pause = topology::paused_promotion(**found); !pause.empty()) {
+        return refused(pause);
     }
     if (topology::has_lost_stream(**found)) {
         return refused(

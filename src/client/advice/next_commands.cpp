@@ -3,9 +3,12 @@
 #include "advice/candidate_choice.hpp"
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
+#include "advice/survivors.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "report/commit_path.hpp"
 #include "report/problem_kinds.hpp"
+#include "report/standby_progress.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -85,8 +88,18 @@ private:
             add({"Check what Patroni does when the pause ends", "resume", true});
         }
         if (const auto* member = manual_successor(cluster_)) {
+            add_failover(*member);
+        }
+    }
+
+    void add_failover(const MemberHealth& candidate) {
+        const MemberHealth* survivor = survivor_ahead_of(cluster_, candidate);
+        const MemberHealth& best = survivor != nullptr ? *survivor : candidate;
+        if (settings::allows_promotion(best.tags)) {
             add({"Check what a manual failover would lose",
-                 "failover --candidate " + shell_word(member->name), true});
+                 "failover --candidate " + shell_word(best.name), true});
+        } else {
+            add({"See how to keep the commits of " + escape_untrusted(best.name), "explain"});
         }
     }
 
@@ -148,6 +161,12 @@ Advice change_to(const ClusterStatus& cluster, const MemberHealth& next) {
     }
     if (const auto ended = check_end_of_failsafe(cluster, next); !ended) {
         return {"A switchover would stop writes: " + ended.error().message};
+    }
+    if (const MemberHealth* survivor = survivor_ahead_of(cluster, next)) {
+        return {"Take care: " + avoidable_loss_text(next, *survivor)};
+    }
+    if (const std::string pause = topology::paused_promotion(next); !pause.empty()) {
+        return {"Take care: " + pause};
     }
     // Some versions refuse a named candidate, and need several eligible members.
     const bool is_named = leader == nullptr || next.takes_switchover;

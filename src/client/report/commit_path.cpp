@@ -140,11 +140,19 @@ CommitPath::CommitPath(const ClusterStatus& cluster, const Value& config)
     : present_primary_(cluster.primary.value_or("")), primary_(present_primary_) {
     const MemberHealth* leader = cluster.leader();
     read_config(config, leader != nullptr ? leader->patroni_version : "");
-    if (mode_ == Mode::asynchronous || leader == nullptr) {
+    if (mode_ == Mode::asynchronous) {
         return;
     }
     for (const MemberHealth& member : cluster.members) {
         Replica& replica = add_replica(member.name, name_in_patroni(member), member.tags);
+        if (leader == nullptr) {
+            // No member can stream now. Those that are running will follow the next primary.
+            replica.upstream.clear();
+            if (member.role_source != FactSource::live || member.state != "running") {
+                replica.condition = Condition::absent;
+            }
+            continue;
+        }
         if (replica.condition == Condition::working) {
             replica.condition = condition_as_follower(member);
         }
@@ -153,7 +161,7 @@ CommitPath::CommitPath(const ClusterStatus& cluster, const Value& config)
         replica.upstream =
             upstream != nullptr && upstream->role != Role::gone ? upstream->name : "";
     }
-    if (!cluster.primary) {
+    if (!cluster.primary || leader == nullptr) {
         return;
     }
     if (mode_ == Mode::named) {

@@ -1,5 +1,6 @@
 #include "report/standby_progress.hpp"
 
+#include "base/text.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "observe/member_kind.hpp"
 #include "observe/member_notes.hpp"
@@ -28,6 +29,16 @@ bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster) {
     const bool should_stream =
         may_receive_wal(member) && !settings::is_archive_replica(member.tags);
     return target && should_stream && !has_caught_up(position_of(last_position(member)), *target);
+}
+
+std::string paused_promotion(const MemberHealth& member) {
+    const std::int64_t version = member.server_version.value_or(130000);
+    if (member.replay_paused != true || version >= 130000) {
+        return {};
+    }
+    return "the replay of " + escape_untrusted(member.name) +
+           " is paused, so its promotion does not end until you run " +
+           (version < 100000 ? "pg_xlog_replay_resume()" : "pg_wal_replay_resume()") + " there";
 }
 
 void mark_stalled(MemberHealth& member, ClusterStatus& cluster) {

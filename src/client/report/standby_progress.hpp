@@ -5,6 +5,8 @@
 
 #include <patroni/status.hpp>
 
+#include <string>
+
 namespace patroni::topology {
 
 /// True if an asynchronous replica is unhealthy only because it has received nothing for a second.
@@ -19,6 +21,10 @@ bool may_receive_wal(const MemberHealth& member);
 /// True for such a member that should stream, and is not known to have all WAL
 /// of the leader. It needs a second sample.
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster);
+
+/// Before PostgreSQL 13, a promotion waits until somebody resumes a paused replay. Returns that as
+/// a message, or an empty text if it does not apply to this member.
+std::string paused_promotion(const MemberHealth& member);
 
 /// Adds the problem `not_streaming` to a finished status.
 void mark_stalled(MemberHealth& member, ClusterStatus& cluster);

@@ -30,7 +30,8 @@ constexpr std::array k_restart = {
     Row{Match::whole, "restart conditions are not satisfied", rejected, Reason::conditions_not_met},
     // Patroni stopped waiting, but PostgreSQL continues to start.
     Row{Match::whole, "postgres is still starting", unknown, Reason::still_starting},
-    Row{Match::whole, "restart failed", rejected, Reason::restart_failed},
+    // PostgreSQL may have been stopped, and Patroni tries to start it in each HA loop.
+    Row{Match::whole, "restart failed", unknown, Reason::restart_failed},
     Row{Match::end, " already in progress", rejected, Reason::busy},
     Row{Match::whole, "offline demotion in progress", rejected, Reason::busy},
     Row{Match::begin, "unknown filter", rejected, Reason::bad_request},

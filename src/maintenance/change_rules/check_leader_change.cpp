@@ -2,6 +2,7 @@
 #include "advice/candidate_choice.hpp"
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
+#include "advice/survivors.hpp"
 #include "base/own_name.hpp"
 #include "base/text.hpp"
 #include "change_rules/catch_up.hpp"
@@ -245,8 +246,15 @@ void check_old_primaries(CheckedChange& change) {
 /// Beside a running leader, `await_catch_up` decides instead.
 void check_candidate_lag(CheckedChange& change) {
     const MemberHealth* candidate = named_candidate(change);
-    if (change.now.leader() == nullptr && candidate != nullptr && candidate->lag_bytes > 0U &&
-        !std::get<FailOver>(change.plan.action).accept_data_loss) {
+    if (change.now.leader() != nullptr || candidate == nullptr) {
+        return;
+    }
+    if (const MemberHealth* survivor = advice::survivor_ahead_of(change.now, *candidate)) {
+        change
+            .doubt(Finding::Kind::candidate_behind, candidate->name,
+                   advice::avoidable_loss_text(*candidate, *survivor))
+            .loses_data = true;
+    } else if (candidate->lag_bytes > 0U) {
         change
             .doubt(Finding::Kind::candidate_behind, candidate->name,
                    in_quotes(candidate->name) + " " + advice::missing_wal_text(*candidate))
@@ -261,7 +269,16 @@ void check_replay(CheckedChange& change) {
     for (const MemberHealth& member : change.now.members) {
         const bool is_eligible =
             candidate ? member.name == *candidate : member.can_take_over == true;
-        if (is_eligible && member.replays_late()) {
+        if (!is_eligible) {
+            continue;
+        }
+        if (std::string pause = topology::paused_promotion(member); !pause.empty()) {
+            // Only a running leader has something to lose.
+            const bool stops_writes = is_immediate(change) && change.now.leader() != nullptr;
+            change.add(Finding::Kind::ineligible_candidate,
+                       stops_writes ? Finding::Severity::refusal : Finding::Severity::doubt,
+                       member.name, std::move(pause));
+        } else if (member.replays_late()) {
             change.warn(Finding::Kind::replay_lag, member.name, advice::late_replay_line(member));
         }
     }

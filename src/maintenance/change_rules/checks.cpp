@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
+#include "change_rules/accepted_risks.hpp"
 #include "change_rules/check_parts.hpp"
 #include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/member_tags.hpp"
@@ -231,18 +232,6 @@ Check check_for(const OperationPlan& plan) {
     return plan.refusal ? nullptr : std::visit(CheckFor{plan}, plan.action);
 }
 
-bool accepts_data_loss(const Action& any_action) {
-    return std::visit(
-        [](const auto& action) {
-            if constexpr (requires { action.accept_data_loss; }) {
-                return action.accept_data_loss;
-            } else {
-                return false;
-            }
-        },
-        any_action);
-}
-
 }  // namespace
 
 bool needs_checks(const OperationPlan& plan) {
@@ -264,10 +253,7 @@ std::vector<Finding> check_change(const OperationPlan& plan, const ClusterStatus
     }
     std::vector<Finding> findings;
     for (Finding& finding : change.findings) {
-        if (finding.loses_data && !accepts_data_loss(plan.action)) {
-            finding.severity = Finding::Severity::refusal;
-            finding.message += ". To accept the loss, set anyway (in C++: accept_data_loss)";
-        }
+        refuse_unless_accepted(finding, plan.action);
         findings.push_back(std::move(finding));
         if (findings.back().severity == Finding::Severity::refusal) {
             break;

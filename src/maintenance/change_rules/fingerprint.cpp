@@ -1,5 +1,6 @@
 #include "change_rules/fingerprint.hpp"
 
+#include "change_rules/accepted_risks.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/document_values.hpp"
 #include "codec/json.hpp"
@@ -148,7 +149,7 @@ Value cluster_facts(const OperationPlan& plan) {
 }
 
 Value action_facts(const OperationPlan& plan) {
-    return std::visit(ActionFacts(plan), plan.action);
+    return std::visit(ActionFacts(plan), without_accepted_risks(plan.action));
 }
 
 std::string fingerprint(const Value& facts) {

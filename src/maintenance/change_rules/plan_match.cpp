@@ -10,6 +10,12 @@
 namespace patroni::change {
 namespace {
 
+std::string leader_text(const Cluster& cluster) {
+    return cluster.leader ? "the leader is " + in_quotes(*cluster.leader) : "there is no leader";
+}
+
+}  // namespace
+
 Outcome mismatch(Reason reason, const std::string& change) {
     Outcome refusal;
     refusal.kind = OutcomeKind::rejected;
@@ -17,12 +23,6 @@ Outcome mismatch(Reason reason, const std::string& change) {
     refusal.message = "the cluster no longer matches the plan: " + change + ". Prepare a new plan";
     return refusal;
 }
-
-std::string leader_text(const Cluster& cluster) {
-    return cluster.leader ? "the leader is " + in_quotes(*cluster.leader) : "there is no leader";
-}
-
-}  // namespace
 
 std::optional<Outcome> find_mismatch(const OperationPlan& plan, Cluster now) {
     // The caller may have edited the plan, so both sides are planned again.

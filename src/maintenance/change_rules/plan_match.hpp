@@ -4,8 +4,12 @@
 #include <patroni/operation_plan.hpp>
 
 #include <optional>
+#include <string>
 
 namespace patroni::change {
+
+/// The refusal of a plan that is outdated by this change.
+Outcome mismatch(Reason reason, const std::string& change);
 
 /// Returns the refusal if the plan's action would have another effect on the cluster `now`.
 std::optional<Outcome> find_mismatch(const OperationPlan& plan, Cluster now);

@@ -161,13 +161,14 @@ void warn_of_joint_restart(OperationPlan& plan) {
     if (plan.requests.size() < 2) {
         return;
     }
+    const bool stops_cluster = plan.requests.size() == plan.seen.members.size();
     const std::string effect =
-        plan.requests.size() == plan.seen.members.size()
-            ? "all members restart at the same time, so no reads or writes are possible"
-            : "these members restart at the same time";
+        stops_cluster ? "all members restart at the same time, so no reads or writes are possible"
+                      : "these members restart at the same time";
     warn(plan, Finding{.kind = Finding::Kind::downtime,
                        .message = effect + ". Give each member its own time, or use a rolling "
-                                           "restart"});
+                                           "restart",
+                       .stops_cluster = stops_cluster});
 }
 
 void warn_of_dropped_restart(OperationPlan& plan, const std::string& member) {

@@ -4,6 +4,7 @@
 #include "base/cluster_name.hpp"
 #include "base/deadline_after.hpp"
 #include "base/text.hpp"
+#include "change_rules/accepted_risks.hpp"
 #include "change_rules/checks.hpp"
 #include "change_rules/fingerprint.hpp"
 #include "change_rules/plan.hpp"
@@ -93,6 +94,29 @@ void check_containers(Session& session, OperationPlan& plan) {
     }
 }
 
+/// Patroni asks for a password only when it gets a change.
+void note_unchecked_password(Session& session, OperationPlan& plan) {
+    if (session.loop().options().dry_run && session.options().member.user.empty() &&
+        !plan.requests.empty() && !plan.refusal) {
+        plan.findings.push_back(
+            make_note(Finding::Kind::not_checked, "",
+                      "not checked in a dry run: whether the REST API requires a password"));
+    }
+}
+
+/// Those that the plan restarts, rebuilds or promotes.
+std::vector<std::string> affected_members(const OperationPlan& plan) {
+    std::vector<std::string> names;
+    if (plan.leader_request && plan.leader_request->candidate) {
+        names.push_back(*plan.leader_request->candidate);
+    }
+    if (std::holds_alternative<RestartMembers>(plan.action) ||
+        std::holds_alternative<ReinitializeMembers>(plan.action)) {
+        std::ranges::transform(plan.requests, std::back_inserter(names), &PlannedRequest::member);
+    }
+    return names;
+}
+
 void set_aliases(OperationResult& result, const Cluster& seen) {
     change::set_new_leader_alias(result.outcome, seen);
     for (OperationResult::Step& step : result.steps) {
@@ -162,6 +186,7 @@ Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, Oper
 Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& partner) {
     OperationPlan& plan = report.plan;
     check_approval(plan, change::action_facts(plan));
+    change::refuse_unless_accepted(plan);
     check_dcs_alarm(session_.requests(), plan);
     check_containers(session_, plan);
     if (auto checked = check_members(plan); !checked) {
@@ -187,6 +212,8 @@ Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& pa
         return checked;
     }
     auto checked = check_replication(plan);
+    note_unchecked_password(session_, plan);
+    check_circumstances(plan, {findings_of(plan), plan.status, affected_members(plan)});
     report.fingerprint = fingerprint_for(plan);
     return checked;
 }
@@ -277,7 +304,10 @@ std::string Changer::make_fingerprint(const OperationPlan& plan, const Value& ta
 }
 
 bool Changer::is_approved(const OperationPlan& plan, const Value& task) {
-    return approved_.empty() || std::ranges::count(approved_, make_fingerprint(plan, task)) > 0;
+    const std::string of_task = make_fingerprint(plan, task);
+    return approved_.empty() || std::ranges::any_of(approved_, [&](const std::string& approved) {
+               return approved.starts_with(of_task);
+           });
 }
 
 void Changer::check_approval(OperationPlan& plan, const Value& task) {
@@ -290,6 +320,23 @@ void Changer::check_approval(OperationPlan& plan, const Value& task) {
         plan.refusal = change::refuse_other_plan(plan);
         plan.refusal->message.insert(0, "the task differs from the approved one, or ");
     }
+}
+
+void Changer::check_circumstances(OperationPlan& plan, const change::Circumstances& circumstances) {
+    if (plan.refusal) {
+        return;
+    }
+    std::string& fingerprint = fingerprints_.at(plan.seen.scope);
+    std::string approved_marks;
+    for (const std::string& approved : approved_) {
+        if (approved.starts_with(fingerprint)) {
+            approved_marks += approved.substr(fingerprint.size());
+        }
+    }
+    if (const auto news = circumstances.find_new(approved_marks); news && !approved_.empty()) {
+        plan.refusal = change::mismatch(Reason::conflict, *news);
+    }
+    fingerprint += circumstances.marks();
 }
 
 std::string Changer::fingerprint_for(const OperationPlan& plan) const {
@@ -436,6 +483,9 @@ Result<OperationResult> Changer::send(const OperationPlan& plan) {
 }
 
 void Changer::verify(ChangeReport& report, const OperationResult& result, const PlanWatch* watch) {
+    if (result.outcome.reason == Reason::restart_failed) {
+        return;  // Its cause does not end by itself.
+    }
     // The responses prove a restart. Its verification would wait for the missing standbys until the
     // time limit, and then call the outcome unknown.
     if (std::holds_alternative<RestartMembers>(report.plan.action) && effect_ &&

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "change_rules/catch_up.hpp"
+#include "change_rules/circumstances.hpp"
 #include "change_steps/effect_check.hpp"
 #include "change_steps/loss_check.hpp"
 #include "change_steps/plan_watch.hpp"
@@ -53,6 +54,9 @@ public:
     bool is_approved(const OperationPlan& plan, const Value& task);
     /// Refuses the plan unless it is approved. The later steps in its cluster belong to that task.
     void check_approval(OperationPlan& plan, const Value& task);
+    /// Completes `check_approval` after all other checks. Refuses the plan if the user has not seen
+    /// one of these circumstances.
+    void check_circumstances(OperationPlan& plan, const change::Circumstances& circumstances);
     /// Returns the costs and risks of a later step, or its refusal.
     Result<std::vector<Finding>> preview_step(const std::string& cluster, const ClusterStatus& now,
                                               OperationPlan plan);

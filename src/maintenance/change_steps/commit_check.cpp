@@ -37,7 +37,8 @@ std::vector<Finding> check_next_primary(const OperationPlan& plan, const Cluster
         finding.member = next->name;
         return {std::move(finding)};
     }
-    if (!after.without([&](const std::string& name) { return name == now.primary; }).is_open()) {
+    const auto is_old_primary = [&](const std::string& name) { return name == now.primary; };
+    if (now.primary && !after.without(is_old_primary).is_open()) {
         return {blocked_commits(Finding::Severity::warning,
                                 "until " + in_quotes(*now.primary) + " has started as a replica",
                                 commits)};
@@ -63,8 +64,13 @@ Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPl
     const bool stops_members = std::holds_alternative<RestartMembers>(plan.action) ||
                                std::holds_alternative<ReinitializeMembers>(plan.action);
     const CommitPath commits = topology::commit_path(now, plan.seen.config);
-    if (!now.primary || !commits.can_stay_blocked() || (!stops_members && !plan.leader_request)) {
+    if (!commits.can_stay_blocked() || (!stops_members && !plan.leader_request)) {
         return std::vector<Finding>();
+    }
+    if (!now.primary) {
+        const bool gets_primary =
+            plan.leader_request && now.leader() == nullptr && !plan.seen.standby_cluster;
+        return gets_primary ? check_next_primary(plan, now, commits) : std::vector<Finding>();
     }
     const auto stalled = find_stalled(requests, now, [](const MemberHealth&) { return true; });
     if (!stalled) {

@@ -298,7 +298,15 @@ void Drainer::check_switchover(DrainedMember& local, const ClusterStatus& now) {
     const SwitchLeader switchover{.leader = local.member, .candidate = local.candidate};
     OperationPlan plan = changer_.plan(local.cluster, switchover).value();
     changer_.check_approval(plan, Value::Array{"drain", task_.host});
-    append(local.findings, changer_.preview_step(local.cluster, now, std::move(plan)).value());
+    append(local.findings, changer_.preview_step(local.cluster, now, plan).value());
+    if (find_refusal(local.findings) != nullptr) {
+        return;
+    }
+    changer_.check_circumstances(plan, {local.findings, std::nullopt, {}});
+    if (plan.refusal) {
+        local.findings.push_back(
+            make_refusal(Finding::Kind::plan, "", about(local, plan.refusal->message)));
+    }
 }
 
 }  // namespace patroni::maintenance

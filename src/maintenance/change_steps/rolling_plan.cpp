@@ -82,7 +82,7 @@ Result<void> RollingRestarter::plan() {
         if (!report_.members.empty()) {
             run({&Self::check_approval, &Self::check_other_replicas, &Self::check_progress,
                  &Self::order_members, &Self::choose_candidate, &Self::check_files,
-                 &Self::find_risks});
+                 &Self::find_risks, &Self::check_circumstances});
         }
     } catch (const Failure& failure) {
         return failure.error();
@@ -230,6 +230,14 @@ void RollingRestarter::check_approval() {
     changer_.check_approval(restart_,
                             Value::Array{"rolling restart", change::action_facts(restart_),
                                          codec::array_of(report_.members)});
+    if (restart_.refusal) {
+        report_.findings.push_back(
+            make_refusal(Finding::Kind::plan, "", restart_.refusal->message));
+    }
+}
+
+void RollingRestarter::check_circumstances() {
+    changer_.check_circumstances(restart_, {report_.findings, before_, report_.members});
     if (restart_.refusal) {
         report_.findings.push_back(
             make_refusal(Finding::Kind::plan, "", restart_.refusal->message));

@@ -42,6 +42,7 @@ private:
     void choose_candidate();
     void check_files();
     void find_risks();
+    void check_circumstances();
     bool is_selected(const std::string& member) const;
     bool is_lost_replica(const MemberHealth& member) const;
     bool is_needed(const MemberHealth& member) const;

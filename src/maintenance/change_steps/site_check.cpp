@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "change_rules/accepted_risks.hpp"
 #include "change_rules/plan_parts.hpp"
 #include "change_steps/catch_up_wait.hpp"
 #include "change_steps/commit_check.hpp"
@@ -162,11 +163,14 @@ private:
 
     void refuse(Finding::Kind kind, std::string message, Harm harm = Harm::loss) {
         Finding finding = make_warning(kind, "", std::move(message));
-        if (!session_.loop().options().anyway) {
+        finding.loses_data = harm == Harm::loss;
+        const bool is_overridden = session_.loop().options().anyway;
+        if (!is_overridden && finding.loses_data) {
+            change::refuse_unless_accepted(finding, plan_.action);
+        } else if (!is_overridden) {
             finding.severity = Finding::Severity::refusal;
             finding.message += ", or make the change anyway";
         }
-        finding.loses_data = harm == Harm::loss;
         result_.findings.push_back(std::move(finding));
     }
 

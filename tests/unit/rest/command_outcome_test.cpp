@@ -67,7 +67,7 @@ const std::map<std::string_view, Expected>& by_text() {
         {"Can't schedule restart in the paused state", {rejected, Reason::paused}},
         {"Can't schedule switchover in the paused state", {rejected, Reason::paused}},
         {"restart conditions are not satisfied", {rejected, Reason::conditions_not_met}},
-        {"restart failed", {rejected, Reason::restart_failed}},
+        {"restart failed", {unknown, Reason::restart_failed}},
         {"Switchover scheduled", {scheduled, Reason::none}},
         {"Failover scheduled", {scheduled, Reason::none}},
         {"Switchover failed", {rejected, Reason::switchover_failed}},

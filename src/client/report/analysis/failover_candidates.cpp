@@ -11,6 +11,7 @@
 #include "observe/member_notes.hpp"
 #include "report/analysis/cluster_problems.hpp"
 #include "report/analysis/promotion_rules.hpp"
+#include "report/standby_progress.hpp"
 
 #include <algorithm>
 #include <array>
@@ -209,6 +210,13 @@ FailoverForecast forecast_failover(const ClusterStatus& cluster) {
     if (cluster.has_problem(problem_kind::store_unseen) ||
         cluster.has_problem(problem_kind::failsafe)) {
         return {"no failover until Patroni reaches the DCS again"};
+    }
+    for (const MemberHealth& member : cluster.members) {
+        const bool is_next = member.takes_over || member.name == cluster.lock_holder;
+        if (std::string pause = paused_promotion(member);
+            is_next && !pause.empty() && !cluster.is_led_by(member.name)) {
+            return {std::move(pause)};
+        }
     }
     const auto next =
         names_of(cluster, [](const MemberHealth& member) { return member.takes_over; });

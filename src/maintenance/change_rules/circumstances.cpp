@@ -1,0 +1,52 @@
+#include "change_rules/circumstances.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "base/text.hpp"
+#include "change_rules/fingerprint.hpp"
+
+#include <utility>
+
+namespace patroni::change {
+namespace {
+
+constexpr std::size_t k_mark_digits = 8;
+
+}  // namespace
+
+Circumstances::Circumstances(const std::vector<Finding>& findings,
+                             const std::optional<ClusterStatus>& status,
+                             const std::vector<std::string>& members) {
+    for (const Finding& finding : findings) {
+        if (finding.severity != Finding::Severity::note) {
+            add(Value::Array{std::string(to_string(finding.kind)), finding.loses_data,
+                             finding.stops_cluster},
+                "it has a new warning: " + finding.message);
+        }
+    }
+    for (const std::string& name : members) {
+        const MemberHealth* member = status ? status->find(name) : nullptr;
+        if (member != nullptr && advice::is_responding(*member)) {
+            const auto& started = member->postmaster_start_time;
+            add(Value::Array{name, started ? started->iso() : ""},
+                in_quotes(name) + " has been restarted or rebuilt since, or did not respond then");
+        }
+    }
+}
+
+void Circumstances::add(const Value& facts, std::string change) {
+    changes_.emplace(fingerprint(facts).substr(0, k_mark_digits), std::move(change));
+}
+
+std::string Circumstances::marks() const {
+    return joined(changes_, "", [](const auto& one) { return one.first; });
+}
+
+std::optional<std::string> Circumstances::find_new(std::string_view marks) const {
+    auto unseen = changes_;
+    for (std::size_t at = 0; at < marks.size(); at += k_mark_digits) {
+        unseen.erase(std::string(marks.substr(at, k_mark_digits)));
+    }
+    return unseen.empty() ? std::nullopt : std::optional(unseen.begin()->second);
+}
+
+}  // namespace patroni::change
