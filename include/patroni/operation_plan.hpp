@@ -88,8 +88,8 @@ struct SetPause {
 
 /// Changes the dynamic configuration of all members (`PATCH /config`).
 struct ChangeConfig {
-    /// The changes as an object. null removes a setting. Objects are merged, so this keeps the
-    /// other parameters:
+    /// The changes as an object. null removes a setting. Dots in a key form a path, down to
+    /// the name of a parameter. Objects are merged, so this keeps the other parameters:
     ///
     ///     Value::parse(R"({"postgresql": {"parameters": {"work_mem": "8MB"}}})").value()
     Value patch = {};

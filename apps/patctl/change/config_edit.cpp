@@ -8,6 +8,8 @@
 #include "patctl/failure.hpp"
 #include "patctl/reporter.hpp"
 #include "server_files/server_settings.hpp"
+#include "setting_checks/config_changes.hpp"
+#include "setting_checks/setting_paths.hpp"
 
 #include <algorithm>
 #include <array>
@@ -71,6 +73,16 @@ Result<Value> read_file(const std::string& name, Draft& draft) {
                 : Result<Value>(std::move(text).error());
 }
 
+void apply_patch(const Value& settings, Draft& draft) {
+    const Value patch = patroni::settings::patch_with_paths(settings);
+    for (const auto& setting : patroni::settings::flattened(patch)) {
+        if (setting.now.is_null()) {
+            patroni::settings::remove_setting(draft.config, setting.setting);
+        }
+    }
+    patroni::settings::patch_config(draft.config, patch);
+}
+
 /// `pair` is KEY=VALUE with a value in YAML; null removes the setting.
 Result<void> set(const std::string& pair, Draft& draft) {
     const std::size_t equals = pair.find('=');
@@ -81,19 +93,11 @@ Result<void> set(const std::string& pair, Draft& draft) {
             ". The value is YAML: put a text in single quotes, such as \"NAME='TEXT'\"";
         return std::move(read).error();
     }
-    const auto path = setting_path(name);
-    const Value* present = &draft.config;
-    for (const auto& part : path) {
-        present = present != nullptr ? present->find(part) : nullptr;
+    if (read->value.is_null()) {
+        patroni::settings::remove_setting(draft.config, name);
+    } else {
+        apply_patch(Value::object({{name, std::move(read->value)}}), draft);
     }
-    if (present == nullptr && read->value.is_null()) {
-        return {};
-    }
-    Value patch = std::move(read->value);
-    for (auto part = path.rbegin(); part != path.rend(); ++part) {
-        patch = Value(Value::Object{{*part, std::move(patch)}});
-    }
-    patroni::settings::patch_config(draft.config, patch);
     return {};
 }
 
@@ -186,7 +190,7 @@ Result<void> edit(const patroni::Cluster& seen, const ServerLogin& login, const 
         auto settings = parse_settings(text, "the edited text", draft);
         patroni::Error problem;
         if (settings) {
-            draft.config = *std::move(settings);
+            draft.config = patroni::settings::config_with_paths(*settings, seen.config);
             const ChangeConfig change = change_of(seen, draft, options);
             const auto plan = preview(change);
             const auto checked =
@@ -238,14 +242,14 @@ Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const ServerLogin
         if (!settings) {
             return std::move(settings).error();
         }
-        draft.config = *std::move(settings);
+        draft.config = patroni::settings::config_with_paths(*settings, seen.config);
     }
     if (options.apply_file) {
         const auto settings = read_file(*options.apply_file, draft);
         if (!settings) {
             return settings.error();
         }
-        patroni::settings::patch_config(draft.config, *settings);
+        apply_patch(*settings, draft);
     }
     for (const auto& pair : options.settings) {
         if (auto done = set(pair, draft); !done) {

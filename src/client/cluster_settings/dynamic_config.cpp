@@ -163,6 +163,19 @@ std::chrono::seconds primary_start_timeout(const Value& config) {
     return std::chrono::seconds(std::clamp<std::int64_t>(number_in_effect(config, name), 0, k_max));
 }
 
+std::chrono::milliseconds delay_of_all_replicas(const Value& config) {
+    const Value* section = find_below(config, "postgresql.recovery_conf");
+    if (section == nullptr || section->if_object() == nullptr) {
+        return {};
+    }
+    for (const auto& [name, value] : *section->if_object()) {
+        if (equals_ignoring_case(name, "recovery_min_apply_delay")) {
+            return std::chrono::milliseconds(parse_int(value, "ms").value_or(0));
+        }
+    }
+    return {};
+}
+
 bool has_time_to_retry(const Value& config) {
     return number_in_effect(config, "loop_wait") + 2 * number_in_effect(config, "retry_timeout") <=
            number_in_effect(config, "ttl");

@@ -1,5 +1,6 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
 #include "doctor/findings.hpp"
 
 #include <algorithm>
@@ -100,6 +101,13 @@ void add_delay(const ClusterFacts& cluster, std::vector<Finding>& findings) {
         if (server.replay && server.replay->delay.count() > 0) {
             delayed.push_back(escape_untrusted(server.member));
             shortest = std::min(shortest, server.replay->delay);
+        }
+    }
+    if (const auto configured = settings::delay_of_all_replicas(cluster.dynamic);
+        cluster.servers.empty() && configured.count() > 0) {
+        shortest = configured;
+        for (const MemberHealth* member : cluster.status.successors()) {
+            delayed.push_back(escape_untrusted(member->name));
         }
     }
     if (delayed.empty()) {

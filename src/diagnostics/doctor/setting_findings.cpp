@@ -4,6 +4,7 @@
 #include "doctor/findings.hpp"
 #include "server_files/start_faults.hpp"
 #include "setting_checks/config_rules.hpp"
+#include "setting_checks/setting_places.hpp"
 
 #include <algorithm>
 #include <map>
@@ -112,6 +113,31 @@ void add_local_overrides(const ClusterFacts& cluster, const ServerFacts& server,
     }
 }
 
+/// Patroni before 1.0 has no dynamic configuration, and reads everything from the file.
+void add_misplaced_settings(const ClusterFacts& cluster, const HostFacts& host,
+                            std::vector<Finding>& findings) {
+    const Value& dynamic = host.dynamic_or_copy(cluster.dynamic);
+    if (host.config.seen() == nullptr || dynamic.if_object() == nullptr) {
+        return;
+    }
+    for (const auto& wrong :
+         settings::misplaced_in_file(host.config.seen()->configuration.value())) {
+        const Value* written = host.configured(wrong.name);
+        const Value* used =
+            wrong.dynamic_name.empty() ? nullptr : value_at(dynamic, wrong.dynamic_name);
+        const bool is_in_effect = written != nullptr && used != nullptr && *written == *used;
+        // Without a place in a file, Patroni or the environment has derived it.
+        const config::Place* place = host.config.seen()->configuration.place(wrong.name);
+        if (!is_in_effect && place != nullptr && place->line > 0) {
+            findings.push_back(as_risk({.kind = "ignored_setting",
+                                        .cause = "has " + shown_word(wrong.name) + " in " +
+                                                 host.config_file() + ", where Patroni ignores it",
+                                        .member = host.member,
+                                        .remedy = "Use " + wrong.place}));
+        }
+    }
+}
+
 /// The rules are those with which `edit-config` refuses a value, or warns of it.
 void add_dynamic_faults(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     constexpr std::size_t k_max_faults = 5;
@@ -150,6 +176,9 @@ std::vector<Finding> setting_findings(const ClusterFacts& cluster) {
         add_overrides(server, findings);
         add_local_overrides(cluster, server, findings);
         add_ignored_parameters(cluster.host(server.member), server, findings);
+    }
+    for (const HostFacts& host : cluster.hosts) {
+        add_misplaced_settings(cluster, host, findings);
     }
     add_dynamic_faults(cluster, findings);
     return findings;

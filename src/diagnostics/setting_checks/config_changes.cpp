@@ -6,6 +6,7 @@
 #include "cluster_settings/quantity.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
+#include "setting_checks/setting_paths.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -16,7 +17,7 @@ namespace patroni::settings {
 namespace {
 
 /// Adds every setting below a map, with its full name. An empty map is a value, and so is a map
-/// where Patroni expects another type.
+/// where Patroni expects another type. A key with dots gets quotes, because it is no path.
 void flatten(const Value& value, const std::string& name, std::vector<ConfigChange>& settings) {
     const Value::Object* fields = value.if_object();
     const DynamicSetting* known = find_dynamic_setting(name);
@@ -26,7 +27,12 @@ void flatten(const Value& value, const std::string& name, std::vector<ConfigChan
         return;
     }
     for (const auto& [key, field] : *fields) {
-        flatten(field, name.empty() ? key : name + "." + key, settings);
+        const std::string section = name.empty() ? "" : name + ".";
+        if ((name.empty() || known != nullptr) && has_paths(section) && contains(key, ".")) {
+            settings.push_back({section + '"' + key + '"', {}, field});
+        } else {
+            flatten(field, section + key, settings);
+        }
     }
 }
 

@@ -8,6 +8,7 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/postgres_settings.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "setting_checks/setting_places.hpp"
 #include "setting_checks/slot_rules.hpp"
 #include "setting_checks/value_rules.hpp"
 
@@ -26,25 +27,6 @@ constexpr std::array<std::string_view, 3> k_sections_with_roles{
     "postgresql.parameters", "postgresql.pg_hba", "postgresql.pg_ident"};
 constexpr std::array<std::string_view, 3> k_role_suffixes{"_primary", "_replica",
                                                           "_standby_leader"};
-
-/// Settings that Patroni ignores in the dynamic configuration, with the place that it uses instead.
-/// They are common in working configurations, so they are not refused.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 15> k_set_elsewhere = {
-    {{"postgresql.parameters.listen_addresses", "postgresql.listen of each member"},
-     {"postgresql.parameters.port", "postgresql.listen of each member"},
-     {"postgresql.parameters.cluster_name", "scope"},
-     {"postgresql.listen", "the file of each member"},
-     {"postgresql.connect_address", "the file of each member"},
-     {"postgresql.proxy_address", "the file of each member"},
-     {"postgresql.data_dir", "the file of each member"},
-     {"postgresql.config_dir", "the file of each member"},
-     {"postgresql.pgpass", "the file of each member"},
-     {"postgresql.authentication", "the file of each member"},
-     {"scope", "the file of each member"},
-     {"name", "the file of each member"},
-     {"restapi", "the file of each member"},
-     {"log", "the file of each member"},
-     {"tags", "the file of each member"}}};
 
 /// Settings that Patroni 1.6 does not have, with their earlier names.
 struct SettingOfVersion {
@@ -113,15 +95,6 @@ std::string name_fault(std::string_view name) {
                            : "is not a Patroni setting; did you mean " + similar + "?";
 }
 
-/// Where Patroni reads this setting instead; empty: in the dynamic configuration.
-std::string_view other_place(std::string_view name) {
-    const auto* own = std::ranges::find_if(k_set_elsewhere, [&](const auto& row) {
-        return equals_ignoring_case(name.substr(0, row.first.size()), row.first) &&
-               (name.size() == row.first.size() || name[row.first.size()] == '.');
-    });
-    return own == k_set_elsewhere.end() ? "" : own->second;
-}
-
 /// Our tables cannot know what a newer PostgreSQL accepts, so its faults are only warnings.
 ConfigFault with_doubt_if_newer(ConfigFault fault, const ServerVersions& versions) {
     if (!fault.problem.empty() && !fault.is_harmless && is_newer_than_tables(versions)) {
@@ -154,8 +127,16 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
         return fault_of({*std::move(general), setting.before, setting.now}, versions);
     }
     const std::string_view name = setting.setting;
-    if (const auto place = other_place(name); !place.empty()) {
-        return {{}, "has no effect here: it is set by " + std::string(place), true};
+    if (const auto wrong = misplaced_in_dynamic(name)) {
+        // The settings of a member's file are common in working configurations.
+        return {.problem = "has no effect here: use " + wrong->place,
+                .is_harmless = wrong->dynamic_name.empty() || name.starts_with(k_parameters),
+                .is_misplaced = true};
+    }
+    if (name.ends_with('"') && !name.starts_with(k_parameters)) {
+        return {.problem =
+                    "has no effect, because Patroni reads no key with dots. Remove it with "
+                    "null, and set it again"};
     }
     if (const auto* known = find_dynamic_setting(name); known != nullptr) {
         if (std::string fault = patroni_setting_fault(*known, setting.now); !fault.empty()) {
@@ -268,7 +249,7 @@ std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
     // A changed setting without effect is reported again.
     std::erase_if(faults, [&](const ConfigFault& fault) {
         return known.contains(fault) &&
-               !(fault.is_harmless &&
+               !((fault.is_harmless || fault.is_misplaced) &&
                  std::ranges::count(changes, fault.setting, &ConfigChange::setting) > 0);
     });
     return faults;
@@ -323,7 +304,7 @@ std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& c
                                               const ServerVersions& versions) {
     std::vector<std::string> names;
     for (const ConfigChange& change : changes) {
-        if (!change.setting.starts_with(k_parameters) || !other_place(change.setting).empty()) {
+        if (!change.setting.starts_with(k_parameters) || misplaced_in_dynamic(change.setting)) {
             continue;
         }
         const auto name = std::string_view(change.setting).substr(k_parameters.size());

@@ -20,8 +20,9 @@ namespace patroni::settings {
 /// A value that is not used as written: {"ttl", "5 is less than 20, ..."}.
 struct ConfigFault {
     std::string setting;
-    std::string problem;       ///< Escaped.
-    bool is_harmless = false;  ///< It has no effect, or depends on the host: no refusal.
+    std::string problem;        ///< Escaped.
+    bool is_harmless = false;   ///< It has no effect, or depends on the host: no refusal.
+    bool is_misplaced = false;  ///< Patroni reads it elsewhere: a refusal, even if it is harmless.
 
     auto operator<=>(const ConfigFault&) const = default;
 };

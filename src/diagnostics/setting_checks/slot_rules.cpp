@@ -141,6 +141,25 @@ std::string logical_slot_in(const Value& config) {
     return found == all.end() ? "" : found->first;
 }
 
+/// The slots that Patroni maintains with this configuration, by name.
+Value permanent_slots(const Value& config) {
+    const Value* postgres = config.find("postgresql");
+    const Value* use_slots = postgres != nullptr ? postgres->find("use_slots") : nullptr;
+    const Value* slots = config.find(section_in_effect(config));
+    const bool are_used = use_slots == nullptr || is_truthy(use_slots);
+    return are_used && slots != nullptr && slots->if_object() != nullptr ? *slots : Value::object();
+}
+
+bool is_same_slot(const Value& slot, const Value* other) {
+    const auto has_same = [&](std::string_view name) {
+        const Value* left = slot.find(name);
+        const Value* right = other->find(name);
+        return left != nullptr && right != nullptr && *left == *right;
+    };
+    return other != nullptr && is_logical(slot) == is_logical(*other) &&
+           (!is_logical(slot) || (has_same("database") && has_same("plugin")));
+}
+
 void add_matcher_faults(const Value* ignored, std::vector<ConfigFault>& faults) {
     if (ignored == nullptr || ignored->if_array() == nullptr) {
         return;
@@ -205,6 +224,28 @@ std::vector<ConfigFault> slot_conflicts(const Value& config, const Value& before
         }
     }
     return faults;
+}
+
+SlotChanges slot_changes(const Value& before, const Value& config, const Cluster& seen) {
+    const Value old = permanent_slots(before);
+    const Value next = permanent_slots(config);
+    SlotChanges changes;
+    for (const auto& [name, slot] : *old.if_object()) {
+        const bool is_of_member = std::ranges::contains(seen.members, name, [](const auto& one) {
+            return codec::slot_name_from_member_name(one.name);
+        });
+        if (!is_of_member && slot_fault(name, slot).empty() &&
+            !is_same_slot(slot, next.find(name))) {
+            changes.dropped.push_back(name);
+        }
+    }
+    for (const auto& [name, slot] : *next.if_object()) {
+        if (is_logical(slot) && !is_standby_cluster(config) &&
+            !is_same_slot(slot, old.find(name))) {
+            changes.copied.push_back(name);
+        }
+    }
+    return changes;
 }
 
 std::optional<ConfigFault> wal_level_fault(const Value& config, const Value& before,

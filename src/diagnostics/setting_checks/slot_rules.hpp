@@ -6,6 +6,7 @@
 #include <patroni/value.hpp>
 
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace patroni::settings {
@@ -17,6 +18,14 @@ std::vector<ConfigFault> slot_faults(const Value& config, const ServerVersions& 
 /// New logical slots that have the name of a member's slot. Patroni does not create them.
 std::vector<ConfigFault> slot_conflicts(const Value& config, const Value& before,
                                         const Cluster& seen);
+
+/// What Patroni does to the permanent slots after a change.
+struct SlotChanges {
+    std::vector<std::string> dropped;  ///< They are removed, or created again with other fields.
+    std::vector<std::string> copied;   ///< A replica gets a logical slot only while it is stopped.
+};
+
+SlotChanges slot_changes(const Value& before, const Value& config, const Cluster& seen);
 
 /// For a change that lowers `wal_level` from logical. It is harmless if the configuration has no
 /// logical slot, because only the servers know the others.

@@ -7,6 +7,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "rest/command_outcome.hpp"
+#include "setting_checks/setting_paths.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -130,6 +131,8 @@ OperationPlan make_plan(const Cluster& seen, Action action) {
     plan.seen = seen;
     resolve_aliases(plan);
     if (auto* edit = std::get_if<ChangeConfig>(&plan.action)) {
+        edit->patch = edit->replaces ? settings::config_with_paths(edit->patch, seen.config)
+                                     : settings::patch_with_paths(edit->patch, seen.config);
         keep_stored_spelling(edit->patch, seen.config);
     }
     if (seen.keys.empty() && seen.members.empty() && !seen.leader) {

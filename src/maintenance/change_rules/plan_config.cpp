@@ -166,6 +166,37 @@ void warn_of_blocked_commits(OperationPlan& plan, const ChangeConfig& action, co
     }
 }
 
+/// The delay belongs into the file of one member.
+void warn_of_delay(OperationPlan& plan, const Value& before, const Value& config) {
+    if (const auto delay = settings::delay_of_all_replicas(config);
+        delay.count() > 0 && delay != settings::delay_of_all_replicas(before)) {
+        warn(plan,
+             Finding{.kind = Finding::Kind::replay_lag,
+                     .severity = Finding::Severity::doubt,
+                     .message = "recovery_min_apply_delay delays every replica by " +
+                                duration_text(delay) +
+                                ". One that restarts receives no WAL for that time, so a "
+                                "failover can lose commits. Set it in the file of one member"});
+    }
+}
+
+void warn_of_slot_changes(OperationPlan& plan, const Value& before, const Value& config) {
+    const settings::SlotChanges slots = settings::slot_changes(before, config, plan.seen);
+    if (!slots.dropped.empty()) {
+        warn(plan,
+             Finding{.kind = Finding::Kind::risk,
+                     .message = "Patroni drops these slots, so their consumers can miss WAL: " +
+                                joined(slots.dropped, ", ", &in_quotes)});
+    }
+    if (!slots.copied.empty() && !candidates(plan.seen).empty()) {
+        warn(plan, Finding{.kind = Finding::Kind::not_running,
+                           .message = "Patroni restarts PostgreSQL on all failover candidates at "
+                                      "about the same time, to copy these logical slots: " +
+                                      joined(slots.copied, ", ", &in_quotes) +
+                                      ". Their sessions end, and synchronous commits wait"});
+    }
+}
+
 /// Leaves out a map that is only empty before its first setting is added, or after its last one is
 /// removed.
 std::string summary_of(const std::vector<settings::ConfigChange>& changes) {
@@ -199,7 +230,8 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
     }
     ConfigReview review;
     for (const settings::ConfigFault& fault : found) {
-        (fault.is_harmless ? review.remarks : review.faults).push_back(fault_text(fault, action));
+        const bool is_remark = fault.is_harmless && !fault.is_misplaced;
+        (is_remark ? review.remarks : review.faults).push_back(fault_text(fault, action));
     }
     if (auto ignored = settings::ignored_reason(config);
         !ignored.empty() && review.faults.empty()) {
@@ -305,6 +337,8 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
     std::ranges::copy(review.remarks, std::back_inserter(plan.warnings));
     warn_of_new_role(plan, config);
     warn_of_blocked_commits(plan, action, before, config);
+    warn_of_delay(plan, before, config);
+    warn_of_slot_changes(plan, before, config);
     warn_of_restart(plan, config, changes);
     std::vector<std::string> settings;
     std::ranges::transform(changes, std::back_inserter(settings), &settings::ConfigChange::setting);

@@ -4,6 +4,7 @@
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
+#include "base/text.hpp"
 #include "change_rules/member_view.hpp"
 #include "change_rules/plan.hpp"
 #include "codec/json.hpp"
@@ -115,9 +116,18 @@ private:
     }
 
     void end_without_config() {
+        const auto& members = clusters_.front().members;
+        const auto old = std::ranges::find_if(members, [](const PublishedMember& member) {
+            const auto version = Version::parse(member.patroni_version);
+            return version && *version < Version{1, 0, 0};
+        });
         clusters_.front().problems.push_back(
             {"config_unread", "",
-             "no member returned the dynamic configuration. Their DCS may be down"});
+             old != members.end()
+                 ? "Patroni " + shown_word(old->patroni_version) +
+                       " has no dynamic configuration, which needs version 1.0. Change the file of "
+                       "each member"
+                 : "no member returned the dynamic configuration. Their DCS may be down"});
         done_(std::move(clusters_));
     }
 
