@@ -72,6 +72,7 @@ struct HbaRule {
     std::string address;
     std::string netmask;
     std::string method;
+    bool has_new_options = false;  ///< A change gives it other options, such as `clientcert`.
 
     friend bool operator==(const HbaRule&, const HbaRule&) = default;
 };

@@ -6,9 +6,31 @@
 #include "change_steps/hba_lockouts.hpp"
 #include "cluster_settings/setting_value.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace patroni::maintenance {
+namespace {
+
+const Value::Array* ident_list(const Value& config) {
+    const Value* section = config.find("postgresql");
+    const Value* list = section != nullptr ? section->find("pg_ident") : nullptr;
+    return list != nullptr ? list->if_array() : nullptr;
+}
+
+/// Without an old list, the lines of the file are unknown. Without a new one, the file stays.
+bool loses_user_mapping(const Value& before, const Value& after) {
+    const Value::Array* old = ident_list(before);
+    const Value::Array* next = ident_list(after);
+    if (next == nullptr || next->empty()) {
+        return false;
+    }
+    return old == nullptr || !std::ranges::all_of(*old, [&](const Value& line) {
+               return std::ranges::contains(*next, line);
+           });
+}
+
+}  // namespace
 
 Result<void> check_hba(Session& session, OperationPlan& plan) {
     const auto* action = std::get_if<ChangeConfig>(&plan.action);
@@ -17,6 +39,12 @@ Result<void> check_hba(Session& session, OperationPlan& plan) {
     }
     Value after = action->replaces ? Value::object() : plan.seen.config;
     settings::patch_config(after, action->patch);
+    if (loses_user_mapping(plan.seen.config, after)) {
+        change::add_findings(
+            plan, {make_warning(Finding::Kind::not_checked, "",
+                                "the logins that need a line of the old pg_ident list were not "
+                                "checked. The new list replaces all of pg_ident.conf")});
+    }
     if (!affects_logins(plan.seen.config, after)) {
         return {};
     }

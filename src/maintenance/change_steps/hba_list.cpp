@@ -8,6 +8,8 @@
 #include <arpa/inet.h>
 #include <array>
 #include <span>
+#include <utility>
+#include <vector>
 
 namespace patroni::maintenance {
 namespace {
@@ -61,9 +63,16 @@ std::span<const HbaField> take_address(std::span<const HbaField> fields, HbaRule
     return fields.subspan(1);
 }
 
-HbaRule rule_of(std::span<const HbaField> fields) {
+struct ListedRule {
+    HbaRule rule;
+    std::string options = {};  ///< Never print them: they can have a password.
+
+    friend bool operator==(const ListedRule&, const ListedRule&) = default;
+};
+
+ListedRule rule_of(std::span<const HbaField> fields) {
     if (fields.size() < 4) {
-        return unknown_rule();
+        return {unknown_rule()};
     }
     HbaRule rule;
     rule.type = fields[0].front().text;
@@ -71,10 +80,25 @@ HbaRule rule_of(std::span<const HbaField> fields) {
     rule.users = joined(fields[2], ",", name_of);
     fields = rule.type == "local" ? fields.subspan(3) : take_address(fields.subspan(3), rule);
     if (fields.empty() || fields.front().front().text.starts_with('@')) {
-        return unknown_rule();
+        return {unknown_rule()};
     }
     rule.method = fields.front().front().text;
-    return rule;
+    return {rule, joined(fields.subspan(1), " ", [](const HbaField& field) {
+                return joined(field, ",", [](const HbaToken& token) { return token.text; });
+            })};
+}
+
+std::vector<ListedRule> listed_rules(const Value& config, std::int64_t server_version) {
+    const Value* section = config.find("postgresql");
+    const Value* list = section != nullptr ? section->find("pg_hba") : nullptr;
+    std::vector<ListedRule> rules;
+    if (list != nullptr && list->if_array() != nullptr) {
+        for (const settings::HbaLine& line :
+             settings::hba_records(*list->if_array(), server_version)) {
+            rules.push_back(rule_of(line.fields));
+        }
+    }
+    return rules;
 }
 
 /// The server reports the names in a file instead of the file, and addresses in its own notation.
@@ -91,14 +115,25 @@ bool has_rule(const HbaRules& present, const HbaRule& listed) {
 }  // namespace
 
 HbaRules hba_rules_of(const Value& config, std::int64_t server_version) {
-    const Value* section = config.find("postgresql");
-    const Value* list = section != nullptr ? section->find("pg_hba") : nullptr;
     HbaRules rules;
-    if (list != nullptr && list->if_array() != nullptr) {
-        for (const settings::HbaLine& line :
-             settings::hba_records(*list->if_array(), server_version)) {
-            rules.push_back(rule_of(line.fields));
-        }
+    for (ListedRule& listed : listed_rules(config, server_version)) {
+        rules.push_back(std::move(listed.rule));
+    }
+    return rules;
+}
+
+HbaRules new_hba_rules(const Value& before, const Value& after, std::int64_t server_version) {
+    const auto old = listed_rules(before, server_version);
+    const auto next = listed_rules(after, server_version);
+    HbaRules rules;
+    if (next == old) {
+        return rules;
+    }
+    for (const ListedRule& listed : next) {
+        const bool had_options = std::ranges::contains(old, listed.rule, &ListedRule::rule);
+        rules.push_back(listed.rule);
+        rules.back().has_new_options =
+            !std::ranges::contains(old, listed) && (had_options || !listed.options.empty());
     }
     return rules;
 }

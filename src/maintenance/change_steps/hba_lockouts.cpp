@@ -38,12 +38,6 @@ std::optional<bool> ssl_in(const Value& config) {
     return settings::postgres_boolean(settings::parameter_of(config, "ssl"));
 }
 
-/// Returns the rules that a change makes Patroni write; none if it writes no new ones.
-HbaRules new_rules(const Value& before, const Value& after, std::int64_t version) {
-    HbaRules rules = hba_rules_of(after, version);
-    return rules != hba_rules_of(before, version) ? rules : HbaRules();
-}
-
 /// What a server does with several ways to log in.
 using Admissions = std::vector<Admission>;
 
@@ -173,7 +167,8 @@ Fate fate_of(const NeededLogin& needed, const Access& before, const Access& afte
         return Fate::undecided;
     }
     const auto has_new_method = [&](const HbaRule& rule) {
-        return old.is_known() && rule.method != "trust" && !old.has_method(rule.method);
+        return rule.has_new_options ||
+               (old.is_known() && rule.method != "trust" && !old.has_method(rule.method));
     };
     return std::ranges::any_of(rules, has_new_method) ? Fate::other_method : Fate::unharmed;
 }
@@ -258,7 +253,7 @@ public:
 private:
     static std::string reason_for(Fate fate) {
         if (fate == Fate::other_method) {
-            return "the authentication method changes";
+            return "the authentication method or its options change";
         }
         if (fate == Fate::other_encryption) {
             return "the client would have to turn TLS on or off";
@@ -290,11 +285,12 @@ private:
         if (!server.rules.empty()) {
             before.rules = server.rules;
         }
-        if (server.has_tls) {
+        // The file of the member can turn it on.
+        if (server.has_tls || before.has_tls == false) {
             before.has_tls = server.has_tls;
         }
         Access after{before.rules, tls_after(before.has_tls)};
-        if (HbaRules rules = new_rules(edit_.before, edit_.after, version); !rules.empty()) {
+        if (HbaRules rules = new_hba_rules(edit_.before, edit_.after, version); !rules.empty()) {
             if (uses_list) {
                 after.rules = std::move(rules);
             } else {
@@ -364,7 +360,7 @@ private:
 
 bool affects_logins(const Value& before, const Value& after) {
     return ssl_in(before) != ssl_in(after) ||
-           !new_rules(before, after, settings::k_newest_postgres).empty();
+           !new_hba_rules(before, after, settings::k_newest_postgres).empty();
 }
 
 std::vector<Finding> hba_lockouts(const ConfigEdit& edit) {
