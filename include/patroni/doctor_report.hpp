@@ -64,6 +64,8 @@ struct DoctorReport {
         std::string member;  ///< Empty: the whole cluster.
         std::string reason;  ///< Which part, and why.
         std::string remedy;  ///< How it can be examined; may be empty.
+        bool is_login_refused =
+            false;  ///< PostgreSQL has refused the login that the user has given.
     };
 
     std::string source;               ///< Such as "etcd3".

@@ -51,7 +51,9 @@ int run_history(Session& session, const Parsed& parsed) {
     const std::string format = parsed.text("format").value_or("pretty");
     output.format = format;
     output.columns = {{"TL", true}, {"LSN", true}, {"Reason"}, {"Timestamp"}, {"New Leader"}};
-    for (const auto& line : cluster.history) {
+    const auto history =
+        cluster.read_history ? cluster.read_history(session.store_timeout()) : cluster.history;
+    for (const auto& line : history) {
         output.rows.push_back(row_of(line, output.columns.size(), format == "pretty"));
     }
     print_output(session, output);

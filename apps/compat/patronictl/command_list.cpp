@@ -19,6 +19,9 @@ int show(Session& session, const Parsed& parsed, std::string_view format) {
         }
         names.push_back(*scope->if_string());
     }
+    if (names.empty() && session.is_patctl()) {
+        names.push_back(session.scope(parsed));  // It fails with the reason.
+    }
     if (names.empty()) {
         session.warn("Listing members: No cluster names were provided");
         return 0;

@@ -167,6 +167,7 @@ public:
     Answer(const Session& session, const Query& query) : session_(session) {
         output_.format = query.format;
         output_.delimiter = query.delimiter;
+        output_.is_query_result = true;
     }
 
     Output remark(std::string text) && {

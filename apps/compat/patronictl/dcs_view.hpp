@@ -5,7 +5,9 @@
 #include <patroni/store_write.hpp>
 #include <patroni/value.hpp>
 
+#include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -58,6 +60,8 @@ struct DcsCluster {
     patroni::codec::FailoverRequest failover;  ///< Its time is always ISO 8601.
     std::optional<patroni::SyncState> sync;
     patroni::Value::Array history;
+    /// Set instead of `history` if the source is the REST API. Gets a time limit, and throws Fail.
+    std::function<patroni::Value::Array(std::chrono::milliseconds)> read_history;
     std::vector<DcsCluster> workers;  ///< Other Citus groups, in DCS order (0, 1, 10, 2).
 
     // nullptr if there is no such member.

@@ -2,16 +2,20 @@
 
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "codec/fields.hpp"
 #include "patronictl/member_rows.hpp"
 #include "patronictl/output.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "python/difflib.hpp"
 #include "python/python_text.hpp"
 
+#include <patroni/version.hpp>
+
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <set>
 
 namespace patronictl {
@@ -158,6 +162,9 @@ Value cell_of(const Shape& shape, std::int64_t group, const MemberRow& row,
     if (field == "replay_lsn" || field == "replay_lag") {
         return field == "replay_lsn" ? positions.replay_lsn : positions.replay_lag;
     }
+    if (field == "lag_in_mb") {
+        return is_unknown(row.find("lag")) ? *row.find("lag") : megabytes(row.find("lag"));
+    }
     if (field == "pending_restart") {
         return patroni::settings::is_set(row.find(field)) ? "*" : "";
     }
@@ -170,16 +177,34 @@ Value cell_of(const Shape& shape, std::int64_t group, const MemberRow& row,
     return field == "tags" ? tags_cell(row.find(field), shape.format) : or_empty(row.find(field));
 }
 
+/// The version of the `patronictl` for which the scripts of these members were written: that of the
+/// newest one. nullopt if no member publishes it.
+std::optional<patroni::Version> newest_version(const Groups& groups) {
+    std::optional<patroni::Version> newest;
+    for (const auto& [group, cluster] : groups) {
+        for (const DcsMember& member : cluster->members) {
+            newest = std::max(newest, patroni::Version::parse(
+                                          patroni::codec::text_field(member.data, "version")));
+        }
+    }
+    return newest;
+}
+
 /// The last columns appear only if a member has a value for them, or with `--extended`.
-std::vector<std::string> columns_of(const RowsOfGroup& rows, bool citus, bool extended) {
-    std::vector<std::string> columns{"Cluster",    "Member",    "Host",        "Role",
-                                     "State",      "TL",        "Receive LSN", "Receive Lag",
-                                     "Replay LSN", "Replay Lag"};
+std::vector<std::string> columns_of(const RowsOfGroup& rows, bool citus, bool extended,
+                                    const std::optional<patroni::Version>& version) {
+    const auto is_before = [&](patroni::Version first) { return version && *version < first; };
+    std::vector<std::string> columns{"Cluster", "Member", "Host", "Role", "State", "TL"};
+    if (is_before({4, 1, 0})) {
+        columns.emplace_back("Lag in MB");
+    } else {
+        columns.insert(columns.end(), {"Receive LSN", "Receive Lag", "Replay LSN", "Replay Lag"});
+    }
     if (citus) {
         columns.insert(columns.begin() + 1, "Group");
     }
     for (const auto column : k_optional) {
-        bool shown = extended;
+        bool shown = extended && !(column == "Pending restart reason" && is_before({3, 3, 0}));
         for (const auto& [group, members] : rows) {
             for (const auto& row : members) {
                 shown = shown || (row.find("host") != nullptr &&
@@ -268,8 +293,8 @@ Output draw(const Shape& shape, const RowsOfGroup& rows, std::string title) {
     for (std::size_t i = skip; i < shape.columns.size(); ++i) {
         const std::string& name = shape.columns[i];
         const bool lag = drawn && (name == "Receive Lag" || name == "Replay Lag");
-        const bool right =
-            lag || name == "Group" || name == "TL" || name == "Receive LSN" || name == "Replay LSN";
+        const bool right = lag || name == "Lag in MB" || name == "Group" || name == "TL" ||
+                           name == "Receive LSN" || name == "Replay LSN";
         output.columns.push_back({lag ? "Lag" : name, right});
     }
     for (const auto& [group, members] : rows) {
@@ -300,7 +325,8 @@ void print_members(const Session& session, const DcsCluster& cluster, std::strin
         rows[group] =
             how.format == "topology" ? sorted_by_topology(member_rows(*one)) : member_rows(*one);
     }
-    Shape shape{name, how.format, columns_of(rows, session.is_citus(), how.extended),
+    const auto version = session.is_patctl() ? std::nullopt : newest_version(groups);
+    Shape shape{name, how.format, columns_of(rows, session.is_citus(), how.extended, version),
                 ports_matter(rows)};
     print_output(session, draw(shape, rows, title_of(session, cluster, name, how)));
     if (is_drawn(how.format)) {

@@ -1,6 +1,7 @@
 #include "patronictl/output.hpp"
 
 #include "base/text.hpp"
+#include "patctl/render/words.hpp"
 #include "python/python_json.hpp"
 #include "python/python_text.hpp"
 #include "python/python_yaml.hpp"
@@ -26,8 +27,8 @@ python::Value elements_of(const Output& output) {
     return python::Value(std::move(elements));
 }
 
-/// Cells are printed unescaped, including tabs and line breaks, as in patronictl. patctl's own tsv
-/// has escapes.
+/// patronictl prints the cells unescaped, including tabs and line breaks. patctl escapes them,
+/// except for the result of a query.
 void print_tsv(const Session& session, const Output& output) {
     std::string text;
     for (std::size_t i = 0; i < output.columns.size(); ++i) {
@@ -35,10 +36,13 @@ void print_tsv(const Session& session, const Output& output) {
     }
     text += output.columns.empty() ? "" : "\n";
     for (const auto& row : output.rows) {
-        for (std::size_t i = 0; i < row.size(); ++i) {
-            text += (i == 0 ? std::string() : std::string(output.delimiter)) + python::str(row[i]);
+        std::vector<std::string> cells;
+        for (const Cell& cell : row) {
+            cells.push_back(python::str(cell));
         }
-        text += "\n";
+        text += session.is_patctl() && !output.is_query_result
+                    ? patctl::render::tsv_line(cells)
+                    : patroni::joined(cells, output.delimiter) + "\n";
     }
     session.streams().out(text);
 }

@@ -23,6 +23,7 @@ struct Output {
     /// Printed above the table. With a title, json and yaml omit empty cells.
     std::string title = {};
     std::string_view delimiter = "\t";
+    bool is_query_result = false;
 };
 
 /// Prints on standard output. An unknown format prints nothing, as in patronictl, where `query

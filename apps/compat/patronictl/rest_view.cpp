@@ -8,8 +8,10 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <iterator>
 #include <utility>
+#include <vector>
 
 namespace patronictl {
 namespace {
@@ -34,7 +36,8 @@ DcsMember dcs_member(const patroni::PublishedMember& member) {
          {"pause", member.paused},
          {"pending_restart_reason", member.pending_restart_reason},
          {"scheduled_restart", member.scheduled_restart},
-         {"tags", member.tags}});
+         {"tags", member.tags},
+         {"version", member.patroni_version.empty() ? Value() : member.patroni_version}});
     std::erase_if(*data.if_object(), [](const auto& field) { return field.second.is_null(); });
     return {member.name, 0, std::move(data)};
 }
@@ -69,22 +72,32 @@ DcsCluster dcs_cluster(const patroni::Cluster& seen, bool needs_config) {
     return cluster;
 }
 
-/// The timeline history, from the first member that returns it.
-Value::Array read_history(const patroni::Cluster& seen, const patroni::MemberOptions& options) {
-    for (const auto& member : seen.members) {
+/// The timeline history, from the first member that returns it. Throws Fail if none does.
+Value::Array read_history(const std::vector<patroni::Origin>& members,
+                          const patroni::MemberOptions& options, std::chrono::milliseconds limit) {
+    const auto end = std::chrono::steady_clock::now() + limit;
+    std::string reason = "no member has a REST API";
+    for (std::size_t index = 0; index < members.size(); ++index) {
+        // A hung member leaves time for the others.
+        const auto left =
+            std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now());
+        const auto timeout = index + 1 < members.size() ? left / 2 : left;
         try {
-            const auto reply = patroni::Member(member.api.value(), options)
-                                   .call(patroni::RawRequest{.target = "/history"},
-                                         {.timeout = std::chrono::seconds(1)});
+            const auto reply =
+                patroni::Member(members[index], options)
+                    .call(patroni::RawRequest{.target = "/history"},
+                          {.timeout = std::max(timeout, std::chrono::milliseconds(1))});
             const auto rows = patroni::codec::parse_json(reply.body);
             if (reply.status == 200 && rows && rows->if_array() != nullptr) {
                 return *rows->if_array();
             }
-        } catch (const std::exception&) {
-            continue;  // Try the next member.
+            reason = members[index].text() + " has responded with HTTP " +
+                     std::to_string(reply.status) + ", and without a history";
+        } catch (const patroni::Failure& failure) {
+            reason = to_line(failure.error());
         }
     }
-    return {};
+    throw Fail("The history cannot be read: " + reason + ". Use the DCS as the source");
 }
 
 }  // namespace
@@ -98,7 +111,13 @@ DcsCluster view_of_members(const patroni::Cluster& seen, const std::string& path
                            const patroni::MemberOptions& options, bool needs_config) {
     DcsCluster cluster = dcs_cluster(seen, needs_config);
     cluster.path = path;
-    cluster.history = read_history(seen, options);
+    std::vector<patroni::Origin> apis;
+    for (const auto& member : seen.members) {
+        if (member.api) {
+            apis.push_back(*member.api);
+        }
+    }
+    cluster.read_history = std::bind_front(read_history, std::move(apis), options);
     return cluster;
 }
 

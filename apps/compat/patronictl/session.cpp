@@ -24,6 +24,15 @@ constexpr std::chrono::seconds k_limit{600};
 /// Users of patctl see that the DCS is down and can use another source.
 constexpr std::chrono::seconds k_patctl_limit{5};
 
+/// For how long the original tries to reach its DCS. With etcd, it never gives up.
+std::optional<std::chrono::seconds> patience_with(patroni::Seeds::Kind kind) {
+    using Kind = patroni::Seeds::Kind;
+    if (kind == Kind::etcd2 || kind == Kind::etcd3) {
+        return std::nullopt;
+    }
+    return std::chrono::seconds(kind == Kind::zookeeper ? 16 : 11);
+}
+
 int level_number(std::string_view name) {
     constexpr std::array<std::pair<std::string_view, int>, 8> levels{{{"CRITICAL", 50},
                                                                       {"FATAL", 50},
@@ -123,6 +132,12 @@ void Session::begin_limit() {
     limit_begins_ = streams_.now();
 }
 
+void Session::require_source() const {
+    if (is_patctl()) {
+        needed(settings_.store);
+    }
+}
+
 std::string Session::scope(const Parsed& parsed) const {
     if (auto typed = parsed.text("cluster_name")) {
         return std::move(*typed);
@@ -131,6 +146,7 @@ std::string Session::scope(const Parsed& parsed) const {
     if (configured != nullptr && !configured->is_null()) {
         return python::str(*configured);  // `scope: 12` is the cluster "12".
     }
+    require_source();
     throw Fail(
         "No cluster name was given: neither as an argument nor as scope in the configuration");
 }
@@ -262,6 +278,15 @@ DcsCluster Session::read_cluster(std::string_view scope, std::optional<int> grou
     return read_keys(name.scope, name.group);
 }
 
+bool Session::may_retry_read() const {
+    const bool has_own_limit = is_patctl() || streams_.environment.set("PATRONICTL_TIMEOUT");
+    const auto patience = has_own_limit || !settings_.store
+                              ? std::nullopt
+                              : patience_with(settings_.store->seeds.kind);
+    return time_left() > k_retry_pause &&
+           (!patience || streams_.now() - limit_begins_ + k_retry_pause <= *patience);
+}
+
 DcsCluster Session::read_keys(std::string_view scope, std::optional<int> group) {
     if (settings_.store) {
         set_namespace_from_scope(settings_.store->seeds, scope);
@@ -284,7 +309,7 @@ DcsCluster Session::read_keys(std::string_view scope, std::optional<int> group) 
                 throw Fail(to_line(failure.error()));
             }
             log("ERROR", "The DCS cannot be read: " + to_line(failure.error()));
-            if (time_left() <= k_retry_pause) {
+            if (!may_retry_read()) {
                 throw Fail((failure.error().kind == patroni::ErrorKind::timeout
                                 ? "The store did not answer in time (" +
                                       std::string(is_patctl() ? "--timeout SECONDS"

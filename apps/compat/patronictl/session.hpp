@@ -53,6 +53,8 @@ public:
         return config().dialect() == patroni::config::Dialect::patctl;
     }
 
+    /// Throws Fail if patctl could not read its configuration, or has no source.
+    void require_source() const;
     /// The argument, else `scope` of the configuration. Throws Fail without both.
     std::string scope(const Parsed& parsed) const;
     /// The Citus group given as `--group`.
@@ -110,6 +112,7 @@ private:
     }
     std::optional<int> configured_group() const;
     DcsCluster read_keys(std::string_view scope, std::optional<int> group);
+    bool may_retry_read() const;
     DcsCluster read_members(const std::string& path) const;
     /// Wraps a function that waits for the user or pauses, so that the time limit restarts after
     /// it.

@@ -44,7 +44,13 @@ int exit_code(const DoctorReport& report, bool is_strict) {
     if (report.is_healthy()) {
         const bool has_risk =
             std::ranges::any_of(report.findings, &patroni::DoctorFinding::is_risk);
-        return is_strict && has_risk ? exit_partly : exit_done;
+        const bool is_incomplete =
+            !report.unexamined.empty() ||
+            std::ranges::contains(report.findings, patroni::problem_kind::sql_unread,
+                                  &patroni::DoctorFinding::kind);
+        const bool is_refused =
+            std::ranges::any_of(report.unexamined, &DoctorReport::Unexamined::is_login_refused);
+        return is_refused || (is_strict && (has_risk || is_incomplete)) ? exit_partly : exit_done;
     }
     const bool any_member = std::any_of(report.members.begin(), report.members.end(),
                                         [](const auto& member) { return member.ok; });

@@ -119,7 +119,8 @@ constexpr ExitCodeText k_exit_code_texts[] = {
     {"doctor",
      "  0  no problem was found, even with AT RISK or INCOMPLETE\n"
      "  2  wrong options or configuration\n"
-     "  3  a problem was found, or with --strict a risk\n"
+     "  3  a problem was found, or PostgreSQL has refused your login. With --strict\n"
+     "     also for AT RISK and INCOMPLETE\n"
      "  5  a problem was found, and no member is healthy\n"},
     {"postmortem",
      "  0  the logs were read, whether or not they show an incident\n"

@@ -134,6 +134,11 @@ std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& clust
                           escape_untrusted(server.member) + " as root"};
         }
         add(server.member, gap ? std::move(gap) : gap_in_work(cluster, server));
+        if (server.failure && cluster.has_libpq_user) {
+            parts.back().is_login_refused =
+                server.login_error == postgres::LoginError::wrong_password ||
+                server.login_error == postgres::LoginError::denied;
+        }
     }
     for (const HostFacts& host : cluster.hosts) {
         for (Gap& gap : gaps_in(host, cluster.server(host.member))) {
