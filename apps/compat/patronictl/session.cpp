@@ -26,11 +26,11 @@ constexpr std::chrono::seconds k_patctl_limit{5};
 
 /// For how long the original tries to reach its DCS. With etcd, it never gives up.
 std::optional<std::chrono::seconds> patience_with(patroni::Seeds::Kind kind) {
-    using Kind = patroni::Seeds::Kind;
-    if (kind == Kind::etcd2 || kind == Kind::etcd3) {
+    using enum patroni::Seeds::Kind;
+    if (kind == etcd2 || kind == etcd3) {
         return std::nullopt;
     }
-    return std::chrono::seconds(kind == Kind::zookeeper ? 16 : 11);
+    return std::chrono::seconds(kind == zookeeper ? 16 : 11);
 }
 
 int level_number(std::string_view name) {

@@ -154,7 +154,7 @@ std::string ChangeDialog::advice_for(const patroni::ChangeReport& change) const 
     }
     if (outcome.reason == Reason::candidate_behind) {
         return "to find the cause, run patctl doctor with the same source. To accept the loss, use "
-               "patctl failover --accept-data-loss";
+               "patctl failover --anyway";
     }
     const Finding* refusal = find_refusal(change.plan.findings);
     if (refusal != nullptr && refusal->kind == Finding::Kind::no_leader &&

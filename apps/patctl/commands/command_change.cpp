@@ -32,7 +32,7 @@ int run_failover(const Options& options, Terminal& terminal) {
     patroni::FailOver action = options.failover;
     action.accept_asynchronous = true;
     action.accept_data_loss = accepts_data_loss(options);
-    action.requires_catch_up = !names_data_loss(options);
+    action.requires_catch_up = !options.anyway;
     return run_change("failover", action, options, terminal);
 }
 

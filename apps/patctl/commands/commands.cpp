@@ -126,7 +126,7 @@ constexpr std::array k_commands = {
                "promote a member, even without a leader (may lose data)",
                "Promotes the candidate, even if there is no leader. Commits that it has not\n"
                "received are lost. While the primary is running, the candidate must catch up\n"
-               "with it, unless you use --accept-data-loss.",
+               "with it, unless you use --anyway.",
                "patctl failover batman --candidate pg2\n"
                "patctl failover etcd3://10.0.0.1 batman --candidate pg2 --dry-run",
                run_failover},

@@ -1,5 +1,6 @@
 #include "patctl/source/member_choice.hpp"
 
+#include "base/cluster_name.hpp"
 #include "client_config/known_members.hpp"
 #include "client_config/load.hpp"
 #include "patctl/failure.hpp"
@@ -26,12 +27,16 @@ namespace {
 
 /// Patroni's variables apply even if an option names the source.
 std::optional<patroni::config::MemberAuth> configured_auth(
-    const ResolvedSource& source, const patroni::config::Environment& environment) {
+    const ResolvedSource& source, const Options& options,
+    const patroni::config::Environment& environment) {
     if (source.configured) {
         return source.configured->members->auth;
     }
     auto variables = patroni::config::load_member(std::nullopt, {}, environment);
-    if (!variables) {
+    const auto own_scope = environment.set("PATRONI_SCOPE");
+    const bool is_other_cluster = own_scope && options.scope &&
+                                  patroni::ClusterName::parse(*options.scope).scope != own_scope;
+    if (!variables || is_other_cluster) {
         return std::nullopt;
     }
     const patroni::config::Settings settings(*std::move(variables));
@@ -52,7 +57,7 @@ Result<patroni::MemberOptions> member_options(const ResolvedSource& source, cons
         if (const auto& login = options.credentials.api) {
             result.user = login->user;
             result.password = login->password;
-        } else if (const auto auth = configured_auth(source, terminal.environment)) {
+        } else if (const auto auth = configured_auth(source, options, terminal.environment)) {
             result.user = auth->user;
             result.password = auth->password;
         }

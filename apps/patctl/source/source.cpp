@@ -440,7 +440,7 @@ Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
 }
 
 patroni::ConfiguredLogin ResolvedSource::superuser() const {
-    return configured ? patroni::config::configured_login(configured->configuration, "superuser")
+    return configured ? patroni::config::superuser_for(*configured, seeds)
                       : patroni::ConfiguredLogin();
 }
 

@@ -21,7 +21,7 @@ std::optional<Lsn> end_of_wal(const MemberHealth& member) {
 }  // namespace
 
 const MemberHealth* survivor_ahead_of(const ClusterStatus& cluster, const MemberHealth& candidate) {
-    if (cluster.leader() != nullptr || !end_of_wal(candidate)) {
+    if (cluster.leader() != nullptr || !cluster.upstream.empty() || !end_of_wal(candidate)) {
         return nullptr;
     }
     const MemberHealth* best = &candidate;

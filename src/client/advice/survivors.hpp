@@ -8,7 +8,7 @@
 namespace patroni::advice {
 
 /// Returns the running replica with the most WAL, if that is more than `candidate` has. Otherwise
-/// it returns nullptr, also while there is a leader.
+/// it returns nullptr, also while there is a leader or an upstream server to get that WAL from.
 const MemberHealth* survivor_ahead_of(const ClusterStatus& cluster, const MemberHealth& candidate);
 
 /// What a failover to `candidate` discards of the WAL of `survivor`, and how to keep it. Escaped.

@@ -29,4 +29,13 @@ ConfiguredLogin configured_login(const Configuration& configuration, const std::
     return login;
 }
 
+ConfiguredLogin superuser_for(const Settings& settings, const Seeds& source) {
+    if (settings.store && is_store(source.kind) &&
+        (settings.store->place == "--dcs-url" || settings.store->place == "DCS_URL" ||
+         settings.store->seeds.name_space != source.name_space)) {
+        return {};
+    }
+    return configured_login(settings.configuration, "superuser");
+}
+
 }  // namespace patroni::config

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client_config/configuration.hpp"
+#include "client_config/settings.hpp"
 
 #include <patroni/sql_options.hpp>
 
@@ -10,5 +10,9 @@ namespace patroni::config {
 
 /// Returns `postgresql.authentication.PURPOSE`, where `purpose` is such as "superuser".
 ConfiguredLogin configured_login(const Configuration& configuration, const std::string& purpose);
+
+/// The superuser, unless an option has replaced the DCS or the namespace of the configuration.
+/// There, another cluster can have the same name.
+ConfiguredLogin superuser_for(const Settings& settings, const Seeds& source);
 
 }  // namespace patroni::config

@@ -60,6 +60,7 @@ constexpr std::array k_settings = {
     DynamicSetting{"postgresql.before_stop", Reading::text},
     DynamicSetting{"postgresql.pg_hba", Reading::texts},
     DynamicSetting{"postgresql.pg_ident", Reading::texts},
+    DynamicSetting{"postgresql.pg_hosts", Reading::texts},
     DynamicSetting{"postgresql.create_replica_methods", Reading::texts},
     DynamicSetting{"postgresql.create_replica_method", Reading::texts},
     DynamicSetting{"postgresql.pg_ctl_timeout", Reading::python_float, 60, 0, "s"},
@@ -164,13 +165,15 @@ std::chrono::seconds primary_start_timeout(const Value& config) {
 }
 
 std::chrono::milliseconds delay_of_all_replicas(const Value& config) {
-    const Value* section = find_below(config, "postgresql.recovery_conf");
-    if (section == nullptr || section->if_object() == nullptr) {
-        return {};
-    }
-    for (const auto& [name, value] : *section->if_object()) {
-        if (equals_ignoring_case(name, "recovery_min_apply_delay")) {
-            return std::chrono::milliseconds(parse_int(value, "ms").value_or(0));
+    for (const char* section_name : {"postgresql.parameters", "postgresql.recovery_conf"}) {
+        const Value* section = find_below(config, section_name);
+        if (section == nullptr || section->if_object() == nullptr) {
+            continue;
+        }
+        for (const auto& [name, value] : *section->if_object()) {
+            if (equals_ignoring_case(name, "recovery_min_apply_delay")) {
+                return std::chrono::milliseconds(parse_int(value, "ms").value_or(0));
+            }
         }
     }
     return {};

@@ -60,7 +60,7 @@ std::uint64_t maximum_lag_on_failover(const Value& config);
 /// How long Patroni waits for a starting primary before it fails over. 0: not at all.
 std::chrono::seconds primary_start_timeout(const Value& config);
 
-/// `recovery_min_apply_delay` in `postgresql.recovery_conf`; 0 without a valid one.
+/// `recovery_min_apply_delay` in `postgresql.parameters` or `recovery_conf`; 0 without a valid one.
 std::chrono::milliseconds delay_of_all_replicas(const Value& config);
 
 /// True if `loop_wait + 2 * retry_timeout <= ttl`: Patroni can retry the DCS before the leader lock

@@ -22,10 +22,10 @@ Result<PatroniFile> PatroniFile::read(std::string_view file) {
     if (!settings->members) {
         return std::move(settings->members).error();
     }
-    PatroniFile read{.seeds = std::move(settings->store->seeds), .members = {}};
+    PatroniFile read{.seeds = settings->store->seeds, .members = {}};
+    read.superuser = config::superuser_for(*settings, read.seeds);
     read.members.tls = std::move(settings->members->tls);
     read.sql = std::move(settings->members->sql);
-    read.superuser = config::configured_login(settings->configuration, "superuser");
     if (auto& auth = settings->members->auth) {
         read.members.user = std::move(auth->user);
         read.members.password = std::move(auth->password);

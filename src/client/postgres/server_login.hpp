@@ -22,8 +22,8 @@ struct ServerLogin {
 };
 
 /// Returns the user's own login: that of `own`, or else that of libpq's variables. Without one, it
-/// returns `superuser` if that belongs to `cluster`. Whoever runs another cluster could read its
-/// password.
+/// returns `superuser` if that belongs to `cluster`. A server of another cluster could
+/// read its password.
 ServerLogin choose_login(const SqlOptions& own, const config::Environment& environment,
                          const ConfiguredLogin& superuser = {}, const std::string& cluster = {});
 

@@ -16,7 +16,7 @@ std::vector<DoctorFinding> change_risks(const ClusterStatus& status, const Affec
         return std::ranges::count(members.restarted, name) > 0;
     };
     ClusterFacts cluster{.status = status, .dynamic = dynamic};
-    const bool can_log_in = !login.empty() || postgres::has_libpq_user(environment);
+    const bool can_log_in = postgres::ServerLogin{environment, login}.is_possible();
     // After a promotion, each replica starts a new WAL receiver.
     const bool affects_all = members.promoted != nullptr && status.leader() != nullptr;
     for (const MemberHealth& member : status.members) {

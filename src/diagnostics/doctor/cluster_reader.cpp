@@ -69,13 +69,14 @@ class ClusterReader {
 public:
     ClusterReader(const ClusterStatus& status, Value dynamic, const Request& request, Deadline end)
         : status_(status), dynamic_(std::move(dynamic)), request_(request), end_(end) {
+        ConfiguredLogin superuser;
         if (request.configured) {
             own_ = {request.configured->configuration};
+            superuser = config::superuser_for(*request.configured, request.seeds);
         }
         const SqlOptions& sql = request.options.client.sql;
         postgres::ServerLogin login = postgres::choose_login(
-            sql.is_enabled() ? sql : SqlOptions(), request.environment,
-            config::configured_login(own_.configuration, "superuser"), status.scope);
+            sql.is_enabled() ? sql : SqlOptions(), request.environment, superuser, status.scope);
         if (login.is_possible() || sql.is_enabled()) {
             login_ = std::move(login.parameters);
         }

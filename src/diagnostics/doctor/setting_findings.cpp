@@ -113,6 +113,22 @@ void add_local_overrides(const ClusterFacts& cluster, const ServerFacts& server,
     }
 }
 
+/// True if the value that Patroni uses instead is the same, so that nothing is missed.
+bool is_in_effect(const HostFacts& host, const settings::MisplacedSetting& wrong,
+                  const Value& dynamic) {
+    const Value* written = host.configured(wrong.name);
+    const auto* setting = settings::find_dynamic_setting(wrong.dynamic_name);
+    if (written == nullptr || setting == nullptr) {
+        return false;
+    }
+    if (const Value* used = value_at(dynamic, wrong.dynamic_name)) {
+        return settings::scalar_text(*used) == settings::scalar_text(*written);
+    }
+    const bool is_quorum =
+        settings::is_quorum_mode(Value::object({{wrong.dynamic_name, *written}}));
+    return !is_quorum && settings::read_number(*setting, *written) == setting->default_value;
+}
+
 /// Patroni before 1.0 has no dynamic configuration, and reads everything from the file.
 void add_misplaced_settings(const ClusterFacts& cluster, const HostFacts& host,
                             std::vector<Finding>& findings) {
@@ -122,13 +138,9 @@ void add_misplaced_settings(const ClusterFacts& cluster, const HostFacts& host,
     }
     for (const auto& wrong :
          settings::misplaced_in_file(host.config.seen()->configuration.value())) {
-        const Value* written = host.configured(wrong.name);
-        const Value* used =
-            wrong.dynamic_name.empty() ? nullptr : value_at(dynamic, wrong.dynamic_name);
-        const bool is_in_effect = written != nullptr && used != nullptr && *written == *used;
         // Without a place in a file, Patroni or the environment has derived it.
         const config::Place* place = host.config.seen()->configuration.place(wrong.name);
-        if (!is_in_effect && place != nullptr && place->line > 0) {
+        if (!is_in_effect(host, wrong, dynamic) && place != nullptr && place->line > 0) {
             findings.push_back(as_risk({.kind = "ignored_setting",
                                         .cause = "has " + shown_word(wrong.name) + " in " +
                                                  host.config_file() + ", where Patroni ignores it",

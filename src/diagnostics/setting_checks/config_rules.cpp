@@ -129,14 +129,15 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
     const std::string_view name = setting.setting;
     if (const auto wrong = misplaced_in_dynamic(name)) {
         // The settings of a member's file are common in working configurations.
-        return {.problem = "has no effect here: use " + wrong->place,
+        return {.setting = {},
+                .problem = "has no effect here: use " + wrong->place,
                 .is_harmless = wrong->dynamic_name.empty() || name.starts_with(k_parameters),
                 .is_misplaced = true};
     }
     if (name.ends_with('"') && !name.starts_with(k_parameters)) {
-        return {.problem =
-                    "has no effect, because Patroni reads no key with dots. Remove it with "
-                    "null, and set it again"};
+        return {{},
+                "has no effect, because Patroni reads no key with dots. Remove it with "
+                "null, and set it again"};
     }
     if (const auto* known = find_dynamic_setting(name); known != nullptr) {
         if (std::string fault = patroni_setting_fault(*known, setting.now); !fault.empty()) {

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 namespace patroni::settings {
@@ -55,11 +56,7 @@ constexpr auto k_only_in_file = std::to_array<std::string_view>({"scope",
 constexpr auto k_derived_parameters = std::to_array<std::pair<std::string_view, std::string_view>>(
     {{"listen_addresses", "postgresql.listen"},
      {"port", "postgresql.listen"},
-     {"cluster_name", "scope"},
-     {"restore_command", "postgresql.recovery_conf.restore_command"},
-     {"archive_cleanup_command", "postgresql.recovery_conf.archive_cleanup_command"},
-     {"recovery_end_command", "postgresql.recovery_conf.recovery_end_command"},
-     {"recovery_min_apply_delay", "postgresql.recovery_conf.recovery_min_apply_delay"}});
+     {"cluster_name", "scope"}});
 
 /// Each setting of Patroni with its place. The parameters of PostgreSQL have their own tables.
 const std::vector<Row>& all_settings() {
@@ -132,9 +129,7 @@ std::optional<MisplacedSetting> misplaced_key(std::string_view name, Place writt
     if (name.starts_with(k_parameters)) {
         for (const auto& [parameter, source] : k_derived_parameters) {
             if (equals_ignoring_case(key, parameter)) {
-                const Row* row = find_row(source);
-                return belongs_to(name, row != nullptr ? *row : Row{source, Place::both},
-                                  written_in);
+                return belongs_to(name, *find_row(source), written_in);
             }
         }
     }
@@ -158,6 +153,13 @@ std::optional<MisplacedSetting> misplaced(std::string_view name, Place written_i
     }
 }
 
+/// Many files repeat these values of the member, as the first versions of Patroni required.
+bool is_repetition(std::string_view name) {
+    return name == "postgresql.name" || name == "postgresql.scope" ||
+           (name.starts_with(k_parameters) &&
+            std::ranges::contains(k_derived_parameters | std::views::keys, last_part(name)));
+}
+
 }  // namespace
 
 std::optional<MisplacedSetting> misplaced_in_dynamic(std::string_view name) {
@@ -167,8 +169,7 @@ std::optional<MisplacedSetting> misplaced_in_dynamic(std::string_view name) {
 std::vector<MisplacedSetting> misplaced_in_file(const Value& file) {
     std::vector<MisplacedSetting> found;
     for (const ConfigChange& setting : flattened(file)) {
-        // Patroni still reads this from the files of its first versions.
-        if (setting.now.is_null() || setting.setting == "postgresql.name") {
+        if (setting.now.is_null() || is_repetition(setting.setting)) {
             continue;
         }
         auto wrong = misplaced(setting.setting, Place::file);

@@ -246,7 +246,9 @@ void check_old_primaries(CheckedChange& change) {
 /// Beside a running leader, `await_catch_up` decides instead.
 void check_candidate_lag(CheckedChange& change) {
     const MemberHealth* candidate = named_candidate(change);
-    if (change.now.leader() != nullptr || candidate == nullptr) {
+    // The source of a standby cluster keeps all commits.
+    if (change.now.leader() != nullptr || candidate == nullptr ||
+        change.plan.seen.standby_cluster) {
         return;
     }
     if (const MemberHealth* survivor = advice::survivor_ahead_of(change.now, *candidate)) {

@@ -11,6 +11,13 @@ namespace {
 
 constexpr std::size_t k_mark_digits = 8;
 
+/// The warnings of the plan itself share one Kind. Their first sentences have no measured values.
+std::string kind_of(const Finding& finding) {
+    return finding.kind == Finding::Kind::plan
+               ? finding.message.substr(0, finding.message.find(". "))
+               : std::string(to_string(finding.kind));
+}
+
 }  // namespace
 
 Circumstances::Circumstances(const std::vector<Finding>& findings,
@@ -18,8 +25,7 @@ Circumstances::Circumstances(const std::vector<Finding>& findings,
                              const std::vector<std::string>& members) {
     for (const Finding& finding : findings) {
         if (finding.severity != Finding::Severity::note) {
-            add(Value::Array{std::string(to_string(finding.kind)), finding.loses_data,
-                             finding.stops_cluster},
+            add(Value::Array{kind_of(finding), finding.loses_data, finding.stops_cluster},
                 "it has a new warning: " + finding.message);
         }
     }

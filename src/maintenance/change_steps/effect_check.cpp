@@ -150,7 +150,10 @@ void EffectCheck::judge(ChangeReport& report, std::optional<ClusterStatus> now) 
     if (!is_needed() || !report.outcome || report.outcome->kind != OutcomeKind::done) {
         return;
     }
-    if (std::holds_alternative<ReloadMembers>(report.plan.action) && !logins_.empty()) {
+    // The user does not depend on the remote login of Patroni's superuser.
+    const ServerLogin login = session_.login(cluster_);
+    const bool has_own_logins = !logins_.empty() && !login.is_configured;
+    if (std::holds_alternative<ReloadMembers>(report.plan.action) && has_own_logins) {
         await_reload();
     }
     if (!has_waited_) {
@@ -164,9 +167,11 @@ void EffectCheck::judge(ChangeReport& report, std::optional<ClusterStatus> now) 
         return;
     }
     judge_commits(report);
-    const LoginResults results = try_logins(logins_, *after_, session_.login(cluster_));
+    const LoginResults results = try_logins(logins_, *after_, login);
     judge_writes(report, results.read_only_primary);
-    judge_logins(report, results);
+    if (has_own_logins) {
+        judge_logins(report, results);
+    }
 }
 
 std::optional<std::string> EffectCheck::missing(const ClusterStatus& now) const {

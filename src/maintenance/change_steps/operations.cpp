@@ -33,17 +33,20 @@ template <class T>
 struct Step {
     std::function<T(Session&)> run;
     milliseconds timeout{0};  ///< 0: only its requests have limits.
+    bool is_dry_run = false;
 };
 
 Step<OperationPlan> prepare_step(std::string_view scope, Action action, std::optional<int> group) {
-    return {[scope = std::string(scope), action = std::move(action), group](Session& session) {
+    const auto run = [scope = std::string(scope), action = std::move(action),
+                      group](Session& session) {
         Changer changer(session);
         ChangeReport report;
         report.plan = changer.plan(scope, group, action).value();
         change::refuse_ambiguous_names(report.plan, action);
         changer.check(report).value();
         return std::move(report.plan);
-    }};
+    };
+    return {.run = run, .is_dry_run = true};
 }
 
 Step<OperationResult> execute_step(const OperationPlan& plan) {
@@ -212,11 +215,13 @@ private:
     T run(const Step<T>& step, const MemberOptions& member, const std::stop_token& stop) {
         auto connection = connection_.take(seeds_);
         std::optional<Session> session;
-        session.emplace(
-            seeds_, Session::Options{.maintenance = {.member = member},
-                                     .run = {.timeout = step.timeout, .waits = false, .stop = stop},
-                                     .limits = limits_,
-                                     .runtime = connection->runtime});
+        session.emplace(seeds_, Session::Options{.maintenance = {.member = member},
+                                                 .run = {.timeout = step.timeout,
+                                                         .dry_run = step.is_dry_run,
+                                                         .waits = false,
+                                                         .stop = stop},
+                                                 .limits = limits_,
+                                                 .runtime = connection->runtime});
         T result = step.run(*session);
         session.reset();  // Before another thread can get its runtime.
         connection_.keep(std::move(connection));

@@ -99,7 +99,12 @@ ServerLogins read_server_logins(const MemberHealth& member, const ServerLogin& l
             postgres::password_in(login.parameters));
         return {member.name, escape_untrusted(trim(split(text, '\n').front()), 200)};
     }
-    return read_logins(member.name, std::bind_front(&postgres::Connection::query, &*connection));
+    ServerLogins server =
+        read_logins(member.name, std::bind_front(&postgres::Connection::query, &*connection));
+    if (login.is_configured) {
+        server.own.reset();  // The user does not depend on it.
+    }
+    return server;
 }
 
 }  // namespace patroni::maintenance
