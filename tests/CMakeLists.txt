@@ -91,7 +91,7 @@ add_test(NAME simulation_finds_stale_reads COMMAND simulation --scenario careles
 set_tests_properties(simulation_finds_stale_reads PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 6")
 add_test(NAME simulation_finds_old_reads COMMAND simulation --scenario careless-default-reader --clients 1)
 set_tests_properties(simulation_finds_old_reads PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 18" LABELS unit)
-add_test(NAME simulation_late_replicas COMMAND simulation --seed 808 --seed 1009 --seed 1084 --seed 1297 --seed 1452 --seed 2273)
+add_test(NAME simulation_late_replicas COMMAND simulation --seed 608 --seed 808 --seed 1009 --seed 1044 --seed 1084 --seed 1297 --seed 1452 --seed 1605 --seed 2273)
 set_tests_properties(simulation_late_replicas PROPERTIES LABELS unit)
 add_test(NAME simulation_finds_wrong_servers COMMAND simulation --scenario careless-broker --seed 4)
 set_tests_properties(simulation_finds_wrong_servers PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 4: invariant 11" LABELS unit)

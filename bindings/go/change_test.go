@@ -197,7 +197,7 @@ func TestCancelScheduledRestart(t *testing.T) {
 			t.Fatal(names)
 		}
 	}
-	if _, err := w.Restart(ctx, Restart{At: time.Now().Add(time.Hour), Anyway: true}); err != nil {
+	if _, err := w.Restart(ctx, Restart{At: time.Now().Add(time.Hour), AcceptDowntime: true}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := w.CancelRestart(ctx, CancelRestart{Members: []string{}}); !errors.Is(err, ErrConfig) {

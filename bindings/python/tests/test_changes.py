@@ -64,7 +64,9 @@ def test_scheduled_restarts_are_cancelled(monitor: Monitor) -> None:
         return [member.scheduled_restart_datetime for member in monitor.status_report().clusters[0].members]
 
     at = in_an_hour()
-    monitor.restart(at=at)
+    with pytest.raises(PatroniError, match="accept_downtime"):
+        monitor.restart(at=at)
+    monitor.restart(at=at, accept_downtime=True)
     assert monitor.cancel_restart(["pg2"]).kind == "done"
     assert scheduled() == [at, None, at]
     monitor.cancel_restart(role="replica")

@@ -74,7 +74,8 @@ class Operator:
         """Returns the Change, and whether the command had a warning."""
         begin = time.time()
         self.world.timeline.add(f"operator: patctl {words}")
-        ended = self.world.clients.patctl(f"{words} --yes -f json --timeout 60")
+        consent = " --accept-data-loss" if words.startswith(("failover", "reinit", "resume")) else ""  # As a person gives at the prompt.
+        ended = self.world.clients.patctl(f"{words} --yes{consent} -f json --timeout 60")
         last_line = ended.stderr.strip().rpartition("\n")[2]
         self.world.timeline.add(f"operator: exit code {ended.returncode} {last_line[:200]}", ended.stdout + ended.stderr)
         operations = [Operation.read(document) for document in documents_in(ended.stdout)]

@@ -47,6 +47,8 @@ class OnCall:
         changes = program != "psql" and makes_change(command)
         if changes and not {"--yes", "-y", "--force"} & set(words):
             words.append("--yes" if program == "patctl" else "--force")
+            if program == "patctl" and words[0] in ("failover", "reinit", "resume"):
+                words.append("--accept-data-loss")  # As a person does at the prompt.
         if program == "patctl" and words[0] in REPORTS | CHANGES and "-f" not in words:
             words += ["-f", "pretty"]
         if program == "patctl" and words[0] == "doctor" and self.incident.uses_ssh:

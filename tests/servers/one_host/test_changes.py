@@ -158,6 +158,7 @@ class ChangesOf41(Changes):
         source = [self.store, "demo", *self.login, "-f", "pretty"]
         change = ["edit-config", *source, "--yes", "-p"]
         self.assert_exit(self.patctl(*change, "log_timezone=CEST"), 1)
+        self.assert_exit(self.patctl("edit-config", *source, "--yes", "postgresql.synchronous_mode=true"), 1)
         try:
             changed = self.patctl(*change, "lc_time=xx_XX", environment=login)  # Only the host shows that it is invalid.
             self.assert_exit(changed, 1)
@@ -167,6 +168,9 @@ class ChangesOf41(Changes):
                     refused = self.patctl(*command, *source, "--dry-run", environment=login)
                     self.assert_exit(refused, 1)
                     self.assertIn("would not start again: lc_time in ", refused.err)
+            refused = self.patctl("restart", "-c", leader.config, "--yes")  # With the superuser of that file.
+            self.assert_exit(refused, 1)
+            self.assertIn("would not start again: lc_time in ", refused.err)
             self.assert_exit(self.patctl("restart", *source, "--dry-run", "--anyway", environment=login), 0)
         finally:
             self.assert_exit(self.patctl(*change, "lc_time=null", environment=login), 0)

@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import json
+import os
 import signal
 
 from lab import cluster, processes
@@ -37,6 +38,10 @@ class Situations(LabTestCase):
             return wait_until(f"output with {texts}", read, limit, 0.5)
         except TimedOut:
             self.fail(f"no output had {texts}. The last one:\n{self.last}")
+
+    def published_position(self):
+        keys = json.loads(self.patctl("dcs", "dump", *self.source, "-f", "json").out)["keys"]
+        return next(json.loads(key["value"])["optime"] for key in keys if key["key"].endswith("/status"))
 
     def test_0_commits_wait_for_the_replay(self):
         leader = self.cluster.primary()
@@ -144,7 +149,8 @@ class Situations(LabTestCase):
             self.wait_for_screen("replicas are still streaming")
             result = self.patctl("failover", *self.source, "--candidate", candidate, "--dry-run", *self.login)
             self.assert_exit(result, 1)
-            self.assert_exit(self.patctl("failover", *self.source, "--candidate", candidate, "--yes", *self.login, limit=60), 0)
+            failover = ["failover", *self.source, "--candidate", candidate, "--yes", *self.login]
+            self.assert_exit(self.patctl(*failover, "--accept-data-loss", limit=60), 0)
             leader.signal(signal.SIGCONT)
             self.wait_for_screen("SPLIT  demo", f"{candidate} has the leader lock")
             result = self.patctl("dsn", *self.source, "--role", "replica")
@@ -153,10 +159,37 @@ class Situations(LabTestCase):
             result = self.patctl("resume", *self.source, "--dry-run", *self.login)
             self.assert_exit(result, 1)
             self.assertIn(f'"{leader.name}" is running as primary without the leader lock', result.err)
+            result = self.patctl("resume", *self.source, "--yes", *self.login)
+            self.assert_exit(result, 1)
+            self.assertIn("--accept-data-loss", result.err)
         finally:
             leader.signal(signal.SIGCONT)
-            self.assert_exit(self.patctl("resume", *self.source, "--yes", "--no-wait", *self.login), 0)
+            self.assert_exit(self.patctl("resume", *self.source, "--yes", "--accept-data-loss", "--no-wait", *self.login), 0)
         self.wait_for_screen(" is running; ")
+
+    def test_2_the_advice_keeps_the_commits_that_a_replica_has(self):
+        leader, (behind, complete) = self.cluster.primary(), self.cluster.replicas()
+        complete.set_tags(nofailover=True)
+        self.wait_for_screen("nofailover")
+        receiver = int(behind.sql("SELECT pid FROM pg_stat_wal_receiver"))
+        os.kill(receiver, signal.SIGSTOP)
+        try:
+            leader.sql("CREATE TABLE kept AS SELECT generate_series(1, 600000)")  # More than the sockets hold.
+            wait_until("the other one has it", lambda: complete.sql("SELECT to_regclass('kept')") == "kept", 60)
+            end = int(leader.sql("SELECT pg_current_wal_lsn() - '0/0'"))
+            wait_until("the position is published", lambda: self.published_position() >= end, 30)
+            leader.kill()
+        finally:
+            os.kill(receiver, signal.SIGCONT)
+        self.assertNotIn("patctl failover", self.wait_for_screen("NO LEADER", "no failover candidate", "patctl explain", limit=60))
+        self.assertIn(f"remove the nofailover tag from the file of {complete.name}", self.screen("explain"))
+        refused = self.patctl("failover", *self.source, "--candidate", behind.name, "--yes", *self.login)
+        self.assert_exit(refused, 1)
+        self.assertIn(f"of WAL that {complete.name} has", refused.err)
+        complete.set_tags()
+        self.wait_for_screen(f"primary {complete.name} is running")
+        self.assertEqual(complete.sql("SELECT count(*) FROM kept"), "600000")
+        leader.resume()
 
     def begin_slow_promotion(self, candidate):
         self.assert_exit(self.patctl("switchover", *self.source, "--candidate", candidate.name, "--yes", "--no-wait", *self.login), 0)

@@ -13,7 +13,7 @@ from lab import parts
 
 def pytest_generate_tests(metafunc):
     options = metafunc.config.option
-    questions = ["configuration", "switchover", "takeover"]
+    questions = ["configuration", "places", "member_list", "switchover", "takeover"]
     if options.patroni in (None, parts.MODERN):  # Versions read the file differently, and patctl follows the newest one.
         questions.append("store")
     metafunc.parametrize("question", questions, indirect=True, scope="module")

@@ -55,9 +55,9 @@ TEST(ConfigFaults, ReportIgnoredValues) {
         {parameter(R"("work_mem":"5ms")"), "expected a number with one of the units B"},
         {parameter(R"("work_mem":"64XB")"), "units B, kB, MB, GB and TB"},
         {parameter(R"("autovacuum":"perhaps")"), "expected on or off"},
-        {parameter(R"("port":5433)"), "has no effect here: it is set by postgresql.listen"},
+        {parameter(R"("port":5433)"), "has no effect here: use postgresql.listen"},
         {R"({"postgresql":{"authentication":{"superuser":{"username":"a"}}}})", "no effect here"},
-        {R"({"tags":{"nofailover":true}})", "no effect here: it is set by the file of each member"},
+        {R"({"tags":{"nofailover":true}})", "no effect here: use tags in the file of each member"},
         {R"({"scope":"a","bootstrap":{"dcs":{"ttl":30}}})", "below bootstrap.dcs"},
         {R"({"dcs":{"ttl":30}})", "below bootstrap.dcs"},
         {parameter(R"("work_mem":[1])"), "expected one value"},
@@ -124,7 +124,7 @@ TEST(ConfigFaults, AcceptAllOtherValues) {
          {std::string(
               R"({"ttl":"30","loop_wait":10,"retry_timeout":10,"synchronous_mode":"quorum"})"),
           std::string(R"({"a_setting_of_tomorrow":{"x":1},"slots":{"s":{"type":"physical"}}})"),
-          std::string(R"({"ctl":{"insecure":true},"postgresql":{"pgbackrest":{"command":"x"}}})"),
+          std::string(R"({"notes":{"owner":"shop"},"postgresql":{"pgbackrest":{"command":"x"}}})"),
           parameter(R"("work_mem":"8MB","random_page_cost":1.1,"wal_keep_size":"1 GB")"),
           parameter(
               R"("autovacuum":"off","pg_stat_statements.max":5000,"log_line_prefix":"%m")")}) {

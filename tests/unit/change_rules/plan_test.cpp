@@ -356,14 +356,14 @@ TEST(PlanOfAConfiguration, RefusesValuesThatJsonDoesNotHave) {
     EXPECT_EQ(refusal(demo_cluster(), change), Reason::bad_request);
 }
 
-TEST(PlanOfAConfiguration, WarnsOfSettingsWithoutEffect) {
+TEST(PlanOfAConfiguration, RefusesASettingAtAPlaceWithoutEffect) {
     const auto plan = make_plan(
         demo_cluster(),
         ChangeConfig{.patch = codec::parse_json(
                                   R"({"postgresql":{"parameters":{"port":5433,"work_mem":"8MB"}}})")
                                   .value()});
-    EXPECT_FALSE(plan.refusal);
-    EXPECT_THAT(plan.warnings, ElementsAre(HasSubstr("postgresql.parameters.port: has no effect")));
+    ASSERT_TRUE(plan.refusal);
+    EXPECT_THAT(plan.refusal->message, HasSubstr("postgresql.parameters.port: has no effect"));
 }
 
 TEST(PlanForTheCluster, RefusesToRemoveARunningOne) {

@@ -110,6 +110,16 @@ TEST_F(HbaLockouts, AReplicaMustStayAdmitted) {
                             "10.0.0.3) on pg1, pg2.")));
 }
 
+TEST_F(HbaLockouts, OtherOptionsOfARuleAreNotChecked) {
+    const std::string with_certificate = std::string(k_replicas) + " clientcert=verify-full";
+    EXPECT_THAT(findings({k_local, k_clients, with_certificate}),
+                ElementsAre(unchecked("its options change: the replica")));
+    start_with({k_local, k_clients, with_certificate});
+    EXPECT_THAT(findings({k_local, k_clients, with_certificate, "host shop ann all md5"}),
+                IsEmpty());
+    EXPECT_THAT(findings({k_local, k_clients, k_replicas}), ElementsAre(unchecked("its options")));
+}
+
 TEST_F(HbaLockouts, ThePrimaryIsAFutureReplica) {
     const Lines list = {k_local, k_clients, "host replication replicator 10.0.0.2/31 md5"};
     EXPECT_THAT(findings(list), ElementsAre(refusal("pg1 as a future replica")));
@@ -296,7 +306,9 @@ TEST_F(HbaLockouts, WithoutALoginTheLossOfAllNetworkClientsIsADoubt) {
     }
     const std::string off = R"("parameters": {"ssl": "off"})";
     edit_.before = config_of({k_local, k_clients, k_replicas}, off);
-    EXPECT_THAT(findings({k_local, "hostssl all all all md5", k_replicas}, off), all_clients);
+    EXPECT_THAT(findings({k_local, "hostssl all all all md5", k_replicas}, off),
+                ElementsAre(unchecked("no login")))
+        << "the file of a member can turn ssl on";
     edit_.before = config_of({k_local, k_replicas});
     EXPECT_THAT(findings({k_replicas, k_local}), ::testing::Each(StartsWith("warning")));
 }

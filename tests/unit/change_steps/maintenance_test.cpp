@@ -240,7 +240,7 @@ TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
         SwitchLeader{.candidate = "pg2", .at = later},
         FailOver{.candidate = "pg2"},
         FailOver{.candidate = "pg3"},
-        FailOver{.candidate = "pg3", .accept_data_loss = true},
+        FailOver{.candidate = "pg3", .accept_asynchronous = true},
         RestartMembers{},
         RestartMembers{.which = pg2},
         RestartMembers{.which = pg2, .how = {.postgres_version = "17.1"}},

@@ -107,7 +107,8 @@ TEST(ChangeCommandsOfASplit, AFailoverIsDoubted) {
 TEST_F(ChangeCommands, AFailoverIsSentToTheCandidate) {
     sim_.fault("pg1", Fault::silent());
     const auto printed =
-        patctl(with({"failover", "--candidate", "pg2", "--yes", "-fpretty"}, sources()[0]));
+        patctl(with({"failover", "--candidate", "pg2", "--yes", "--accept-data-loss", "-fpretty"},
+                    sources()[0]));
     EXPECT_EQ(printed.code, 0) << printed.out << printed.err;
     EXPECT_THAT(
         printed.out,
@@ -119,8 +120,8 @@ TEST_F(ChangeCommands, AFailoverIsSentToTheCandidate) {
 
 TEST_F(ChangeCommands, TheReportHasTheWarningsOfTheResult) {
     sim_.fault("pg1", Fault::silent());
-    const auto printed =
-        patctl(with({"failover", "--candidate", "pg2", "--yes", "-fjson"}, sources()[0]));
+    const auto printed = patctl(with(
+        {"failover", "--candidate", "pg2", "--yes", "--accept-data-loss", "-fjson"}, sources()[0]));
     EXPECT_EQ(printed.code, 0) << printed.out << printed.err;
     const Value report = document(printed);
     ASSERT_EQ(report.find("notices")->if_array()->size(), 1U) << printed.out;

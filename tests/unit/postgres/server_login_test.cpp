@@ -1,0 +1,58 @@
+#include "postgres/server_login.hpp"
+
+#include "client_config/configured_login.hpp"
+#include "client_config/load.hpp"
+
+#include <gmock/gmock.h>
+
+namespace patroni::postgres {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+using ::testing::Pair;
+
+ConfiguredLogin superuser_of_demo() {
+    return {"demo", {{"user", Secret("postgres")}, {"password", Secret("secret")}}};
+}
+
+TEST(ServerLogin, IsTheSuperuserOnlyForItsOwnCluster) {
+    for (const char* cluster : {"demo", "demo/1"}) {
+        const ServerLogin login = choose_login({}, {}, superuser_of_demo(), cluster);
+        EXPECT_TRUE(login.is_configured) << cluster;
+        EXPECT_EQ(password_in(login.parameters), "secret") << cluster;
+    }
+    for (const char* cluster : {"other", "demo2", ""}) {
+        EXPECT_FALSE(choose_login({}, {}, superuser_of_demo(), cluster).is_possible()) << cluster;
+    }
+}
+
+TEST(ServerLogin, IsNotTheSuperuserForANamesakeElsewhere) {
+    auto settings = config::load_text(
+                        "{scope: demo, etcd3: {host: a}, postgresql: {authentication: {superuser: "
+                        "{username: u}}}}",
+                        "patroni.yml", config::Dialect::patctl)
+                        .value();
+    Seeds source = settings.store->seeds;
+    EXPECT_THAT(parameters_of(superuser_for(settings, source)), ElementsAre(Pair("user", "u")));
+    source.name_space = "staging";
+    EXPECT_THAT(superuser_for(settings, source).parameters, IsEmpty());
+    settings.store->place = "--dcs-url";
+    EXPECT_THAT(superuser_for(settings, settings.store->seeds).parameters, IsEmpty());
+}
+
+TEST(ServerLogin, IsThatOfTheUserIfThereIsOne) {
+    EXPECT_THAT(choose_login({.user = "ann"}, {}, superuser_of_demo(), "demo").parameters,
+                ElementsAre(Pair("user", "ann")));
+    for (const std::string variable : {"PGUSER", "PGSERVICE"}) {
+        const config::Environment environment{.variable = [&](const std::string& name) {
+            return name == variable ? std::optional<std::string>("ann") : std::nullopt;
+        }};
+        const ServerLogin login = choose_login({}, environment, superuser_of_demo(), "demo");
+        EXPECT_TRUE(login.is_possible()) << variable;
+        EXPECT_THAT(login.parameters, IsEmpty()) << variable;
+    }
+}
+
+}  // namespace
+}  // namespace patroni::postgres
