@@ -1,5 +1,6 @@
 #include "patronictl/patctl_source.hpp"
 
+#include "base/text.hpp"
 #include "change_steps/member_reader.hpp"
 #include "patctl/options/options.hpp"
 #include "patctl/source/member_choice.hpp"
@@ -95,6 +96,10 @@ void use_members(PatctlSource& taken, const patctl::ResolvedSource& source) {
         const std::string name = scope_of(path);
         auto known = std::exchange(first, std::nullopt);
         const auto seen = known && known->scope == name ? *std::move(known) : read(name);
+        if (seen.members.empty()) {
+            throw Fail("The source has no member of the cluster " + patroni::in_quotes(name) +
+                       ". Omit the name, or give a member of that cluster");
+        }
         DcsCluster cluster = view_of_members(seen, path, options, needs_config);
         cluster.group = group;
         return cluster;

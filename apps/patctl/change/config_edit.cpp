@@ -27,6 +27,7 @@ using patroni::postgres::ServerLogin;
 struct Draft {
     Value config;
     std::map<std::string, std::string, std::less<>> places;  ///< "limits.yml:3", by setting.
+    std::vector<std::string> without_value = {};  ///< Keys that have nothing after their colon.
 };
 
 Value patch_between(const Value& before, const Value& now) {
@@ -61,8 +62,13 @@ Result<Value> parse_settings(std::string_view text, const std::string& source, D
         return misuse(source + ":" + std::to_string(warning.line) + ": " +
                       patroni::shown_word(warning.path) + " " + warning.message);
     }
+    const auto lines = patroni::split(text, '\n');
     for (const auto& [path, line] : read->lines) {
         draft.places[path] = source + ":" + std::to_string(line);
+        const std::string_view written = line > 0 && line <= lines.size() ? lines[line - 1] : "";
+        if (patroni::trim(written.substr(0, written.find(" #"))).ends_with(':')) {
+            draft.without_value.push_back(path);
+        }
     }
     return std::move(read->value);
 }
@@ -71,6 +77,24 @@ Result<Value> read_file(const std::string& name, Draft& draft) {
     auto text = patroni::read_file_or_input(name);
     return text ? parse_settings(*text, name == "-" ? "standard input" : name, draft)
                 : Result<Value>(std::move(text).error());
+}
+
+/// YAML reads a section without entries as null, which would remove all its stored settings.
+Result<void> check_empty_sections(const Value& settings, const Draft& draft) {
+    const auto stored = patroni::settings::flattened(draft.config);
+    for (const auto& setting :
+         patroni::settings::flattened(patroni::settings::patch_with_paths(settings))) {
+        const std::string& name = setting.setting;
+        const auto is_below = [&](const auto& other) {
+            return other.setting.starts_with(name + ".");
+        };
+        if (setting.now.is_null() && std::ranges::contains(draft.without_value, name) &&
+            std::ranges::any_of(stored, is_below)) {
+            return misuse(draft.places.at(name) + ": the section " + patroni::shown_word(name) +
+                          " is empty. Delete that line, or write null to remove all its settings");
+        }
+    }
+    return {};
 }
 
 void apply_patch(const Value& settings, Draft& draft) {
@@ -248,6 +272,9 @@ Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const ServerLogin
         const auto settings = read_file(*options.apply_file, draft);
         if (!settings) {
             return settings.error();
+        }
+        if (auto checked = check_empty_sections(*settings, draft); !checked) {
+            return std::move(checked).error();
         }
         apply_patch(*settings, draft);
     }

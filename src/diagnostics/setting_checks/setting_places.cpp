@@ -133,12 +133,16 @@ std::optional<MisplacedSetting> misplaced_key(std::string_view name, Place writt
             }
         }
     }
-    // `standby_cluster` shares some names with the parameters, which have their own checks.
-    const Row* right = find_namesake(key);
-    if (right == nullptr || !postgres_setting_rules(key).empty()) {
-        return std::nullopt;
+    if (!postgres_setting_rules(key).empty()) {
+        // The dynamic configuration has its own checks for the names of parameters.
+        const bool is_outside = name == key || name == "postgresql." + std::string(key);
+        return is_outside && written_in == Place::file
+                   ? std::optional(MisplacedSetting{std::string(name),
+                                                    std::string(k_parameters) + std::string(key)})
+                   : std::nullopt;
     }
-    return belongs_to(name, *right, written_in);
+    const Row* right = find_namesake(key);
+    return right != nullptr ? std::optional(belongs_to(name, *right, written_in)) : std::nullopt;
 }
 
 /// Checks each part of the name, as long as it is in a section with settings of Patroni.

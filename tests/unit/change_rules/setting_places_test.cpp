@@ -50,12 +50,13 @@ TEST(SettingPlaces, AreCheckedInTheFileOfAMember) {
         "scope": "demo", "name": "pg1", "etcd3": {"host": "a"}, "tags": {"nosync": true},
         "bootstrap": {"dcs": {"ttl": 30}}, "loop_wait": 5, "nofailover": true,
         "postgresql": {"listen": "*", "use_pg_rewind": true, "synchronous_mode": true,
-                       "use_slots": false, "parameters": {"port": 5432}}})"));
+                       "work_mem": "8MB", "use_slots": false, "parameters": {"port": 5432}}})"));
     const auto belongs = [](const char* place) { return Field(&MisplacedSetting::place, place); };
     EXPECT_THAT(found, ElementsAre(belongs("loop_wait in the dynamic configuration"),
                                    belongs("tags.nofailover"),
                                    belongs("synchronous_mode in the dynamic configuration"),
-                                   belongs("postgresql.use_slots in the dynamic configuration")));
+                                   belongs("postgresql.use_slots in the dynamic configuration"),
+                                   belongs("postgresql.parameters.work_mem")));
 }
 
 TEST(SettingPlaces, BlockOnlyAChangeOfTheMisplacedSetting) {

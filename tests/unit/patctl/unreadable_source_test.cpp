@@ -4,6 +4,8 @@
 #include "support/test_with_folder.hpp"
 #include "unit/patctl/command_line.hpp"
 
+#include <patroni/simulator.hpp>
+
 #include <gtest/gtest.h>
 
 #include <future>
@@ -77,6 +79,13 @@ TEST_F(UnreadableSource, IsAMissingFile) {
 TEST_F(UnreadableSource, IsABrokenFile) {
     expect_errors_with(
         {"-c", write("broken.yml", "scope: demo\netcd3:\n  hosts: ['127.0.0.1:1'\nname: pg1\n")});
+}
+
+TEST_F(UnreadableSource, IsAMemberOfAnotherCluster) {
+    Simulator sim;
+    sim.add_cluster({.scope = "demo"});
+    const Printed printed = patctl({"list", "http://" + sim.api("pg1").text(), "other"});
+    EXPECT_EQ(printed.code, 1) << printed.out;
 }
 
 TEST_F(UnreadableSource, IsUnreachable) {
