@@ -17,7 +17,7 @@ struct ServerLogin {
     /// True for the superuser of Patroni's file. It may be admitted only on the server's own host.
     bool is_configured = false;
 
-    /// False if nobody has given a login.
+    /// False if there is no login.
     bool is_possible() const;
 };
 

@@ -22,7 +22,7 @@ bool may_receive_wal(const MemberHealth& member);
 /// of the leader. It needs a second sample.
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster);
 
-/// Before PostgreSQL 13, a promotion waits until somebody resumes a paused replay. Returns that as
+/// Before PostgreSQL 13, a promotion waits until a paused replay is resumed. Returns that as
 /// a message, or an empty text if it does not apply to this member.
 std::string paused_promotion(const MemberHealth& member);
 

@@ -170,17 +170,15 @@ class Situations(LabTestCase):
     def test_2_the_advice_keeps_the_commits_that_a_replica_has(self):
         leader, (behind, complete) = self.cluster.primary(), self.cluster.replicas()
         complete.set_tags(nofailover=True)
-        self.wait_for_screen("nofailover")
+        wait_until("it has the tag", lambda: "nofailover" in self.screen("explain"), 30, 0.5)
         receiver = int(behind.sql("SELECT pid FROM pg_stat_wal_receiver"))
         os.kill(receiver, signal.SIGSTOP)
-        try:
-            leader.sql("CREATE TABLE kept AS SELECT generate_series(1, 600000)")  # More than the sockets hold.
-            wait_until("the other one has it", lambda: complete.sql("SELECT to_regclass('kept')") == "kept", 60)
-            end = int(leader.sql("SELECT pg_current_wal_lsn() - '0/0'"))
-            wait_until("the position is published", lambda: self.published_position() >= end, 30)
-            leader.kill()
-        finally:
-            os.kill(receiver, signal.SIGCONT)
+        self.addCleanup(os.kill, receiver, signal.SIGCONT)  # Until then, it reads no WAL from the archive either.
+        leader.sql("CREATE TABLE kept AS SELECT generate_series(1, 600000)")  # More than the sockets hold.
+        wait_until("the other one has it", lambda: complete.sql("SELECT to_regclass('kept')") == "kept", 60)
+        end = int(leader.sql("SELECT pg_current_wal_lsn() - '0/0'"))
+        wait_until("the position is published", lambda: self.published_position() >= end, 30)
+        leader.kill()
         self.assertNotIn("patctl failover", self.wait_for_screen("NO LEADER", "no failover candidate", "patctl explain", limit=60))
         self.assertIn(f"remove the nofailover tag from the file of {complete.name}", self.screen("explain"))
         refused = self.patctl("failover", *self.source, "--candidate", behind.name, "--yes", *self.login)

@@ -102,10 +102,15 @@ protected:
         if (situation_.member.empty()) {
             return {situation_.command};
         }
-        return {situation_.command, "--" + std::string(member_field()) + "=" + situation_.member};
+        Words words{situation_.command,
+                    "--" + std::string(member_field()) + "=" + situation_.member};
+        if (situation_.command == "failover") {
+            words.emplace_back("--accept-data-loss");
+        }
+        return words;
     }
 
-    /// Only the command `failover` accepts a loss of data through every entry.
+    /// A failover accepts a loss of data, so that every entry shows its whole plan.
     Action action() const {
         const std::string& member = situation_.member;
         const WhichMembers which{.names = member.empty() ? Words() : Words{member}};
