@@ -368,13 +368,13 @@ class SecondPrimary(Changes):
         with mock.patch.dict(os.environ, XDG_CACHE_HOME=str(self.workspace.path)):
             monitor = libpatroni.Monitor(self.store, "demo", program=str(parts.patctl()))
         with monitor:
-            with self.assertRaisesRegex(libpatroni.ChangeError, "set anyway"):
+            with self.assertRaisesRegex(libpatroni.ChangeError, "accept_data_loss"):
                 monitor.resume(**login)
-            with self.assertRaisesRegex(libpatroni.ChangeError, "set anyway"):
+            with self.assertRaisesRegex(libpatroni.ChangeError, "accept_data_loss"):
                 monitor.reinit(second.name, **login)
             self.assertEqual(second.sql("SELECT pg_is_in_recovery()"), "f")
-            self.assertIsNone(monitor.prepare("reinit", member=second.name, anyway=True).refusal)
-            self.assertEqual(monitor.resume(anyway=True, **login).kind, "done")
+            self.assertIsNone(monitor.prepare("reinit", member=second.name, accept_data_loss=True).refusal)
+            self.assertEqual(monitor.resume(accept_data_loss=True, **login).kind, "done")
 
 
 class ChangesOf090(Changes):
