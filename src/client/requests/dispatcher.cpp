@@ -26,12 +26,6 @@ Reach reach_of(const Result<Data>& result) {
     return is_reached ? Reach::reached : Reach::not_reached;
 }
 
-/// A call that had to wait for its turn.
-struct LateCall {
-    Operation request;  ///< Empty while it waits.
-    bool is_cancelled = false;
-};
-
 Time halfway_to(Time deadline) {
     const Time now = steady_now();
     return now + (deadline - now) / 2;
@@ -51,6 +45,12 @@ Operation start_read(transport::HttpClient& http, const rest::MemberAccess& acce
 }
 
 }  // namespace
+
+/// A call that had to wait for its turn.
+struct Dispatcher::LateCall {
+    Operation request;  ///< Empty while it waits.
+    bool is_cancelled = false;
+};
 
 Dispatcher::Dispatcher(transport::HttpClient& http, dcs::Backend* store,
                        std::shared_ptr<const TlsSettings> member_tls)

@@ -89,6 +89,7 @@ public:
 private:
     using Spent = std::shared_ptr<transport::SpentConnection>;
 
+    struct LateCall;
     /// `start(done)` sends the request, and returns its Operation.
     template <class Outcome, class Start>
     Operation call(const Origin& server, Time latest, Start start, Callback<void(Outcome)> done);

@@ -5,6 +5,8 @@
 #include "codec/json.hpp"
 #include "doctor/systemd_reader.hpp"
 
+#include <span>
+
 namespace patroni::doctor {
 namespace {
 
@@ -114,8 +116,8 @@ std::string wal_directory(const MemberConfig& config) {
     if (options == nullptr) {
         return {};
     }
-    for (const Value& option :
-         options->if_array() != nullptr ? *options->if_array() : Value::Array{*options}) {
+    const Value::Array* list = options->if_array();
+    for (const Value& option : list != nullptr ? std::span(*list) : std::span(options, 1)) {
         if (std::string path = codec::text_field(option, "waldir"); path.starts_with('/')) {
             return path;
         }
