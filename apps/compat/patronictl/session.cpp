@@ -132,12 +132,6 @@ void Session::begin_limit() {
     limit_begins_ = streams_.now();
 }
 
-void Session::require_source() const {
-    if (is_patctl()) {
-        needed(settings_.store);
-    }
-}
-
 std::string Session::scope(const Parsed& parsed) const {
     if (auto typed = parsed.text("cluster_name")) {
         return std::move(*typed);
@@ -146,7 +140,9 @@ std::string Session::scope(const Parsed& parsed) const {
     if (configured != nullptr && !configured->is_null()) {
         return python::str(*configured);  // `scope: 12` is the cluster "12".
     }
-    require_source();
+    if (is_patctl()) {
+        needed(settings_.store);  // An unreadable configuration is the better reason.
+    }
     throw Fail(
         "No cluster name was given: neither as an argument nor as scope in the configuration");
 }

@@ -53,8 +53,6 @@ public:
         return config().dialect() == patroni::config::Dialect::patctl;
     }
 
-    /// Throws Fail if patctl could not read its configuration, or has no source.
-    void require_source() const;
     /// The argument, else `scope` of the configuration. Throws Fail without both.
     std::string scope(const Parsed& parsed) const;
     /// The Citus group given as `--group`.

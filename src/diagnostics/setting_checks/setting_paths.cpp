@@ -79,7 +79,7 @@ void remove_setting(Value& config, std::string_view name) {
 }
 
 bool has_paths(std::string_view section) {
-    // No setting has so long a path. The limit keeps a key of many dots from nesting too deeply.
+    // Real paths are shorter. The limit keeps a key with many dots from nesting too deeply.
     constexpr std::size_t k_longest_section = 200;
     return !section.starts_with("postgresql.parameters") && section.size() < k_longest_section;
 }
