@@ -1,4 +1,4 @@
-// Differences between a running server and what Patroni restores at its next start.
+// What a running server loses at its next start.
 #include "base/postgres_version.hpp"
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
@@ -6,6 +6,7 @@
 #include "doctor/slot_owner.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <iterator>
 #include <set>
 #include <sstream>
@@ -121,6 +122,20 @@ void add_new_packages(const ServerFacts& server, std::vector<Finding>& findings)
     }
 }
 
+void add_long_writer(const ServerFacts& server, std::vector<Finding>& findings) {
+    constexpr std::chrono::minutes k_long_transaction{1};
+    const auto& writer = server.oldest_writer;
+    if (writer && writer->age >= k_long_transaction) {
+        findings.push_back(as_risk(
+            {.kind = "old_transaction",
+             .cause = "has a long write transaction (pid " + std::to_string(writer->pid) + ")",
+             .member = server.member,
+             .evidence = description_of(*writer),
+             .effect = "It is rolled back if it is still open when PostgreSQL stops",
+             .remedy = "Wait for its end, or make sure that its client repeats it"}));
+    }
+}
+
 }  // namespace
 
 std::vector<Finding> restart_risks(const ClusterFacts& cluster, const ServerFacts& server) {
@@ -128,6 +143,7 @@ std::vector<Finding> restart_risks(const ClusterFacts& cluster, const ServerFact
     add_edited_hba(cluster, server, findings);
     add_unlisted_slots(cluster, server, findings);
     add_new_packages(server, findings);
+    add_long_writer(server, findings);
     return findings;
 }
 

@@ -109,6 +109,7 @@ struct ServerFacts {
     Read<std::vector<Slot>> slots = {};
     std::optional<Archiver> archiver = {};
     std::vector<Transaction> old_transactions = {};  ///< Older than an hour, the oldest first.
+    std::optional<Transaction> oldest_writer = {};   ///< Only read with `Depth::risks`.
     std::int64_t oldest_xid_age = 0;
     std::int64_t oldest_multixact_age = 0;
     std::vector<LockWait> lock_waits = {};

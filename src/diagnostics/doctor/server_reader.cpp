@@ -48,6 +48,7 @@ public:
             read_installation();
         }
         if (depth == Depth::risks) {
+            read_oldest_writer();
             return;
         }
         facts_.connections = postgres::read_connections(reader_);
@@ -172,6 +173,18 @@ private:
                   "'AccessExclusiveLock')) ORDER BY xact_start LIMIT 1",
                   7)) {
             facts_.table_locker = transaction_of(row);
+        }
+    }
+
+    /// A prepared transaction has no session, and survives a restart.
+    void read_oldest_writer() {
+        for (const auto& row :
+             rows("SELECT pid, usename, datname, application_name, state, '', "
+                  "trunc(extract(epoch FROM now() - xact_start)) FROM pg_stat_activity WHERE "
+                  "backend_type = 'client backend' AND backend_xid IS NOT NULL "
+                  "ORDER BY xact_start LIMIT 1",
+                  7)) {
+            facts_.oldest_writer = transaction_of(row);
         }
     }
 

@@ -21,6 +21,17 @@ TEST_F(RestartRisks, IncludeAnAddedHbaLineWithoutItsPassword) {
     EXPECT_EQ(risks().at(0).evidence, "host all app all ldap");
 }
 
+TEST_F(RestartRisks, IncludeAWriteTransactionOnlyIfItIsLong) {
+    Transaction writer{.pid = 77, .user = "app", .age = std::chrono::seconds(59)};
+    primary().oldest_writer = writer;
+    EXPECT_THAT(risks(), IsEmpty());
+    writer.age = std::chrono::seconds(60);
+    primary().oldest_writer = writer;
+    ASSERT_EQ(risks().size(), 1U);
+    EXPECT_EQ(risks().at(0).cause, "has a long write transaction (pid 77)");
+    EXPECT_THAT(risks().at(0).evidence, ::testing::StartsWith("user app"));
+}
+
 TEST_F(RestartRisks, NeedTheFileOfAMemberWithOtherHbaLines) {
     primary().hba_text = "local all all trust\n";
     EXPECT_THAT(risks(), IsEmpty());
