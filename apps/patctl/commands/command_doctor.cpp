@@ -13,6 +13,7 @@ namespace patctl {
 namespace {
 
 using patroni::DoctorReport;
+using patroni::doctor::Conclusion;
 
 void add_options(const Options& options, DoctorReport& report) {
     const std::pair<const char*, const std::string*> files[] = {
@@ -41,16 +42,11 @@ void add_options(const Options& options, DoctorReport& report) {
 }
 
 int exit_code(const DoctorReport& report, bool is_strict) {
-    if (report.is_healthy()) {
-        const bool has_risk =
-            std::ranges::any_of(report.findings, &patroni::DoctorFinding::is_risk);
-        const bool is_incomplete =
-            !report.unexamined.empty() ||
-            std::ranges::contains(report.findings, patroni::problem_kind::sql_unread,
-                                  &patroni::DoctorFinding::kind);
+    const Conclusion conclusion = patroni::doctor::conclusion_of(report);
+    if (conclusion != Conclusion::failed) {
         const bool is_refused =
             std::ranges::any_of(report.unexamined, &DoctorReport::Unexamined::is_login_refused);
-        return is_refused || (is_strict && (has_risk || is_incomplete)) ? exit_partly : exit_done;
+        return is_refused || (is_strict && conclusion != Conclusion::ok) ? exit_partly : exit_done;
     }
     const bool any_member = std::any_of(report.members.begin(), report.members.end(),
                                         [](const auto& member) { return member.ok; });

@@ -227,14 +227,6 @@ std::string noted_errors(const DoctorReport& report) {
 std::string headline(const DoctorReport& report) {
     const std::string errors = noted_errors(report);
     const std::string and_errors = errors.empty() ? "" : "; " + errors;
-    if (!report.is_healthy()) {
-        return "FAIL  " + first_failure(report) + and_errors;
-    }
-    const auto login = std::ranges::find(report.findings, patroni::problem_kind::sql_unread,
-                                         &patroni::DoctorFinding::kind);
-    if (login != report.findings.end()) {
-        return "INCOMPLETE  " + cause_of(*login) + and_errors;
-    }
     const auto risks = std::ranges::count_if(report.findings, &patroni::DoctorFinding::is_risk);
     std::string rest = std::to_string(risks) + (risks == 1 ? " risk" : " risks");
     if (risks == 0) {
@@ -244,10 +236,22 @@ std::string headline(const DoctorReport& report) {
     }
     const std::string found = errors.empty() ? "no problems found" : "no failure found";
     const std::string but = rest.empty() ? "" : ", but " + rest;
-    if (!report.unexamined.empty()) {
-        return "INCOMPLETE  " + found + " in what was examined" + but;
+    const auto login = std::ranges::find(report.findings, patroni::problem_kind::sql_unread,
+                                         &patroni::DoctorFinding::kind);
+    using patroni::doctor::Conclusion;
+    switch (patroni::doctor::conclusion_of(report)) {
+        case Conclusion::failed:
+            return "FAIL  " + first_failure(report) + and_errors;
+        case Conclusion::incomplete:
+            return "INCOMPLETE  " + (login != report.findings.end()
+                                         ? cause_of(*login) + and_errors
+                                         : found + " in what was examined" + but);
+        case Conclusion::at_risk:
+            return "AT RISK  " + found + " now" + but;
+        case Conclusion::ok:
+            break;
     }
-    return risks > 0 ? "AT RISK  " + found + " now" + but : "OK  " + found + but;
+    return "OK  " + found + but;
 }
 
 /// If the cluster was not found, the configuration may be the problem.

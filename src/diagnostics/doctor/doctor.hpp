@@ -61,6 +61,11 @@ bool is_most_urgent(const DoctorFinding& finding);
 
 bool has_lost_quorum(const DoctorReport& report);
 
+/// The first one that applies.
+enum class Conclusion { failed, incomplete, at_risk, ok };
+
+Conclusion conclusion_of(const DoctorReport& report);
+
 /// Returns the configured values for the DCS and the members, with their places. `store` is the
 /// section of the DCS. Secrets are "(set)".
 std::vector<DoctorReport::Setting> used_settings(const config::Configuration& configuration,

@@ -50,6 +50,18 @@ bool has_lost_quorum(const DoctorReport& report) {
     return std::ranges::count(report.findings, k_quorum_lost, &DoctorFinding::kind) > 0;
 }
 
+Conclusion conclusion_of(const DoctorReport& report) {
+    if (!report.is_healthy()) {
+        return Conclusion::failed;
+    }
+    if (!report.unexamined.empty() ||
+        std::ranges::contains(report.findings, problem_kind::sql_unread, &DoctorFinding::kind)) {
+        return Conclusion::incomplete;
+    }
+    return std::ranges::any_of(report.findings, &DoctorFinding::is_risk) ? Conclusion::at_risk
+                                                                         : Conclusion::ok;
+}
+
 void order_findings(DoctorReport& report) {
     std::erase_if(report.findings, [is_healthy = report.is_healthy()](const DoctorFinding& one) {
         return is_irrelevant(one, is_healthy);
