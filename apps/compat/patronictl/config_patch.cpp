@@ -2,7 +2,6 @@
 
 #include "base/text.hpp"
 #include "base/utf8.hpp"
-#include "patctl/change/config_edit.hpp"
 #include "python/python_text.hpp"
 #include "python/python_yaml.hpp"
 
@@ -13,6 +12,21 @@
 
 namespace patronictl {
 namespace {
+
+/// Splits a name as the original does, which keeps dots only below `postgresql.parameters`.
+std::vector<std::string> original_path(std::string_view name) {
+    std::vector<std::string> path;
+    while (true) {
+        const bool is_parameter =
+            path.size() == 2 && path[0] == "postgresql" && path[1] == "parameters";
+        const std::size_t end = is_parameter ? name.size() : std::min(name.find('.'), name.size());
+        path.emplace_back(name.substr(0, end));
+        if (end == name.size()) {
+            return path;
+        }
+        name.remove_prefix(end + 1);
+    }
+}
 
 using Dict = python::Value::Dict;
 
@@ -87,7 +101,7 @@ patroni::Result<void> set_config_pair(Dict& config, std::string_view pair) {
     if (!value) {
         return std::move(value).error();
     }
-    set_path(config, patctl::setting_path(strip(pair.substr(0, equals))), 0, *value);
+    set_path(config, original_path(strip(pair.substr(0, equals))), 0, *value);
     return {};
 }
 

@@ -238,20 +238,6 @@ Result<void> edit(const patroni::Cluster& seen, const ServerLogin& login, const 
 
 }  // namespace
 
-std::vector<std::string> setting_path(std::string_view name) {
-    std::vector<std::string> path;
-    while (true) {
-        const bool is_parameter =
-            path.size() == 2 && path[0] == "postgresql" && path[1] == "parameters";
-        const std::size_t end = is_parameter ? name.size() : std::min(name.find('.'), name.size());
-        path.emplace_back(name.substr(0, end));
-        if (end == name.size()) {
-            return path;
-        }
-        name.remove_prefix(end + 1);
-    }
-}
-
 Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const ServerLogin& login,
                                  const Preview& preview, const Options& options,
                                  Terminal& terminal) {

@@ -8,15 +8,7 @@
 #include <patroni/operation_plan.hpp>
 #include <patroni/result.hpp>
 
-#include <string>
-#include <string_view>
-#include <vector>
-
 namespace patctl {
-
-/// Splits the name of a setting: "a.b" is b in the map a. The name of a PostgreSQL parameter is one
-/// part, because it may have dots (`pg_stat_statements.max`).
-std::vector<std::string> setting_path(std::string_view name);
 
 /// Returns the change of `edit-config`: from --replace, --apply and KEY=VALUE, in this order, or
 /// from an editor. An Error of kind `config` has the line that cannot be read. With credentials for

@@ -4,8 +4,8 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
-#include "patctl/change/config_edit.hpp"
 #include "patctl/render/words.hpp"
+#include "setting_checks/setting_paths.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -32,7 +32,7 @@ std::optional<std::string> shown(const Value* value) {
 
 const Value* find_setting(const Value& config, const std::string& name) {
     const Value* value = &config;
-    for (const std::string& part : setting_path(name)) {
+    for (const std::string& part : patroni::settings::setting_path(name)) {
         value = value != nullptr ? value->find(part) : nullptr;
     }
     // Patroni still reads the old names of two settings.

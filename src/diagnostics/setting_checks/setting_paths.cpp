@@ -55,6 +55,19 @@ Value with_paths(const Value& settings, const Value& stored, Stays stays) {
 
 }  // namespace
 
+std::vector<std::string> setting_path(std::string_view name) {
+    std::vector<std::string> path;
+    std::size_t begin = 0;
+    for (std::size_t dot = name.find('.');
+         dot != std::string_view::npos && has_paths(name.substr(0, begin));
+         dot = name.find('.', begin)) {
+        path.emplace_back(name.substr(begin, dot - begin));
+        begin = dot + 1;
+    }
+    path.emplace_back(name.substr(begin));
+    return path;
+}
+
 Value patch_with_paths(const Value& patch, const Value& stored) {
     return with_paths(patch, stored,
                       [](const Value& value, const Value&) { return value.is_null(); });

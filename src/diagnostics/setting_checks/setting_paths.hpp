@@ -3,9 +3,14 @@
 
 #include <patroni/value.hpp>
 
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace patroni::settings {
+
+/// Splits a full name into the keys of nested maps.
+std::vector<std::string> setting_path(std::string_view name);
 
 /// Returns the patch with nested maps instead of such keys. A null stays if `stored` has that very
 /// key, so that it is removed.

@@ -76,6 +76,15 @@ TEST(SettingPaths, EndAtTheNameOfAParameter) {
                   "work_mem": null}, "use_slots": true}})"));
 }
 
+TEST(SettingPaths, AreTheSameForReadingASetting) {
+    EXPECT_THAT(setting_path("ttl"), ElementsAre("ttl"));
+    EXPECT_THAT(setting_path("slots.a.type"), ElementsAre("slots", "a", "type"));
+    for (const std::string section : {"parameters", "parameters_replica"}) {
+        EXPECT_THAT(setting_path("postgresql." + section + ".auto_explain.log_analyze"),
+                    ElementsAre("postgresql", section, "auto_explain.log_analyze"));
+    }
+}
+
 TEST(SettingPaths, LeaveAStoredKeyWithDotsUntilItIsRemoved) {
     Value stored =
         document(R"({"postgresql.use_slots": false, "postgresql": {"use_slots": true}})");
