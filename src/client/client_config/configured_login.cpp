@@ -31,8 +31,7 @@ ConfiguredLogin configured_login(const Configuration& configuration, const std::
 
 ConfiguredLogin superuser_for(const Settings& settings, const Seeds& source) {
     if (settings.store && is_store(source.kind) &&
-        (settings.store->place == "--dcs-url" || settings.store->place == "DCS_URL" ||
-         settings.store->seeds.name_space != source.name_space)) {
+        (settings.store->is_replaced || settings.store->seeds.name_space != source.name_space)) {
         return {};
     }
     return configured_login(settings.configuration, "superuser");

@@ -168,7 +168,8 @@ Result<Settings> complete(Configuration local, const LoadOptions& options,
     const Dialect dialect = effective->dialect();
     const auto url = options.dcs_url ? options.dcs_url : environment.set("DCS_URL");
     // patronictl reads an empty -d as etcd on localhost.
-    if (url && (!url->empty() || dialect == Dialect::patronictl)) {
+    const bool replaces_store = url && (!url->empty() || dialect == Dialect::patronictl);
+    if (replaces_store) {
         const Place place{options.dcs_url ? "--dcs-url" : "DCS_URL", 0};
         auto store = read_dcs_url(*url, place, dialect);
         if (!store) {
@@ -179,7 +180,11 @@ Result<Settings> complete(Configuration local, const LoadOptions& options,
     if (options.insecure) {
         effective->set("ctl", "insecure", true, Place{"--insecure", 0});
     }
-    return Settings(*std::move(effective), environment);
+    Settings settings(*std::move(effective), environment);
+    if (settings.store) {
+        settings.store->is_replaced = replaces_store;
+    }
+    return settings;
 }
 
 /// Without options and variables.

@@ -11,6 +11,7 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 using ::testing::Pair;
+using ::testing::SizeIs;
 
 ConfiguredLogin superuser_of_demo() {
     return {"demo", {{"user", Secret("postgres")}, {"password", Secret("secret")}}};
@@ -37,7 +38,17 @@ TEST(ServerLogin, IsNotTheSuperuserForANamesakeElsewhere) {
     EXPECT_THAT(parameters_of(superuser_for(settings, source)), ElementsAre(Pair("user", "u")));
     source.name_space = "staging";
     EXPECT_THAT(superuser_for(settings, source).parameters, IsEmpty());
-    settings.store->place = "--dcs-url";
+}
+
+TEST(ServerLogin, IsNotTheSuperuserInAReplacedDcs) {
+    const config::Environment environment{.variable = [](const std::string& name) {
+        return name == "PATRONI_SUPERUSER_USERNAME" ? std::optional<std::string>("u")
+                                                    : std::nullopt;
+    }};
+    const auto settings =
+        config::load({.dcs_url = "etcd3://127.0.0.1:2379"}, environment, config::Dialect::patctl)
+            .value();
+    ASSERT_THAT(configured_login(settings.configuration, "superuser").parameters, SizeIs(1));
     EXPECT_THAT(superuser_for(settings, settings.store->seeds).parameters, IsEmpty());
 }
 
