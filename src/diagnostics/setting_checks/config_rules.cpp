@@ -200,6 +200,31 @@ std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions&
     return faults;
 }
 
+/// Nothing is missed if `parameters` has the same value.
+std::vector<ConfigFault> recovery_conf_faults(const Value& config) {
+    constexpr std::string_view k_section = "postgresql.recovery_conf.";
+    const std::string cause = parameter_that_hides_recovery_conf(config);
+    std::vector<ConfigFault> faults;
+    if (cause.empty()) {
+        return faults;
+    }
+    for (const ConfigChange& setting : flattened(config)) {
+        if (!setting.setting.starts_with(k_section) || setting.now.is_null()) {
+            continue;
+        }
+        const std::string name = setting.setting.substr(k_section.size());
+        if (parameter_of(config, name) != scalar_text(setting.now)) {
+            faults.push_back({.setting = setting.setting,
+                              .problem = "has no effect while postgresql.parameters has " + cause +
+                                         ": use " + std::string(k_parameters) +
+                                         escape_untrusted(name, 64),
+                              .is_harmless = true,
+                              .is_misplaced = true});
+        }
+    }
+    return faults;
+}
+
 std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& versions) {
     std::vector<ConfigFault> faults;
     for (const char* section : {"bootstrap", "dcs"}) {
@@ -223,6 +248,7 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
             faults.push_back(std::move(fault));
         }
     }
+    std::ranges::move(recovery_conf_faults(config), std::back_inserter(faults));
     std::ranges::move(slot_faults(config, versions), std::back_inserter(faults));
     const Value* standby = config.find("standby_cluster");
     const auto* source = standby != nullptr ? standby->if_object() : nullptr;
@@ -247,12 +273,18 @@ std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
     const auto old = all_faults(before, versions);
     const std::set<ConfigFault> known(old.begin(), old.end());
     const auto changes = config_changes(before, config);
+    const auto is_changed = [&](const ConfigFault& fault) {
+        return std::ranges::contains(changes, fault.setting, &ConfigChange::setting);
+    };
     // A changed setting without effect is reported again.
     std::erase_if(faults, [&](const ConfigFault& fault) {
         return known.contains(fault) &&
-               !((fault.is_harmless || fault.is_misplaced) &&
-                 std::ranges::count(changes, fault.setting, &ConfigChange::setting) > 0);
+               !((fault.is_harmless || fault.is_misplaced) && is_changed(fault));
     });
+    // A stored setting blocks nothing, even if it loses its effect by this change.
+    for (ConfigFault& fault : faults) {
+        fault.is_misplaced = fault.is_misplaced && is_changed(fault);
+    }
     return faults;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/postgres_settings.hpp"
 #include "setting_checks/config_changes.hpp"
 
@@ -57,6 +58,14 @@ constexpr auto k_derived_parameters = std::to_array<std::pair<std::string_view, 
     {{"listen_addresses", "postgresql.listen"},
      {"port", "postgresql.listen"},
      {"cluster_name", "scope"}});
+
+/// Patroni makes its `recovery_conf` from these if `parameters` has any of them.
+constexpr auto k_recovery_parameters = std::to_array<std::string_view>(
+    {"archive_cleanup_command", "pause_at_recovery_target", "primary_conninfo", "primary_slot_name",
+     "promote_trigger_file", "recovery_end_command", "recovery_min_apply_delay", "recovery_target",
+     "recovery_target_action", "recovery_target_inclusive", "recovery_target_lsn",
+     "recovery_target_name", "recovery_target_time", "recovery_target_timeline",
+     "recovery_target_xid", "restore_command", "standby_mode", "trigger_file"});
 
 /// Each setting of Patroni with its place. The parameters of PostgreSQL have their own tables.
 const std::vector<Row>& all_settings() {
@@ -168,6 +177,15 @@ bool is_repetition(std::string_view name) {
 
 std::optional<MisplacedSetting> misplaced_in_dynamic(std::string_view name) {
     return misplaced(name, Place::dynamic);
+}
+
+std::string parameter_that_hides_recovery_conf(const Value& config) {
+    for (const auto& [name, value] : parameters_of(config)) {
+        if (std::ranges::contains(k_recovery_parameters, name)) {
+            return name;
+        }
+    }
+    return {};
 }
 
 std::vector<MisplacedSetting> misplaced_in_file(const Value& file) {

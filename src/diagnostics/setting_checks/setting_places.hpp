@@ -21,7 +21,11 @@ struct MisplacedSetting {
 /// or does not know it at all.
 std::optional<MisplacedSetting> misplaced_in_dynamic(std::string_view name);
 
-/// The same for all settings in the file of a member, outside of `bootstrap`.
+/// Returns a recovery parameter in `postgresql.parameters` of a dynamic configuration; empty if
+/// there is none. With one, Patroni ignores all of `postgresql.recovery_conf`.
+std::string parameter_that_hides_recovery_conf(const Value& config);
+
+/// Like `misplaced_in_dynamic`, for all settings in the file of a member, outside of `bootstrap`.
 std::vector<MisplacedSetting> misplaced_in_file(const Value& file);
 
 }  // namespace patroni::settings

@@ -69,6 +69,28 @@ TEST(SettingPlaces, BlockOnlyAChangeOfTheMisplacedSetting) {
                 ElementsAre(Field(&ConfigFault::problem, HasSubstr("use synchronous_mode"))));
 }
 
+TEST(SettingPlaces, ExcludeRecoveryConfBesideARecoveryParameter) {
+    const Value section = document(R"({"postgresql": {"recovery_conf": {"restore_command": "a"},
+        "parameters": {"recovery_prefetch": "on"}}})");
+    const Value parameter =
+        document(R"({"postgresql": {"parameters": {"archive_cleanup_command": "b"}}})");
+    const Value both = document(R"({"postgresql": {"recovery_conf": {"restore_command": "a"},
+        "parameters": {"archive_cleanup_command": "b"}}})");
+    const Value repeated = document(R"({"postgresql": {"recovery_conf": {"restore_command": "a"},
+        "parameters": {"restore_command": "a"}}})");
+    ConfigFault fault{.setting = "postgresql.recovery_conf.restore_command",
+                      .problem =
+                          "has no effect while postgresql.parameters has "
+                          "archive_cleanup_command: use postgresql.parameters.restore_command",
+                      .is_harmless = true};
+    EXPECT_THAT(config_faults(both, section), ElementsAre(fault)) << "a warning";
+    fault.is_misplaced = true;
+    EXPECT_THAT(config_faults(both, parameter), ElementsAre(fault)) << "a refusal";
+    EXPECT_THAT(config_faults(both, both), IsEmpty());
+    EXPECT_THAT(config_faults(section, Value::object()), IsEmpty());
+    EXPECT_THAT(config_faults(repeated, section), IsEmpty());
+}
+
 TEST(SettingPaths, EndAtTheNameOfAParameter) {
     EXPECT_EQ(patch_with_paths(document(R"({"postgresql.parameters.auto_explain.log_analyze": true,
                   "postgresql": {"parameters.work_mem": null, "use_slots": true}})")),
