@@ -141,13 +141,18 @@ std::string logical_slot_in(const Value& config) {
     return found == all.end() ? "" : found->first;
 }
 
-/// The slots that Patroni maintains with this configuration, by name.
-Value permanent_slots(const Value& config) {
+bool are_slots_used(const Value& config) {
     const Value* postgres = config.find("postgresql");
     const Value* use_slots = postgres != nullptr ? postgres->find("use_slots") : nullptr;
+    return use_slots == nullptr || is_truthy(use_slots);
+}
+
+/// The slots that Patroni maintains with this configuration, by name.
+Value permanent_slots(const Value& config) {
     const Value* slots = config.find(section_in_effect(config));
-    const bool are_used = use_slots == nullptr || is_truthy(use_slots);
-    return are_used && slots != nullptr && slots->if_object() != nullptr ? *slots : Value::object();
+    return are_slots_used(config) && slots != nullptr && slots->if_object() != nullptr
+               ? *slots
+               : Value::object();
 }
 
 bool is_same_slot(const Value& slot, const Value* other) {
@@ -230,6 +235,11 @@ SlotChanges slot_changes(const Value& before, const Value& config, const Cluster
     const Value old = permanent_slots(before);
     const Value next = permanent_slots(config);
     SlotChanges changes;
+    for (const PublishedMember& member : seen.members) {
+        if (are_slots_used(before) && !are_slots_used(config) && member.name != seen.leader) {
+            changes.dropped.push_back(codec::slot_name_from_member_name(member.name));
+        }
+    }
     for (const auto& [name, slot] : *old.if_object()) {
         const bool is_of_member = std::ranges::contains(seen.members, name, [](const auto& one) {
             return codec::slot_name_from_member_name(one.name);

@@ -19,7 +19,7 @@ std::vector<ConfigFault> slot_faults(const Value& config, const ServerVersions& 
 std::vector<ConfigFault> slot_conflicts(const Value& config, const Value& before,
                                         const Cluster& seen);
 
-/// What Patroni does to the permanent slots after a change.
+/// What Patroni does to the permanent slots and to those of the replicas after a change.
 struct SlotChanges {
     std::vector<std::string> dropped;  ///< They are removed, or created again with other fields.
     std::vector<std::string> copied;   ///< A replica gets a logical slot only while it is stopped.

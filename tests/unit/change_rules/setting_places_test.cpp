@@ -130,5 +130,17 @@ TEST(SlotChanges, AreThoseThatPatroniDropsOrCopies) {
     EXPECT_THAT(slot_changes(after, after, {}).copied, IsEmpty());
 }
 
+TEST(SlotChanges, IncludeThoseOfTheReplicasWithoutUseSlots) {
+    Cluster seen;
+    seen.leader = "pg-1";
+    seen.members.emplace_back().name = "pg-1";
+    seen.members.emplace_back().name = "pg-2";
+    const Value on = document(R"({"slots": {"pg_2": {}, "backup": {}}})");
+    const Value off = document(R"({"postgresql": {"use_slots": false}})");
+    EXPECT_THAT(slot_changes(on, off, seen).dropped, ElementsAre("pg_2", "backup"));
+    EXPECT_THAT(slot_changes(on, Value::object(), seen).dropped, ElementsAre("backup"));
+    EXPECT_THAT(slot_changes(off, off, seen).dropped, IsEmpty());
+}
+
 }  // namespace
 }  // namespace patroni::settings
