@@ -1,13 +1,68 @@
 #include "postgres/server_login.hpp"
 
+#include "base/clock.hpp"
 #include "base/cluster_name.hpp"
+#include "base/host.hpp"
+#include "base/text.hpp"
 
 #include <algorithm>
 
 namespace patroni::postgres {
+namespace {
+
+/// Removes a keyword, and returns its value; empty if it is missing.
+std::string take_keyword(Parameters& parameters, std::string_view keyword) {
+    const auto found = std::ranges::find(parameters, keyword, &Parameters::value_type::first);
+    if (found == parameters.end()) {
+        return {};
+    }
+    std::string value = std::move(found->second);
+    parameters.erase(found);
+    return value;
+}
+
+/// See `config::superuser_for`.
+std::optional<OwnServer> take_own_server(Parameters& parameters) {
+    const std::string host_list = take_keyword(parameters, "host");
+    const std::string port_list = take_keyword(parameters, "port");
+    const auto hosts = split(host_list, ',');
+    const auto ports = split(port_list, ',');
+    if (hosts.size() != 2 || ports.size() != 2) {
+        return std::nullopt;
+    }
+    const auto entry = [&](std::size_t index) {
+        return HostPort{std::string(hosts[index]),
+                        parse_integer<std::uint16_t>(ports[index]).value_or(0)};
+    };
+    return OwnServer{.published = entry(1), .local = entry(0)};
+}
+
+}  // namespace
 
 bool ServerLogin::is_possible() const {
     return !parameters.empty() || has_libpq_user(environment);
+}
+
+Result<Connection> ServerLogin::connect(const HostPort& server, const Parameters& session,
+                                        std::chrono::milliseconds limit) const {
+    const auto open = [&](const HostPort& address, std::chrono::milliseconds time) {
+        Parameters all = parameters_of(address);
+        all.insert(all.end(), parameters.begin(), parameters.end());
+        all.insert(all.end(), session.begin(), session.end());
+        if (!environment.set("PGDATABASE")) {
+            all.emplace_back("dbname", "postgres");
+        }
+        return Connection::open_warily(std::move(all), time);
+    };
+    const auto end = steady_now() + limit;
+    // The published address comes first, because only it is certain to be that of the member.
+    auto connection = open(server, limit);
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(end - steady_now());
+    if (connection && !connection->is_open() && left.count() > 0 && own_server &&
+        has_same_name(server, own_server->published)) {
+        return open(own_server->local, left);
+    }
+    return connection;
 }
 
 ServerLogin choose_login(const SqlOptions& own, const config::Environment& environment,
@@ -23,6 +78,7 @@ ServerLogin choose_login(const SqlOptions& own, const config::Environment& envir
     const bool belongs = !cluster.empty() && superuser.scope == ClusterName::parse(cluster).scope;
     if (!login.is_possible() && belongs) {
         login.parameters = parameters_of(superuser);
+        login.own_server = take_own_server(login.parameters);
         login.is_configured = login.is_possible();
     }
     return login;

@@ -6,9 +6,17 @@
 
 #include <patroni/sql_options.hpp>
 
+#include <chrono>
+#include <optional>
 #include <string>
 
 namespace patroni::postgres {
+
+/// The PostgreSQL of the member on this host.
+struct OwnServer {
+    HostPort published;
+    HostPort local;  ///< Where its Patroni logs in. The host can be the directory of a socket.
+};
 
 struct ServerLogin {
     config::Environment environment = {};
@@ -16,9 +24,16 @@ struct ServerLogin {
     Parameters parameters = {};
     /// True for the superuser of Patroni's file. It may be admitted only on the server's own host.
     bool is_configured = false;
+    std::optional<OwnServer> own_server = {};  ///< Only for that superuser.
 
     /// False if there is no login.
     bool is_possible() const;
+
+    /// Logs in at `server`. If that fails for `own_server`, it logs in where Patroni does.
+    /// `session` has further keywords of libpq. The database is that of PGDATABASE, or else
+    /// `postgres`.
+    Result<Connection> connect(const HostPort& server, const Parameters& session,
+                               std::chrono::milliseconds limit) const;
 };
 
 /// Returns the user's own login: that of `own`, or else that of libpq's variables. Without one, it

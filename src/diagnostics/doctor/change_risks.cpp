@@ -2,7 +2,6 @@
 
 #include "doctor/findings.hpp"
 #include "doctor/server_reader.hpp"
-#include "postgres/server_login.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -10,20 +9,18 @@
 namespace patroni::doctor {
 
 std::vector<DoctorFinding> change_risks(const ClusterStatus& status, const AffectedMembers& members,
-                                        const Value& dynamic, const postgres::Parameters& login,
-                                        const config::Environment& environment) {
+                                        const Value& dynamic, const postgres::ServerLogin& login) {
     const auto is_restarted = [&](const std::string& name) {
         return std::ranges::count(members.restarted, name) > 0;
     };
     ClusterFacts cluster{.status = status, .dynamic = dynamic};
-    const bool can_log_in = postgres::ServerLogin{environment, login}.is_possible();
     // After a promotion, each replica starts a new WAL receiver.
     const bool affects_all = members.promoted != nullptr && status.leader() != nullptr;
     for (const MemberHealth& member : status.members) {
         const bool is_affected = affects_all || is_restarted(member.name);
-        if (can_log_in && is_affected && member.postgres && !member.error) {
+        if (login.is_possible() && is_affected && member.postgres && !member.error) {
             cluster.servers.push_back(
-                read_server(member, login, environment, std::chrono::seconds(1), Depth::risks));
+                read_server(member, login, std::chrono::seconds(1), Depth::risks));
         }
     }
     std::vector<DoctorFinding> risks;

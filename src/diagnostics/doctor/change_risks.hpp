@@ -1,7 +1,6 @@
 #pragma once
 
-#include "client_config/environment.hpp"
-#include "postgres/connection.hpp"
+#include "postgres/server_login.hpp"
 
 #include <patroni/doctor_report.hpp>
 #include <patroni/status.hpp>
@@ -18,9 +17,8 @@ struct AffectedMembers {
 };
 
 /// Returns the risks of these restarts and of that promotion. It opens one connection to each
-/// member that it needs. Without a `login` or a user in libpq's variables, it sends nothing.
+/// member that it needs. Without a login, it sends nothing.
 std::vector<DoctorFinding> change_risks(const ClusterStatus& status, const AffectedMembers& members,
-                                        const Value& dynamic, const postgres::Parameters& login,
-                                        const config::Environment& environment);
+                                        const Value& dynamic, const postgres::ServerLogin& login);
 
 }  // namespace patroni::doctor

@@ -78,7 +78,7 @@ public:
         postgres::ServerLogin login = postgres::choose_login(
             sql.is_enabled() ? sql : SqlOptions(), request.environment, superuser, status.scope);
         if (login.is_possible() || sql.is_enabled()) {
-            login_ = std::move(login.parameters);
+            login_ = std::move(login);
         }
     }
 
@@ -116,7 +116,7 @@ public:
 
     bool has_login() const { return login_.has_value(); }
     std::string password() const {
-        const std::string configured = login_ ? postgres::password_in(*login_) : "";
+        const std::string configured = login_ ? postgres::password_in(login_->parameters) : "";
         return configured.empty() ? request_.environment.set("PGPASSWORD").value_or("")
                                   : configured;
     }
@@ -162,9 +162,8 @@ private:
         }
         const auto left =
             std::chrono::ceil<std::chrono::milliseconds>(end_ - std::chrono::steady_clock::now());
-        return read_server(member, *login_, request_.environment,
-                           std::clamp(left, k_min_server_limit, k_server_limit), depth(),
-                           {host.postgres_log, end_});
+        return read_server(member, *login_, std::clamp(left, k_min_server_limit, k_server_limit),
+                           depth(), {host.postgres_log, end_});
     }
 
     void read_through_host(const MemberHealth& member, const HostRoute& route,
@@ -215,7 +214,7 @@ private:
     const Request& request_;
     Deadline end_;
     MemberConfig own_;
-    std::optional<postgres::Parameters> login_;  ///< For libpq.
+    std::optional<postgres::ServerLogin> login_;  ///< For libpq.
 };
 
 /// Returns the name of the member of this cluster on this host; empty if there is none.

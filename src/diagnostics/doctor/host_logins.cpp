@@ -174,14 +174,8 @@ Read<Attempt> attempt_rewind(HostShell& shell, const HostFacts& host,
 /// Returns the address at which Patroni reaches its own PostgreSQL.
 postgres::Parameters local_address(const HostFacts& host) {
     const Postmaster& postmaster = *host.running();
-    const std::string listen = host.config.seen()->text("postgresql.listen");
-    const bool has_loopback = contains(listen, "127.0.0.1") || contains(listen, "localhost") ||
-                              postmaster.listen_address == "*" ||
-                              postmaster.listen_address == "0.0.0.0";
-    const std::string socket = socket_directory(host);
-    return {{"host", !socket.empty() ? socket
-                     : has_loopback  ? "localhost"
-                                     : postmaster.listen_address},
+    return {{"host", config::local_host(host.config.seen()->configuration,
+                                        {postmaster.socket_directory, postmaster.listen_address})},
             {"port", postmaster.port}};
 }
 

@@ -413,23 +413,16 @@ ServerFacts read_server(std::string member, const postgres::Query& query, Depth 
     return facts;
 }
 
-Result<postgres::Connection> connect_to(const HostPort& server, postgres::Parameters login,
-                                        const config::Environment& environment,
+Result<postgres::Connection> connect_to(const HostPort& server, const postgres::ServerLogin& login,
                                         std::chrono::milliseconds limit) {
-    if (!environment.set("PGDATABASE")) {
-        login.emplace_back("dbname", "postgres");
-    }
-    const postgres::Parameters address = postgres::parameters_of(server);
-    login.insert(login.end(), address.begin(), address.end());
-    login.emplace_back("fallback_application_name", "patctl doctor");
-    login.emplace_back("options", k_session_options);
-    return postgres::Connection::open_warily(std::move(login), limit);
+    return login.connect(
+        server, {{"fallback_application_name", "patctl doctor"}, {"options", k_session_options}},
+        limit);
 }
 
-ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
-                        const config::Environment& environment, std::chrono::milliseconds limit,
-                        Depth depth, Sampling sampling) {
-    auto connection = connect_to(*member.postgres, std::move(login), environment, limit);
+ServerFacts read_server(const MemberHealth& member, const postgres::ServerLogin& login,
+                        std::chrono::milliseconds limit, Depth depth, Sampling sampling) {
+    auto connection = connect_to(*member.postgres, login, limit);
     if (!connection) {
         return {.member = member.name, .failure = {{{}, connection.error().message}}};
     }

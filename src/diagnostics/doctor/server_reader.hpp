@@ -1,8 +1,7 @@
 #pragma once
 
-#include "client_config/environment.hpp"
 #include "doctor/server_facts.hpp"
-#include "postgres/connection.hpp"
+#include "postgres/server_login.hpp"
 
 #include <patroni/status.hpp>
 
@@ -35,13 +34,11 @@ ServerFacts read_server(std::string member, const postgres::Query& query, Depth 
 
 /// The same through one connection of libpq, for `limit` and the time of the sample. The
 /// member must have an address.
-ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
-                        const config::Environment& environment, std::chrono::milliseconds limit,
-                        Depth depth, Sampling sampling = {});
+ServerFacts read_server(const MemberHealth& member, const postgres::ServerLogin& login,
+                        std::chrono::milliseconds limit, Depth depth, Sampling sampling = {});
 
 /// Opens the connection that this uses.
-Result<postgres::Connection> connect_to(const HostPort& server, postgres::Parameters login,
-                                        const config::Environment& environment,
+Result<postgres::Connection> connect_to(const HostPort& server, const postgres::ServerLogin& login,
                                         std::chrono::milliseconds limit);
 
 }  // namespace patroni::doctor

@@ -56,22 +56,17 @@ Error query_error(const HostPort& postgres, std::string_view text,
                             "settings: " + escape_untrusted(trim(why), 300)};
 }
 
-Result<Connection> connect_to(const HostPort& postgres, const Parameters& login,
-                              const config::Environment& environment) {
-    Parameters parameters = parameters_of(postgres);
-    parameters.emplace_back("fallback_application_name", "libpatroni");
-    parameters.insert(parameters.end(), login.begin(), login.end());
-    if (!environment.set("PGDATABASE")) {
-        parameters.emplace_back("dbname", "postgres");
-    }
-    auto connection = Connection::open_warily(parameters, std::chrono::seconds(2));
+Result<Connection> connect_to(const HostPort& postgres, const ServerLogin& login) {
+    const config::Environment& environment = login.environment;
+    auto connection = login.connect(postgres, {{"fallback_application_name", "libpatroni"}},
+                                    std::chrono::seconds(2));
     if (!connection) {
         return query_error(postgres, connection.error().message, environment);
     }
     if (!connection->is_open()) {
-        return query_error(postgres,
-                           without_password(connection->failure().text, password_in(login)),
-                           environment);
+        return query_error(
+            postgres, without_password(connection->failure().text, password_in(login.parameters)),
+            environment);
     }
     return connection;
 }
@@ -172,7 +167,7 @@ Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
     if (!postgres || !login.is_possible()) {
         return ServerSettings();
     }
-    auto connection = connect_to(*postgres, login.parameters, login.environment);
+    auto connection = connect_to(*postgres, login);
     if (!connection) {
         return connection.error();
     }
@@ -187,13 +182,13 @@ Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
     return settings;
 }
 
-Result<ServerFiles> server_files(const HostPort& postgres, const Parameters& login,
-                                 const config::Environment& environment) {
-    auto connection = connect_to(postgres, login, environment);
+Result<ServerFiles> server_files(const HostPort& postgres, const ServerLogin& login) {
+    auto connection = connect_to(postgres, login);
     if (!connection) {
         return connection.error();
     }
-    return server_files(std::bind_front(&Connection::query, &*connection), postgres, environment);
+    return server_files(std::bind_front(&Connection::query, &*connection), postgres,
+                        login.environment);
 }
 
 Result<ServerFiles> server_files(const Query& query, const HostPort& postgres,

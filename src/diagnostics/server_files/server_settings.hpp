@@ -75,10 +75,8 @@ struct ServerFiles {
     std::string hba_error = {};  ///< Why `pg_hba_file_rules` could not be read; empty: it was read.
 };
 
-/// Queries a server for 2 s at most. `login` has parameters of libpq, which replace its variables.
-/// It is an Error if the user may not read `pg_file_settings`.
-Result<ServerFiles> server_files(const HostPort& postgres, const Parameters& login,
-                                 const config::Environment& environment);
+/// Queries a server for 2 s at most. It is an Error if the user may not read `pg_file_settings`.
+Result<ServerFiles> server_files(const HostPort& postgres, const ServerLogin& login);
 /// The same on an open connection. The other arguments are for messages.
 Result<ServerFiles> server_files(const Query& query, const HostPort& postgres,
                                  const config::Environment& environment);

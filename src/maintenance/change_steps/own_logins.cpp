@@ -16,16 +16,6 @@ using std::chrono::steady_clock;
 
 constexpr std::chrono::seconds k_login_timeout{2};
 
-postgres::Parameters parameters_for(const HostPort& server, const ServerLogin& login) {
-    postgres::Parameters parameters = postgres::parameters_of(server);
-    parameters.emplace_back("fallback_application_name", "libpatroni");
-    parameters.insert(parameters.end(), login.parameters.begin(), login.parameters.end());
-    if (!login.environment.set("PGDATABASE")) {
-        parameters.emplace_back("dbname", "postgres");
-    }
-    return parameters;
-}
-
 /// libpq itself ends some logins, as when the server now demands a password or offers no TLS.
 bool is_refusal(LoginError error) {
     return error == LoginError::denied || error == LoginError::wrong_password ||
@@ -65,8 +55,8 @@ LoginResults try_logins(const std::set<std::string>& members, const ClusterStatu
             continue;
         }
         const auto end = steady_clock::now() + k_login_timeout;
-        auto connection = postgres::Connection::open_warily(parameters_for(*member.postgres, login),
-                                                            k_login_timeout);
+        auto connection = login.connect(
+            *member.postgres, {{"fallback_application_name", "libpatroni"}}, k_login_timeout);
         if (connection && connection->is_open()) {
             results.accepted.insert(member.name);
             if (member.name == now.primary) {

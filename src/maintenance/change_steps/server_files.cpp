@@ -44,8 +44,7 @@ FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& n
             error = "the source has no address of PostgreSQL";
             continue;
         }
-        const auto files =
-            postgres::server_files(*member.postgres, login.parameters, login.environment);
+        const auto files = postgres::server_files(*member.postgres, login);
         if (!files) {
             unchecked.push_back(shown_word(member.name));
             error = postgres::without_password(files.error().message,
@@ -109,8 +108,7 @@ std::vector<Finding> check_servers(const doctor::AffectedMembers& members, const
             Finding::Kind::not_checked, "",
             "not checked without a login (PGUSER): whether PostgreSQL would start again"));
     }
-    for (const DoctorFinding& risk :
-         doctor::change_risks(now, members, config, login.parameters, login.environment)) {
+    for (const DoctorFinding& risk : doctor::change_risks(now, members, config, login)) {
         findings.push_back(warning_of(risk));
     }
     return findings;

@@ -91,8 +91,7 @@ ServerLogins read_server_logins(const MemberHealth& member, const ServerLogin& l
     if (!member.postgres || member.error) {
         return {member.name, "the member does not respond, or has no address of PostgreSQL"};
     }
-    auto connection =
-        doctor::connect_to(*member.postgres, login.parameters, login.environment, k_server_timeout);
+    auto connection = doctor::connect_to(*member.postgres, login, k_server_timeout);
     if (!connection || !connection->is_open()) {
         const std::string text = postgres::without_password(
             connection ? connection->failure().text : connection.error().message,
