@@ -2,14 +2,10 @@
 
 #include "cluster_settings/setting_value.hpp"
 
-#include <array>
 #include <utility>
 
 namespace patroni::config {
 namespace {
-
-/// Patroni ignores these keys in files. The values in effect are in the DCS.
-constexpr std::array<std::string_view, 3> k_dynamic = {"ttl", "loop_wait", "retry_timeout"};
 
 /// True if the number needs more than 32 bits. Truncated, it would be another group.
 bool is_beyond_groups(const Value& value) {
@@ -28,9 +24,6 @@ public:
     explicit Maker(Configuration local) : made_(std::move(local)) {}
 
     Result<Configuration> make() && {
-        for (const auto key : k_dynamic) {
-            made_.remove(key);
-        }
         for (auto step : {&Maker::check_citus, &Maker::fill_empty, &Maker::check_parameters,
                           &Maker::move_exhibitor}) {
             if (auto done = (this->*step)(); !done) {
@@ -46,9 +39,6 @@ public:
         if (const Value* name = made_.find("postgresql.name"); name && !made_.find("name")) {
             made_.set_derived("name", *name);
         }
-        made_.set_derived("ttl", 30);
-        made_.set_derived("loop_wait", 10);
-        made_.set_derived("retry_timeout", 10);
         return std::move(made_);
     }
 

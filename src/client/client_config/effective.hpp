@@ -8,8 +8,6 @@ namespace patroni::config {
 
 /// Derives the configuration in effect, as Patroni does:
 ///
-/// - `ttl`, `loop_wait` and `retry_timeout` are 30, 10 and 10, because the real values are in the
-///   DCS.
 /// - An empty top-level value becomes `{}`.
 /// - `citus` needs an integer `group` and a string `database`. Patroni silently drops other
 ///   sections; patctl returns an error.

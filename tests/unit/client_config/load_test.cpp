@@ -230,17 +230,14 @@ TEST_F(Load, PatroniConfigurationIsUsedAlone) {
 
 TEST_F(Load, WhatIsInEffect) {
     const auto file = write("p.yml",
-                            "ttl: 60\nloop_wait: 1\nretry_timeout: 2\nnamespace: ''\nscope: 0\n"
+                            "namespace: ''\nscope: 0\n"
                             "tags: []\nctl:\n  authentication: {username: u, password: 7}\n"
                             "etcd3: {host: h}\n");
     const auto read = loaded({.path = file});
-    EXPECT_EQ(*read.find("ttl"), Value(30));
-    EXPECT_EQ(*read.find("loop_wait"), Value(10));
-    EXPECT_EQ(*read.find("retry_timeout"), Value(10));
     for (const auto* key : {"namespace", "scope", "tags"}) {
         EXPECT_EQ(*read.find(key), Value::object()) << key;
     }
-    EXPECT_EQ(at(read, "ctl.auth"), "'u:7' @ p.yml:8");
+    EXPECT_EQ(at(read, "ctl.auth"), "'u:7' @ p.yml:5");
     EXPECT_EQ(Settings(read).store->seeds.name_space, "service");
 }
 

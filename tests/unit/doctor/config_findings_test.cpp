@@ -1,5 +1,6 @@
 // The findings about configuration files and logins.
 #include "base/wall_now.hpp"
+#include "client_config/load.hpp"
 #include "unit/doctor/findings_fixture.hpp"
 
 namespace patroni::doctor {
@@ -132,6 +133,18 @@ TEST_F(Findings, AlterSystemOverridesWithoutShowingTheValue) {
     ASSERT_THAT(findings, SizeIs(2));
     EXPECT_THAT(findings[0].cause + findings[0].evidence, Not(HasSubstr("tiger")));
     EXPECT_EQ(findings[1].kind, "read_only");
+}
+
+TEST_F(Findings, TimingsInTheFileOfAMemberAreIgnored) {
+    const config::Texts files = {
+        {"p.yml", "name: pg1\nttl: 60\nloop_wait: 10\nretry_timeout: 5\n"}};
+    cluster.hosts = {
+        {.member = "pg1", .config = MemberConfig{config::load_member("p.yml", files, {}).value()}}};
+    cluster.dynamic = Value::object({{"retry_timeout", 5}});
+    const auto findings = setting_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1)) << "the other two have the value in effect";
+    EXPECT_EQ(findings[0].cause, "has ttl in p.yml, where Patroni ignores it");
+    EXPECT_EQ(findings[0].remedy, "Use ttl in the dynamic configuration");
 }
 
 }  // namespace
