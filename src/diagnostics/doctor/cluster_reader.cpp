@@ -32,6 +32,7 @@ constexpr std::size_t k_max_members = 200;
 struct MemberFacts {
     std::optional<HostFacts> host = {};
     std::optional<ServerFacts> server = {};
+    std::optional<HostFacts> host_with_copy = {};
 };
 
 /// An admin host can have a copy of the file of a member.
@@ -104,6 +105,9 @@ public:
             if (facts.host) {
                 cluster.hosts.push_back(*std::move(facts.host));
             }
+            if (facts.host_with_copy) {
+                cluster.host_with_copy = std::move(facts.host_with_copy);
+            }
             if (facts.server) {
                 cluster.servers.push_back(*std::move(facts.server));
             }
@@ -142,7 +146,9 @@ private:
         if (facts.host && may_be_copy(*facts.host, member)) {
             if (const Route remote = remote_route(request_, member, status_.scope);
                 remote || member.observed_at) {
-                return read_member(member, remote);
+                MemberFacts elsewhere = read_member(member, remote);
+                elsewhere.host_with_copy = std::move(facts.host);
+                return elsewhere;
             }
         }
         if (login_ && member.postgres && !may_lack_route_to_postgres(member.discovered.api) &&

@@ -27,6 +27,9 @@ struct ClusterFacts {
     bool has_libpq_user = false;            ///< The variables of this process select a login.
     bool knows_members = true;              ///< False if no source has listed the members.
 
+    /// This host, if its file was taken for a copy. Then it is not among `hosts`.
+    std::optional<HostFacts> host_with_copy = {};
+
     /// Returns a host whose configuration was read; nullptr if there is none.
     const HostFacts* any_configured_host() const;
     /// Has no facts if that host was not examined.

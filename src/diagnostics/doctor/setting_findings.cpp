@@ -150,6 +150,20 @@ void add_misplaced_settings(const ClusterFacts& cluster, const HostFacts& host,
     }
 }
 
+/// If the host of the member was read instead, nothing is missed.
+void add_copied_file(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    const auto& own = cluster.host_with_copy;
+    if (own && cluster.host(own->member).config.seen() == nullptr) {
+        findings.push_back({.kind = "copied_file",
+                            .cause = "seems to run on another host, so " + own->config_file() +
+                                     " was taken for a copy and not checked",
+                            .severity = std::nullopt,
+                            .member = own->member,
+                            .evidence = "this host has neither its Patroni nor its data",
+                            .remedy = "Add --ssh --sudo, or run patctl doctor on its host"});
+    }
+}
+
 /// The rules are those with which `edit-config` refuses a value, or warns of it.
 void add_dynamic_faults(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     constexpr std::size_t k_max_faults = 5;
@@ -192,6 +206,7 @@ std::vector<Finding> setting_findings(const ClusterFacts& cluster) {
     for (const HostFacts& host : cluster.hosts) {
         add_misplaced_settings(cluster, host, findings);
     }
+    add_copied_file(cluster, findings);
     add_dynamic_faults(cluster, findings);
     return findings;
 }

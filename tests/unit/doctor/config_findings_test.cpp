@@ -147,5 +147,15 @@ TEST_F(Findings, TimingsInTheFileOfAMemberAreIgnored) {
     EXPECT_EQ(findings[0].remedy, "Use ttl in the dynamic configuration");
 }
 
+TEST_F(Findings, ACopiedFileIsNotedUnlessTheOriginalWasRead) {
+    cluster.host_with_copy = HostFacts{.member = "pg1", .config = usual_config()};
+    const auto findings = setting_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].kind, "copied_file");
+    EXPECT_FALSE(findings[0].severity || findings[0].is_risk);
+    cluster.hosts = {{.member = "pg1", .config = usual_config()}};
+    EXPECT_THAT(setting_findings(cluster), IsEmpty());
+}
+
 }  // namespace
 }  // namespace patroni::doctor
