@@ -38,8 +38,8 @@ struct StoreSettings {
     std::vector<std::string> warnings;
     /// What to do if the certificate of the DCS cannot be verified, or empty.
     std::string tls_advice;
-    bool is_replaced =
-        false;  ///< `--dcs-url` or DCS_URL has replaced the DCS of the configuration.
+    /// True if `--dcs-url` or DCS_URL has replaced the DCS of the configuration.
+    bool is_replaced = false;
 };
 
 /// The result of `load`. If one part is an error, the other one can still be used.
