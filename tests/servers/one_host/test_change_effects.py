@@ -4,10 +4,11 @@ import json
 import os
 import re
 import signal
+from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import test_changes
-from lab import cluster, parts
+from lab import cluster, parts, psql
 from lab.etcd import Etcd
 from lab.waiting import wait_until
 from test_changes import libpatroni
@@ -56,6 +57,31 @@ class Effects(test_changes.Changes):
         document = self.change("switchover", *self.source, "--yes")
         self.assertEqual([document["problem"], document["notices"]], [None, []])
         self.assertEqual(self.cluster.primary().sql("SELECT sync_state FROM pg_stat_replication"), "sync")
+
+    def test_the_checks_reach_a_superuser_that_has_only_the_socket(self):
+        self.configure([*LOCAL, REPLICATION, "host all postgres all reject", CLIENTS])
+        replica, = self.cluster.replicas()
+        file = replica.data / "postgresql.auto.conf"
+        self.addCleanup(file.write_text, file.read_text())
+        file.write_text("work_mem = 'much'\n")
+        result = self.patctl("restart", "-c", replica.config, "--member", replica.name, "--dry-run")
+        self.assert_exit(result, 1)
+        self.assertIn("would not start again: work_mem", result.out + result.err)
+
+    def test_a_plan_names_the_long_write_transaction_that_it_ends(self):
+        self.configure([*LOCAL, REPLICATION, CLIENTS], is_strict=False)
+        primary, (replica,) = self.cluster.primary(), self.cluster.replicas()
+        batch = "FROM pg_stat_activity WHERE application_name = 'batch'"
+        with ThreadPoolExecutor() as pool:
+            pool.submit(psql.ask, primary.postgres_port, "SET application_name = batch; SELECT txid_current(), pg_sleep(200)", self.workspace.path, timeout=200)
+            try:
+                wait_until("it is a minute old", lambda: primary.sql(f"SELECT now() - xact_start > '1 min' {batch}") == "t", 100)
+                for command, is_ended in ((["switchover"], True), (["restart", "--member", primary.name], True), (["restart", "--member", replica.name], False)):
+                    result = self.patctl(*command, "-c", primary.config, "--dry-run")
+                    self.assertEqual("has a long write transaction" in result.out + result.err, is_ended, f"\n{result}")
+                    self.assert_exit(result, 0)
+            finally:
+                primary.sql(f"SELECT pg_terminate_backend(pid) {batch}")
 
     def test_a_switchover_whose_replica_cannot_follow_fails(self):
         candidate = self.cluster.replicas()[0]

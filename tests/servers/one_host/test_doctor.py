@@ -98,6 +98,16 @@ class Doctor(LabTestCase):
         report = self.doctor(self.member.config, 0)
         self.assertEqual({row["kind"] for row in report["findings"] if row["risk"]}, {"paused", "overridden_setting"})
 
+    def test_a_copy_of_the_file_is_noted(self):
+        copy = self.workspace.write("copy.yml", self.member.configuration().replace(str(self.member.data), "/nonexistent"))
+        self.assertIn(("copied_file", "note"), [(row["kind"], row["severity"]) for row in self.doctor(copy, 0)["findings"]])
+
+    def test_ttl_at_the_top_of_the_file_is_a_risk(self):
+        self.addCleanup(self.member.config.write_text, self.member.configuration())
+        self.member.config.write_text("ttl: 60\n" + self.member.configuration())
+        risks = [row["remedy"] for row in self.doctor(self.member.config, 0)["findings"] if row["kind"] == "ignored_setting"]
+        self.assertEqual(risks, ["Use ttl in the dynamic configuration"])
+
     def test_wrong_port(self):
         file = self.configuration("port.yml", hosts=f"127.0.0.1:{free_port()}")
         report = self.doctor(file, 5)

@@ -2,6 +2,7 @@
 
 #include "client_config/configured_login.hpp"
 #include "client_config/load.hpp"
+#include "support/test_with_folder.hpp"
 
 #include <gmock/gmock.h>
 
@@ -63,6 +64,41 @@ TEST(ServerLogin, IsThatOfTheUserIfThereIsOne) {
         EXPECT_TRUE(login.is_possible()) << variable;
         EXPECT_THAT(login.parameters, IsEmpty()) << variable;
     }
+}
+
+class LoginOfAMember : public testing::TestWithFolder {
+protected:
+    void start_postgres(const std::string& cluster) {
+        write("postmaster.pid", "77\n/data\n1700000000\n5433\n/run/pg\n0.0.0.0\n");
+        write("postmaster.opts", "postgres \"--cluster_name=" + cluster + "\"\n");
+    }
+    ServerLogin login_with(const std::string& keys) const {
+        const auto settings =
+            config::load_text("{scope: demo, etcd3: {host: a}, postgresql: {data_dir: " + root_ +
+                                  ", authentication: {superuser: {username: u}}, " + keys + "}}",
+                              "patroni.yml", config::Dialect::patctl)
+                .value();
+        return choose_login({}, {}, superuser_for(settings, settings.store->seeds), "demo");
+    }
+};
+
+TEST_F(LoginOfAMember, HasTheAddressThatItsPatroniUses) {
+    start_postgres("demo");
+    const ServerLogin login =
+        login_with("connect_address: '127.0.0.2:6000', use_unix_socket: true");
+    EXPECT_THAT(login.parameters, ElementsAre(Pair("user", "u")));
+    const OwnServer socket = login.own_server.value_or(OwnServer());
+    EXPECT_EQ(socket.published, (HostPort{"127.0.0.2", 6000}));
+    EXPECT_EQ(socket.local, (HostPort{"/run/pg", 5433}));
+    const OwnServer tcp = login_with("listen: '0.0.0.0:5433'").own_server.value_or(OwnServer());
+    EXPECT_EQ(tcp.published, (HostPort{"localhost", 5433}));
+    EXPECT_EQ(tcp.local, (HostPort{"localhost", 5433}));
+}
+
+TEST_F(LoginOfAMember, HasNoLocalAddressForACopyOfItsFile) {
+    EXPECT_FALSE(login_with("use_unix_socket: true").own_server);
+    start_postgres("demo2");
+    EXPECT_FALSE(login_with("use_unix_socket: true").own_server);
 }
 
 }  // namespace
