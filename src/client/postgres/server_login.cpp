@@ -48,10 +48,10 @@ Result<Connection> ServerLogin::connect(const HostPort& server, const Parameters
     const auto open = [&](const HostPort& address, std::chrono::milliseconds time) {
         Parameters all = parameters_of(address);
         all.insert(all.end(), parameters.begin(), parameters.end());
-        all.insert(all.end(), session.begin(), session.end());
         if (!environment.set("PGDATABASE")) {
             all.emplace_back("dbname", "postgres");
         }
+        all.insert(all.end(), session.begin(), session.end());
         return Connection::open_warily(std::move(all), time);
     };
     const auto end = steady_now() + limit;

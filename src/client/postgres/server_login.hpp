@@ -30,8 +30,8 @@ struct ServerLogin {
     bool is_possible() const;
 
     /// Logs in at `server`. If that fails for `own_server`, it logs in where Patroni does.
-    /// `session` has further keywords of libpq. The database is that of PGDATABASE, or else
-    /// `postgres`.
+    /// `session` has further keywords of libpq. The default database is that of PGDATABASE, or
+    /// else `postgres`.
     Result<Connection> connect(const HostPort& server, const Parameters& session,
                                std::chrono::milliseconds limit) const;
 };

@@ -29,11 +29,10 @@ bool may_be_running(const ClusterStatus& coordinator) {
 }
 
 postgres::QueryAnswer query_once(const HostPort& server, const std::string& database,
-                                 postgres::Parameters login, const std::string& statement) {
-    const postgres::Parameters address = postgres::parameters_of(server);
-    login.insert(login.end(), address.begin(), address.end());
-    login.insert(login.end(), {{"dbname", database}, {"options", doctor::k_session_options}});
-    auto connection = postgres::Connection::open_warily(login, std::chrono::seconds(2));
+                                 const ServerLogin& login, const std::string& statement) {
+    auto connection =
+        login.connect(server, {{"dbname", database}, {"options", doctor::k_session_options}},
+                      std::chrono::seconds(2));
     if (!connection) {
         return {postgres::QueryFailure{"", connection.error().message}, {}};
     }
@@ -51,12 +50,12 @@ std::optional<std::string> read_worker_address(const ClusterStatus& coordinator,
     if (primary == nullptr || !primary->postgres) {
         return std::nullopt;
     }
-    const auto databases = query_once(*primary->postgres, "postgres", login.parameters,
+    const auto databases = query_once(*primary->postgres, "postgres", login,
                                       "SELECT datname FROM pg_database WHERE datallowconn AND NOT "
                                       "datistemplate ORDER BY oid LIMIT 10");
     for (const auto& database : databases.result.rows) {
         const auto nodes =
-            query_once(*primary->postgres, postgres::text_of(database.at(0)), login.parameters,
+            query_once(*primary->postgres, postgres::text_of(database.at(0)), login,
                        "SELECT nodename || ':' || nodeport FROM pg_dist_node WHERE noderole = "
                        "'primary' AND groupid = " +
                            std::to_string(group));
