@@ -19,12 +19,12 @@ namespace {
 using topology::Remedy;
 
 /// Several remedies are suggested in this order.
-std::vector<std::pair<Remedy, NextCommand>> remedy_commands() {
+std::vector<std::pair<Remedy, NextCommand>> remedy_commands(const ClusterStatus& cluster) {
     return {{Remedy::doctor, find_cause()},
             {Remedy::explain, {"See why each member cannot take over", "explain"}},
             {Remedy::end_strict_mode,
-             {"Check the change that unblocks commits", "edit-config synchronous_mode_strict=false",
-              true}},
+             {"Check the change that unblocks commits",
+              "edit-config " + settings_without_strict_mode(cluster), true}},
             {Remedy::flush_switchover,
              {"Check how to cancel the switchover", "flush switchover", true}},
             {Remedy::promote_cluster,
@@ -105,7 +105,7 @@ private:
 
     void add_remedies() {
         const auto needed = [&](const ClusterProblem& one) { return remedy_of(cluster_, one); };
-        for (const auto& [remedy, command] : remedy_commands()) {
+        for (const auto& [remedy, command] : remedy_commands(cluster_)) {
             if (std::ranges::count(cluster_.problems, remedy, needed) > 0) {
                 add(command);
             }
@@ -189,6 +189,13 @@ Advice change_to(const ClusterStatus& cluster, const MemberHealth& next) {
 }
 
 }  // namespace
+
+/// In quorum mode, Patroni keeps `ANY 1 (*)` until a member streams, even without strict mode.
+std::string settings_without_strict_mode(const ClusterStatus& cluster) {
+    const bool is_quorum_mode = cluster.sync && cluster.sync->quorum_mode;
+    return is_quorum_mode ? "synchronous_mode=true synchronous_mode_strict=false"
+                          : "synchronous_mode_strict=false";
+}
 
 NextCommand find_cause() {
     return {"Find the cause", "doctor"};

@@ -29,6 +29,9 @@ struct NextCommand {
 /// `doctor`.
 NextCommand find_cause();
 
+/// Returns the arguments of `edit-config` after which strict mode no longer blocks commits.
+std::string settings_without_strict_mode(const ClusterStatus& cluster);
+
 /// Returns the commands for the problems of a cluster, the safest first.
 std::vector<NextCommand> next_commands(const ClusterStatus& cluster);
 

@@ -1,4 +1,5 @@
 #include "advice/cluster_state.hpp"
+#include "advice/next_commands.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "cluster_settings/member_tags.hpp"
@@ -58,7 +59,8 @@ void add_strict_mode(const ClusterFacts& cluster, std::vector<Finding>& findings
          .effect = "Clients hang in COMMIT",
          .remedy = "Bring a standby back. If that takes too long, let commits continue without "
                    "one. A failover can then lose them",
-         .command = cluster.command("edit-config", "synchronous_mode_strict=false --dry-run")});
+         .command = cluster.command(
+             "edit-config", advice::settings_without_strict_mode(cluster.status) + " --dry-run")});
 }
 
 void add_shared_addresses(const ClusterFacts& cluster, std::vector<Finding>& findings) {

@@ -213,6 +213,16 @@ std::string summary_of(const std::vector<settings::ConfigChange>& changes) {
     return "change " + joined(texts);
 }
 
+/// Without a synchronous standby, strict mode sets `ANY 1 (*)`. In quorum mode, Patroni changes
+/// that only when a member streams, and its REST API does not show it.
+bool ends_strict_mode_in_vain(const Cluster& seen, const Value& before, const Value& config) {
+    using Mode = topology::CommitPath::Mode;
+    const topology::CommitPath now(seen, before);
+    return seen.leader && now.mode() == Mode::strict && now.standbys().empty() &&
+           topology::CommitPath(seen, config).mode() == Mode::synchronous &&
+           settings::is_quorum_mode(config);
+}
+
 struct ConfigReview {
     std::vector<std::string> faults;
     std::vector<std::string> remarks;  ///< No reason to refuse the change.
@@ -227,6 +237,11 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
     std::ranges::copy(settings::slot_conflicts(config, before, seen), std::back_inserter(found));
     if (auto fault = settings::wal_level_fault(config, before, versions_of(seen))) {
         found.push_back(*std::move(fault));
+    }
+    if (ends_strict_mode_in_vain(seen, before, config)) {
+        found.push_back({.setting = "synchronous_mode_strict",
+                         .problem = "commits would stay blocked, because in quorum mode Patroni "
+                                    "keeps waiting for a standby. Also set synchronous_mode=true"});
     }
     ConfigReview review;
     for (const settings::ConfigFault& fault : found) {

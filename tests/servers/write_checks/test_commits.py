@@ -82,3 +82,22 @@ def test_generated_standbys(lab, setting, states):
         print(f"        {setting} {states}: {'confirmed' if is_open else 'blocked'}", flush=True)
         assert (status["accepts_writes"], status["code"] == 2) == (is_open, not is_open)
         assert not plan or ("all commits" in plan.stdout) != is_open, plan.stdout
+
+
+@pytest.mark.parametrize("mode", [True, "quorum"])
+def test_the_advice_ends_strict_mode(lab, mode):
+    lab.configure({"loop_wait": 1})
+    with lab.fault() as repair:
+        repair(lab.configure, NO_SETTING)
+        lab.configure({"synchronous_mode": mode, "synchronous_mode_strict": True})
+        wait_for_patroni(lab)
+        for host in STANDBYS:
+            set_state(lab, host, "absent", repair)
+        wait_for_patroni(lab)
+        assert not commits()
+        in_vain = lab.run("admin", "patctl edit-config synchronous_mode_strict=false --dry-run")
+        assert (in_vain.returncode != 0) == (mode == "quorum"), in_vain.stdout
+
+        advice = next(words for words in lab.status("")["next_commands"] if words.startswith("edit-config"))
+        lab.must("admin", "patctl " + advice.replace("--dry-run", "--yes"))
+        assert commits()

@@ -62,6 +62,23 @@ TEST(PlanOfAnEdit, DoesNotListAnEmptyMapBesideItsSetting) {
               "change postgresql.parameters.jit (not set) -> off");
 }
 
+TEST(PlanOfAnEdit, RefusesToEndStrictModeIfCommitsWouldStayBlocked) {
+    const auto refusal = [](const char* standbys, const char* patch) {
+        const Cluster seen = demo_cluster(
+            {{"config", R"({"synchronous_mode": "quorum", "synchronous_mode_strict": true})"},
+             {"sync", R"({"leader": "pg1", "sync_standby": )" + std::string(standbys) + "}"}});
+        const auto plan = make_plan(seen, ChangeConfig{.patch = Value::parse(patch).value()});
+        return plan.refusal ? plan.refusal->message : "";
+    };
+    EXPECT_THAT(refusal("null", R"({"synchronous_mode_strict": false})"),
+                HasSubstr("Also set synchronous_mode=true"));
+    EXPECT_EQ(refusal("null", R"({"synchronous_mode_strict": false, "synchronous_mode": true})"),
+              "");
+    EXPECT_EQ(refusal("null", R"({"synchronous_mode": false})"), "");
+    EXPECT_EQ(refusal("null", R"({"ttl": 40})"), "");
+    EXPECT_EQ(refusal(R"("pg2")", R"({"synchronous_mode_strict": false})"), "");
+}
+
 TEST(PlanOfARestart, SaysThatWritesStop) {
     const auto stops_writes = HasSubstr("writes are interrupted");
     EXPECT_THAT(warnings_of(RestartMembers{}), stops_writes);

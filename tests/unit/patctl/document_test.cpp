@@ -170,6 +170,13 @@ TEST(StatusDocument, HasTheClaimsOfTheText) {
                    {"clusters.0.next_commands.0",
                     R"("edit-config synchronous_mode_strict=false --dry-run")"}});
 
+    status.sync = SyncSummary{.quorum_mode = true};
+    expect_fields(
+        advice::status_document(report_of({status})),
+        {{"clusters.0.next_commands.0",
+          R"("edit-config synchronous_mode=true synchronous_mode_strict=false --dry-run")"}});
+    status.sync.reset();
+
     status.problems.push_back({"store_silent", "", ""});
     expect_fields(advice::status_document(report_of({status})),
                   {{"clusters.0.next_commands", R"(["doctor"])"}});
