@@ -147,7 +147,10 @@ void LiveReplicas::on_status(const ObservedCluster& status, const Contacts& cont
 void LiveReplicas::on_leader_response(const std::string& name, const Contact& contact) {
     leader_.on_response(name, contact);
     const MemberStatus& status = *contact.response();
-    if (const auto position = std::max(status.location, status.standby_position())) {
+    const auto position = std::max(status.location, status.standby_position());
+    // A key can overtake the response. An idle leader would not publish that position again.
+    const bool is_outdated = position && newcomer_.leader().passed_at(*position) > contact.sent_at;
+    if (position && !is_outdated) {
         add_leader_position(*position, contact.ended_at);
     }
     if (is_standby(status.role)) {

@@ -15,7 +15,6 @@
 #include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
 #include <vector>
 
 namespace patroni::testing {
@@ -160,7 +159,6 @@ TEST_F(GuardedReads, AReplicaThatFallsBehindIsNotCut) {
     sim_.add_cluster({});
     connect(dcs(), {.target = Target::replica, .max_lag_bytes = 1'000'000});
     EXPECT_TRUE(guard_->is_current(server_, generation_));
-    std::this_thread::sleep_for(5s);  // The first requests end before the simulated time jumps.
     sim_.lag(name_, 5'000'000);
     sim_.advance(20s);
     expect_clear(false);
