@@ -2,7 +2,6 @@
 
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
-#include "codec/fields.hpp"
 #include "patronictl/member_rows.hpp"
 #include "patronictl/output.hpp"
 #include "patronictl/patronictl_failure.hpp"
@@ -177,14 +176,23 @@ Value cell_of(const Shape& shape, std::int64_t group, const MemberRow& row,
     return field == "tags" ? tags_cell(row.find(field), shape.format) : or_empty(row.find(field));
 }
 
+/// Member keys have a version since Patroni 1.6. An invalid key, or a REST API that has not
+/// responded, shows nothing about it.
+std::optional<patroni::Version> version_of(const DcsMember& member, const DcsCluster& cluster) {
+    const bool has_valid_key = !cluster.keys.empty() && patroni::settings::is_set(&member.data);
+    if (has_valid_key && member.data.find("version") == nullptr) {
+        return patroni::Version{1, 5, 0};
+    }
+    return patroni::Version::parse(member.text("version"));
+}
+
 /// The version of the `patronictl` for which the scripts of these members were written: that of the
-/// newest one. nullopt if no member publishes it.
+/// newest one. nullopt if it is unknown for all members.
 std::optional<patroni::Version> newest_version(const Groups& groups) {
     std::optional<patroni::Version> newest;
     for (const auto& [group, cluster] : groups) {
         for (const DcsMember& member : cluster->members) {
-            newest = std::max(newest, patroni::Version::parse(
-                                          patroni::codec::text_field(member.data, "version")));
+            newest = std::max(newest, version_of(member, *cluster));
         }
     }
     return newest;

@@ -26,11 +26,23 @@ struct Case {
     std::string output;
 };
 
+/// Most generated member keys have no version. The real patronictl ignores it, but the drop-in
+/// chooses its columns by it.
+std::string with_recorded_version(const std::string& member_key) {
+    auto data = patroni::codec::parse_json(member_key);
+    if (!data || data->if_object() == nullptr || data->if_object()->empty()) {
+        return member_key;
+    }
+    return R"({"version": "4.1.4", )" + member_key.substr(1);
+}
+
 Case case_of(const std::string& line) {
     const auto value = patroni::codec::parse_json(line).value();
     Case one;
     for (const auto& [key, text] : *value.find("keys")->if_object()) {
-        one.keys["/service/demo/" + key] = {*text.if_string(), 1};
+        const std::string& stored = *text.if_string();
+        one.keys["/service/demo/" + key] = {
+            key.contains("members/") ? with_recorded_version(stored) : stored, 1};
     }
     one.citus = *value.find("citus")->if_bool();
     for (const auto& argument : *value.find("arguments")->if_array()) {
@@ -91,6 +103,29 @@ TEST(Tables, AreThoseOfTheRealPatronictl) {
         ++count;
     }
     EXPECT_GT(count, 200);
+}
+
+TEST(Tables, HaveTheColumnsOfTheNewestMember) {
+    const auto has_old_columns = [](const std::vector<std::string>& member_keys) {
+        Case one{.keys = {{"/service/demo/initialize", {"1", 1}}},
+                 .citus = false,
+                 .arguments = {"list", "demo"},
+                 .done = true,
+                 .output = {}};
+        for (const std::string& key : member_keys) {
+            one.keys["/service/demo/members/pg" + std::to_string(one.keys.size())] = {key, 1};
+        }
+        const std::string output = output_of(one).value();
+        EXPECT_NE(output.contains("Lag in MB"), output.contains("Receive LSN")) << output;
+        return output.contains("Lag in MB");
+    };
+    const std::string without_version = R"({"conn_url": "postgres://127.0.0.1:5432/postgres"})";
+    EXPECT_TRUE(has_old_columns({without_version}));
+    EXPECT_TRUE(has_old_columns({"postgres://127.0.0.1:5432/postgres"}));
+    EXPECT_TRUE(has_old_columns({without_version, R"({"version": "4.0.7"})"}));
+    EXPECT_FALSE(has_old_columns({without_version, R"({"version": "4.1.0"})"}));
+    EXPECT_FALSE(has_old_columns({"{broken"}));
+    EXPECT_FALSE(has_old_columns({}));
 }
 
 }  // namespace
