@@ -21,7 +21,7 @@ namespace {
 
 /// The file has all clusters of the source, and thousands of them change all the time.
 constexpr std::chrono::seconds k_write_interval{2};
-/// A reader ignores missing members that were last seen a day ago.
+/// A reader ignores most missing members that were last seen a day ago.
 constexpr std::chrono::hours k_refresh_interval{1};
 
 bool has_same_members(const Topology& left, const Topology& right) {

@@ -10,14 +10,16 @@
 #include <chrono>
 #include <iterator>
 #include <map>
+#include <ranges>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
+#include <vector>
 
 namespace patroni::roster {
 namespace {
 
-/// Members that are missing for longer were removed on purpose.
+/// Members that are missing for longer were removed on purpose, except for the last replica.
 constexpr std::chrono::hours k_missed{24};
 constexpr std::chrono::minutes k_longest_ttl{5};
 /// If registrator stops, the keys of all its containers expire.
@@ -111,12 +113,77 @@ WallTime last_sighting(const RosterEntry& member) {
                                  : *member.seen_at;
 }
 
-bool is_expected_back(const RosterEntry& member, WallTime now) {
-    if (member.is_container()) {
-        return member.scope && now - last_sighting(member) < k_missed;
+/// When the listed and the missing members of each cluster were last seen.
+class Sightings {
+public:
+    Sightings(const Members& listed, const Members& missing, WallTime now) : now_(now) {
+        for (const Members* members : {&listed, &missing}) {
+            for (const RosterEntry& member : *members) {
+                if (!member.memory.is_forgotten && (member.scope || !member.is_container())) {
+                    by_scope_.emplace(scope_of(member), &member);
+                }
+            }
+        }
     }
-    // The DCS can name the slot of a forgotten member indefinitely.
-    return member.name && (member.memory.is_forgotten || now - last_sighting(member) < k_missed);
+
+    /// True if only one member of its cluster was seen later, and the cluster still exists. A
+    /// former primary counts too, because a replica has taken its place.
+    bool is_last_replica(const RosterEntry& missing) const {
+        std::vector<WallTime> later = seen_after(missing, scope_of(missing));
+        if (missing.scope && !missing.is_container()) {  // A source without scopes has one cluster.
+            later.append_range(seen_after(missing, ""));
+        }
+        return later.size() == 1 && now_ - later.front() < k_missed;
+    }
+
+private:
+    static std::string_view scope_of(const RosterEntry& member) {
+        return member.scope ? *member.scope : std::string_view();
+    }
+
+    std::vector<WallTime> seen_after(const RosterEntry& missing, std::string_view scope) const {
+        const std::string& own_identifier = missing.memory.system_identifier;
+        std::vector<WallTime> later;
+        const auto [begin, end] = by_scope_.equal_range(scope);
+        for (const auto& [key, other] : std::ranges::subrange(begin, end)) {
+            const std::string& identifier = other->memory.system_identifier;
+            const bool is_of_namesake =
+                !identifier.empty() && !own_identifier.empty() && identifier != own_identifier;
+            const WallTime seen_at = other->seen_at ? last_sighting(*other) : now_;
+            if (!is_of_namesake && seen_at > last_sighting(missing)) {
+                later.push_back(seen_at);
+            }
+        }
+        return later;
+    }
+
+    WallTime now_;
+    std::unordered_multimap<std::string_view, const RosterEntry*> by_scope_;
+};
+
+bool is_expected_back(const RosterEntry& member, const Sightings& sightings, WallTime now) {
+    if (member.is_container() ? !member.scope : !member.name) {
+        return false;
+    }
+    if (now - last_sighting(member) < k_missed) {
+        return true;
+    }
+    if (member.memory.is_forgotten) {
+        return !member.is_container();  // The DCS can name its slot indefinitely.
+    }
+    return sightings.is_last_replica(member);
+}
+
+Members expected_back(const Members& missing, const Members& listed, WallTime now) {
+    if (missing.empty()) {
+        return {};
+    }
+    const Sightings sightings(listed, missing, now);
+    Members expected;
+    std::ranges::copy_if(missing, std::back_inserter(expected), [&](const RosterEntry& member) {
+        return is_expected_back(member, sightings, now);
+    });
+    return expected;
 }
 
 /// True if another member has the same addresses.
@@ -131,8 +198,7 @@ Members still_expected(Members missing, const Members& listed, WallTime listed_a
     for (RosterEntry& member : missing) {
         member.seen_at = member.seen_at.value_or(listed_at);
     }
-    std::erase_if(missing,
-                  [&](const RosterEntry& member) { return !is_expected_back(member, now); });
+    missing = expected_back(missing, listed, now);
     sort_by(missing, [&](const RosterEntry& member) { return now - last_sighting(member); });
     const bool has_containers = std::ranges::any_of(missing, &RosterEntry::is_container);
     missing.resize(std::min(

@@ -13,7 +13,8 @@ using Members = std::vector<RosterEntry>;
 using OnMatch = std::function<void(RosterEntry& newer, RosterEntry&& older)>;
 
 /// Calls `on_match` for each member that both lists have. Returns the other members of `older` that
-/// are still expected back. Their `seen_at` is `listed_at`, unless they were already missing.
+/// are still expected back: for a day, or as long as their cluster has no other replica. Their
+/// `seen_at` is `listed_at`, unless they were already missing.
 Members match_members(Members& newer, Members older, WallTime listed_at, WallTime now,
                       const OnMatch& on_match);
 

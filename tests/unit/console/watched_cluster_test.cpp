@@ -427,6 +427,22 @@ TEST(WatchedCluster, ReportsAGoneMemberForADay) {
     EXPECT_THAT(script.open(), IsEmpty()) << "it was removed on purpose";
 }
 
+TEST(WatchedCluster, ReportsItsLastReplicaUntilItIsForgotten) {
+    ClusterScript script = healthy_cluster();
+    for (const std::string name : {"pg3", "pg2"}) {
+        script.remove("members/" + name);
+        script.respond(name, "");
+        script.advance();
+        script.advance(std::chrono::hours(25));
+    }
+    EXPECT_EQ(script.cluster.status().find("pg3"), nullptr);
+    EXPECT_EQ(script.cluster.status().verdict, patroni::Verdict::degraded);
+    EXPECT_THAT(script.open(), testing::Contains("gone"));
+    script.cluster.forget("pg2", script.now());
+    script.advance();
+    EXPECT_EQ(script.cluster.status().verdict, patroni::Verdict::ok);
+}
+
 TEST(WatchedCluster, RestoresProblems) {
     ClusterScript script = healthy_cluster();
     script.respond("pg3", "");

@@ -72,7 +72,7 @@ public:
                        codec::is_key(member_.named_in)
                            ? "its member key has expired (" + member_.named_by +
                                  " still lists it): Patroni there is stopped or hung"
-                           : "was in the DCS within the last day, and is not there now: "
+                           : "was in the DCS earlier, and is not there now: "
                              "Patroni there is stopped or hung, or the member was removed");
         } else if (member_.role_source != FactSource::live) {
             check_unresponsive();
