@@ -4,6 +4,7 @@
 #include "codec/json.hpp"
 
 #include <atomic>
+#include <cerrno>
 #include <fstream>
 #include <string>
 #include <system_error>
@@ -31,22 +32,30 @@ Value read_cache_file(const std::filesystem::path& file) {
     return document ? *std::move(document) : Value();
 }
 
-void write_cache_file(const std::filesystem::path& file, const Value& document) {
+std::error_code write_cache_file(const std::filesystem::path& file, const Value& document) {
     std::error_code failed;
     if (std::filesystem::create_directories(file.parent_path(), failed)) {
         std::filesystem::permissions(file.parent_path(), std::filesystem::perms::owner_all, failed);
+    } else if (failed) {
+        return failed;
     }
     static std::atomic<unsigned> writes = 0;
     std::filesystem::path fresh = file;
     fresh.replace_extension(std::to_string(getpid()) + "-" + std::to_string(++writes));
+    errno = EIO;  // A stream does not keep the cause of a failure.
     std::ofstream stream(fresh, std::ios::binary);
     stream << codec::to_json(document);
     stream.close();
     if (stream) {
         std::filesystem::rename(fresh, file, failed);
     } else {
-        std::filesystem::remove(fresh, failed);
+        failed.assign(errno, std::generic_category());
     }
+    if (failed) {
+        std::error_code ignored;
+        std::filesystem::remove(fresh, ignored);
+    }
+    return failed;
 }
 
 }  // namespace patroni::config

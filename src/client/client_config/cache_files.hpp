@@ -1,4 +1,4 @@
-// The files in $XDG_CACHE_HOME/patctl or ~/.cache/patctl. Errors of the file system are ignored.
+// The files in $XDG_CACHE_HOME/patctl or ~/.cache/patctl.
 #pragma once
 
 #include "client_config/environment.hpp"
@@ -7,6 +7,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <system_error>
 
 namespace patroni::config {
 
@@ -17,7 +18,7 @@ std::optional<std::filesystem::path> cache_directory(const Environment& environm
 Value read_cache_file(const std::filesystem::path& file);
 
 /// Replaces the file atomically, because another process may be reading it, or another thread
-/// writing it. A new directory is private.
-void write_cache_file(const std::filesystem::path& file, const Value& document);
+/// writing it. A new directory is private. Only `check_known_members` reports a failure.
+std::error_code write_cache_file(const std::filesystem::path& file, const Value& document);
 
 }  // namespace patroni::config

@@ -114,6 +114,28 @@ Discovery load_known_members(const Seeds& source, const Environment& environment
     return to_public(load(source, environment));
 }
 
+Result<void> check_known_members(const Seeds& source, const Environment& environment) {
+    if (!is_kept(source)) {
+        return {};
+    }
+    std::string cause = "HOME is not set";
+    if (const auto where = cache_directory(environment)) {
+        // Permissions do not show a full disk.
+        const std::filesystem::path probe = *where / "probe";
+        std::error_code failed = write_cache_file(probe, Value::object());
+        if (!failed) {
+            std::filesystem::remove(probe, failed);
+            return {};
+        }
+        cause = where->string() + " is not writable (" + failed.message() + ")";
+    }
+    return Error{.kind = ErrorKind::config,
+                 .message =
+                     "a lost replica can go unnoticed, because the members cannot be "
+                     "remembered: " +
+                     cause + ". Set XDG_CACHE_HOME to a writable directory"};
+}
+
 void save_known_members(const Seeds& source, Discovery known, const Environment& environment) {
     const auto where = cache_directory(environment);
     const bool was_listed = known.found_at != WallTime();

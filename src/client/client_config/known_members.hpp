@@ -3,6 +3,7 @@
 #include "client_config/environment.hpp"
 
 #include <patroni/discovery.hpp>
+#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
 
 namespace patroni::config {
@@ -13,6 +14,10 @@ namespace patroni::config {
 
 /// Returns no members if there is no file.
 Discovery load_known_members(const Seeds& source, const Environment& environment);
+
+/// Returns an Error of kind `config` if the members of this source cannot be saved. Each run then
+/// starts without them, and takes a cluster that has lost its replicas for one that never had any.
+Result<void> check_known_members(const Seeds& source, const Environment& environment);
 
 /// Merges the result of `Client::known` or `Monitor::known` with what other processes have saved.
 /// Ignores errors of the file system.

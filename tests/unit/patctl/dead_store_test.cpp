@@ -127,7 +127,7 @@ TEST_F(DeadStore, AMissingMemberIsReportedUntilItIsForgotten) {
     for (int again = 0; again < 2; ++again) {
         const auto printed = patctl(look, around_);
         EXPECT_EQ(printed.code, 1) << printed.out;
-        EXPECT_THAT(printed.out, AllOf(HasSubstr("pg3  was in the DCS within the last day"),
+        EXPECT_THAT(printed.out, AllOf(HasSubstr("pg3  was in the DCS earlier"),
                                        HasSubstr("Only if you have removed pg3 for good: "),
                                        HasSubstr("--forget pg3")));
     }
@@ -136,6 +136,19 @@ TEST_F(DeadStore, AMissingMemberIsReportedUntilItIsForgotten) {
     const auto printed = patctl(forget, around_);
     EXPECT_EQ(printed.code, 0) << "it was removed for good";
     EXPECT_THAT(printed.err, HasSubstr("no partner and no missing member is named pg9"));
+}
+
+TEST_F(DeadStore, ACheckWarnsIfNoMemberCanBeRemembered) {
+    const Words check{"status", source_, "demo", "--check"};
+    EXPECT_EQ(patctl(check, around_).err, "");
+    EXPECT_FALSE(std::filesystem::exists(root_ + "/patctl/probe"));
+
+    around_.variables["XDG_CACHE_HOME"] = write("file", "");
+    const auto printed = patctl(check, around_);
+    EXPECT_EQ(printed.code, 0) << "the cluster is healthy";
+    EXPECT_THAT(printed.err, AllOf(HasSubstr("warning: a lost replica can go unnoticed"),
+                                   HasSubstr("/file/patctl is not writable (Not a directory)")));
+    EXPECT_THAT(patctl(check).err, HasSubstr("cannot be remembered: HOME is not set"));
 }
 
 TEST_F(DeadStore, CompletesCommandsOptionsClustersAndMembers) {
