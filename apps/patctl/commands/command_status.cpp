@@ -240,12 +240,26 @@ private:
         save_known_members(source_.seeds, client.known(), terminal_.environment);
         save_new_partnerships(report);
         select_cluster(report);
+        warn_if_forgetful(report);
         if (style_.format == Format::tsv) {
             print_problems(report, terminal_);
         }
         screen.show(render::status_text(report, style_), style_.format);
         return options_.check ? check_code(patroni::advice::check_result(report))
                               : exit_code(report);
+    }
+
+    /// Without the cache, a cluster that has lost its replicas looks like one that never had any.
+    void warn_if_forgetful(const StatusReport& report) const {
+        const auto has_no_replica = [](const patroni::ClusterStatus& cluster) {
+            return cluster.members.size() == 1;
+        };
+        if (!options_.check && std::ranges::none_of(report.clusters, has_no_replica)) {
+            return;
+        }
+        if (const auto cache = check_known_members(source_.seeds, terminal_.environment); !cache) {
+            print_warning(terminal_, cache.error().message);
+        }
     }
 
     /// Another run can have forgotten one of the others.

@@ -409,11 +409,6 @@ Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal
         select_by_pod(*source);
     }
     source->client.known = known_members(source->seeds, options, terminal);
-    if (options.check && !options.all) {  // `--all` uses no cache.
-        if (const auto cache = check_known_members(source->seeds, terminal.environment); !cache) {
-            print_warning(terminal, cache.error().message);
-        }
-    }
     add_own_member(*source);
     if (options.verbosity > 1) {
         source->client.trace = [&terminal](std::string_view line) {

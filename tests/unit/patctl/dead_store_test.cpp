@@ -151,6 +151,15 @@ TEST_F(DeadStore, ACheckWarnsIfNoMemberCanBeRemembered) {
     EXPECT_THAT(patctl(check).err, HasSubstr("cannot be remembered: HOME is not set"));
 }
 
+TEST_F(DeadStore, AStatusWithoutAReplicaWarnsIfNoMemberCanBeRemembered) {
+    const Words look{"status", "http://" + sim_.api("pg1").text()};
+    EXPECT_EQ(patctl(look).err, "");
+    sim_.kill("pg2");
+    sim_.kill("pg3");
+    sim_.expire();
+    EXPECT_THAT(patctl(look).err, HasSubstr("warning: a lost replica can go unnoticed"));
+}
+
 TEST_F(DeadStore, CompletesCommandsOptionsClustersAndMembers) {
     const auto complete = [&](Words words) {
         words.insert(words.begin(), {"complete", "--"});
