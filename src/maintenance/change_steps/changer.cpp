@@ -2,25 +2,20 @@
 
 #include "advice/state_text.hpp"
 #include "base/cluster_name.hpp"
-#include "base/deadline_after.hpp"
 #include "base/text.hpp"
-#include "change_rules/accepted_risks.hpp"
 #include "change_rules/checks.hpp"
 #include "change_rules/fingerprint.hpp"
 #include "change_rules/plan.hpp"
 #include "change_rules/plan_match.hpp"
 #include "change_steps/address_advice.hpp"
 #include "change_steps/announced_change.hpp"
-#include "change_steps/catch_up_wait.hpp"
 #include "change_steps/citus_check.hpp"
-#include "change_steps/commit_check.hpp"
 #include "change_steps/findings.hpp"
-#include "change_steps/hba_check.hpp"
+#include "change_steps/plan_checks.hpp"
 #include "change_steps/pod_change.hpp"
 #include "change_steps/read_plan.hpp"
 #include "change_steps/send_plan.hpp"
 #include "change_steps/server_files.hpp"
-#include "change_steps/site_check.hpp"
 #include "change_steps/verification.hpp"
 
 #include <algorithm>
@@ -31,22 +26,7 @@
 namespace patroni::maintenance {
 namespace {
 
-using std::chrono::milliseconds;
 using std::chrono::steady_clock;
-
-/// Most of a task's time is for the members that carry out the change.
-milliseconds status_timeout(const OperationPlan& plan, const RunOptions& options) {
-    const bool has_slow_requests =
-        plan.leader_request || (!plan.one_is_enough && !plan.requests.empty());
-    if (!options.timeout || !has_slow_requests) {
-        return k_status_timeout;
-    }
-    return std::clamp(*options.timeout / 4, milliseconds(1), k_status_timeout);
-}
-
-std::string cluster_of(const OperationPlan& plan) {
-    return ClusterName{plan.scope, plan.group}.text();
-}
 
 bool may_have_begun(const Outcome& outcome) {
     return outcome.kind != OutcomeKind::rejected && outcome.kind != OutcomeKind::unsupported;
@@ -55,66 +35,6 @@ bool may_have_begun(const Outcome& outcome) {
 /// The source of a standby cluster keeps all commits.
 bool can_lose_commits_now(const OperationPlan& plan) {
     return plan.leader_request && !plan.leader_request->scheduled_at && !plan.seen.standby_cluster;
-}
-
-/// A leader change has its own check. A removal only deletes, which a full etcd allows.
-bool writes_key(const OperationPlan& plan) {
-    return std::holds_alternative<ChangeConfig>(plan.action) ||
-           std::holds_alternative<SetPause>(plan.action) ||
-           std::holds_alternative<DemoteCluster>(plan.action) ||
-           std::holds_alternative<PromoteCluster>(plan.action) ||
-           std::holds_alternative<CancelScheduledSwitchover>(plan.action);
-}
-
-void check_dcs_alarm(Requests& requests, OperationPlan& plan) {
-    if (plan.refusal || !writes_key(plan)) {
-        return;
-    }
-    if (const StoreAlarm alarm = requests.read_alarm(); alarm != StoreAlarm::none) {
-        change::add_findings(plan, {make_refusal(Finding::Kind::dcs_unreachable, "",
-                                                 "the DCS rejects writes: " + alarm_cause(alarm) +
-                                                     ". " + alarm_remedy(alarm))});
-    }
-}
-
-/// A container can run without a member key: it has lost its DCS, or uses another one.
-void check_containers(Session& session, OperationPlan& plan) {
-    const auto* removal = std::get_if<RemoveCluster>(&plan.action);
-    if (removal == nullptr || removal->anyway || plan.refusal ||
-        session.seeds().kind != Seeds::Kind::registrator) {
-        return;
-    }
-    const auto now = session.status(plan.scope);
-    if (now) {
-        change::add_findings(plan, change::check_responding_members(plan, *now));
-    } else if (now.error().kind != ErrorKind::not_found) {
-        change::add_findings(
-            plan, {make_warning(Finding::Kind::not_checked, "",
-                                "the containers were not checked: " + to_line(now.error()))});
-    }
-}
-
-/// Patroni asks for a password only when it gets a change.
-void note_unchecked_password(Session& session, OperationPlan& plan) {
-    if (session.loop().options().dry_run && session.options().member.user.empty() &&
-        !plan.requests.empty() && !plan.refusal) {
-        plan.findings.push_back(
-            make_note(Finding::Kind::not_checked, "",
-                      "not checked in a dry run: whether the REST API requires a password"));
-    }
-}
-
-/// Those that the plan restarts, rebuilds or promotes.
-std::vector<std::string> affected_members(const OperationPlan& plan) {
-    std::vector<std::string> names;
-    if (plan.leader_request && plan.leader_request->candidate) {
-        names.push_back(*plan.leader_request->candidate);
-    }
-    if (std::holds_alternative<RestartMembers>(plan.action) ||
-        std::holds_alternative<ReinitializeMembers>(plan.action)) {
-        std::ranges::transform(plan.requests, std::back_inserter(names), &PlannedRequest::member);
-    }
-    return names;
 }
 
 void set_aliases(OperationResult& result, const Cluster& seen) {
@@ -186,111 +106,14 @@ Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, Oper
 Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& partner) {
     OperationPlan& plan = report.plan;
     check_approval(plan, change::action_facts(plan));
-    change::refuse_unless_accepted(plan);
-    check_dcs_alarm(session_.requests(), plan);
-    check_containers(session_, plan);
-    if (auto checked = check_members(plan); !checked) {
-        return checked;
-    }
-    if (plan.status && !plan.refusal) {
-        change::add_findings(plan,
-                             check_files_before(plan, *plan.status, session_.login(plan.scope),
-                                                run_options().anyway));
-    }
-    if (plan.status && !plan.refusal) {
-        auto findings = check_commits(session_.requests(), plan, *plan.status);
-        if (!findings) {
-            return std::move(findings).error();
-        }
-        change::add_findings(plan, *std::move(findings));
-    }
-    if (auto checked = check_hba(session_, plan); !checked) {
-        return checked;
-    }
-    change::add_findings(plan, check_coordinator(session_, plan));
-    if (auto checked = check_other_site(plan, partner); !checked) {
-        return checked;
-    }
-    auto checked = check_replication(plan);
-    note_unchecked_password(session_, plan);
-    check_circumstances(plan, {findings_of(plan), plan.status, affected_members(plan)});
-    report.fingerprint = fingerprint_for(plan);
-    return checked;
-}
-
-Result<void> Changer::check_members(OperationPlan& plan) {
-    if (!change::needs_checks(plan)) {
-        return {};
-    }
-    const std::string cluster = cluster_of(plan);
-    const milliseconds limit = status_timeout(plan, run_options());
-    const auto end = steady_clock::now() + std::min(k_reconnect_time, loop().time_left() - limit);
-    const Cluster* published = &plan.seen;
-    while (!loop().is_cancelled()) {
-        auto now = session_.status(cluster, limit, std::exchange(published, nullptr));
-        if (loop().is_cancelled()) {
-            break;
-        }
-        if (now) {
-            plan.status = *std::move(now);
-        } else if (!plan.status) {
-            plan.findings.push_back(
-                make_note(Finding::Kind::not_checked, "",
-                          "the members were not checked: " + to_line(now.error())));
-            return {};
-        }
-        auto findings =
-            change::check_change(plan, *plan.status, run_options().announce.has_value());
-        const milliseconds delay = session_.reader().delay(cluster);
-        if (!change::waits_for_stream(findings, *plan.status) ||
-            steady_clock::now() + delay >= end) {
-            change::add_findings(plan, std::move(findings));
-            return {};
-        }
-        loop().sleep(delay);
-    }
-    return loop().interruption();
-}
-
-Result<void> Changer::check_other_site(OperationPlan& plan, const std::optional<Seeds>& partner) {
-    loses_wal_.reset();
-    if (plan.refusal || !moves_writes(plan)) {
-        return {};
-    }
-    auto now = session_.status(cluster_of(plan), k_status_timeout, &plan.seen);
-    if (loop().is_cancelled()) {
-        return loop().interruption();
-    }
-    if (!now) {
-        change::add_findings(
-            plan, {make_warning(Finding::Kind::not_checked, "",
-                                "the other site was not checked, so commits can be lost: " +
-                                    to_line(now.error()))});
-        return {};
-    }
-    auto checked = check_sites(session_, plan, *now, partner);
+    auto checked = run_checks(session_, plan, partner);
     if (!checked) {
         return std::move(checked).error();
     }
+    catch_up_ = std::move(checked->catch_up);
     loses_wal_ = checked->loses_wal;
-    change::add_findings(plan, std::move(checked->findings));
-    return {};
-}
-
-Result<void> Changer::check_replication(OperationPlan& plan) {
-    if (plan.refusal || !plan.leader_request) {
-        return {};
-    }
-    // With a timeout, the change itself needs the other half.
-    const milliseconds available =
-        run_options().timeout ? loop().time_left() / 2 : k_longest_timeout;
-    auto result =
-        await_catch_up(session_.requests(), plan, change::catch_up_timeout(plan, available));
-    if (!result) {
-        return std::move(result).error();
-    }
-    change::apply_catch_up(*result, plan);
-    catch_up_ = *std::move(result);
+    check_circumstances(plan, circumstances_of(plan));
+    report.fingerprint = fingerprint_for(plan);
     return {};
 }
 
@@ -347,7 +170,7 @@ std::string Changer::fingerprint_for(const OperationPlan& plan) const {
 Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
                                                    const ClusterStatus& now, OperationPlan plan) {
     change::add_findings(plan, check_coordinator(session_, plan));
-    if (auto checked = check_replication(plan); !checked) {
+    if (auto checked = check_replication(session_, plan); !checked) {
         return std::move(checked).error();
     }
     if (plan.refusal) {
@@ -451,8 +274,13 @@ Result<void> Changer::await_candidate(OperationPlan& plan) {
     if (catch_up_ || plan.refusal) {
         return {};
     }
-    if (auto checked = check_replication(plan); !checked || !plan.refusal) {
-        return checked;
+    auto checked = check_replication(session_, plan);
+    if (!checked) {
+        return std::move(checked).error();
+    }
+    catch_up_ = *std::move(checked);
+    if (!plan.refusal) {
+        return {};
     }
     // A candidate cannot catch up if the leader has changed, which is then the better reason.
     if (auto now = session_.requests().read(plan.scope, plan.group)) {

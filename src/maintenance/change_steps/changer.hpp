@@ -78,9 +78,6 @@ private:
     const RunOptions& run_options() { return session_.loop().options(); }
     std::string make_fingerprint(const OperationPlan& plan, const Value& task);
     std::string fingerprint_for(const OperationPlan& plan) const;
-    Result<void> check_members(OperationPlan& plan);
-    Result<void> check_other_site(OperationPlan& plan, const std::optional<Seeds>& partner);
-    Result<void> check_replication(OperationPlan& plan);
     Result<void> await_candidate(OperationPlan& plan);
     Result<OperationResult> send(const OperationPlan& plan);
     void verify(ChangeReport& report, const OperationResult& result, const PlanWatch* watch);
