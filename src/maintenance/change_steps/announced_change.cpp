@@ -3,13 +3,17 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "change_rules/plan.hpp"
+#include "change_rules/plan_match.hpp"
 #include "change_rules/plan_parts.hpp"
+#include "change_steps/catch_up_wait.hpp"
 #include "change_steps/changer.hpp"
+#include "change_steps/plan_checks.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "codec/fields.hpp"
 #include "rest/command_outcome.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace patroni::maintenance {
 namespace {
@@ -20,6 +24,8 @@ constexpr std::chrono::seconds k_withdrawal_limit{5};
 /// A withdrawal after the time looks like a refusal by Patroni, so routers would release their
 /// clients. This much time must be left for it.
 constexpr std::chrono::seconds k_last_withdrawal{1};
+/// Patroni can miss a withdrawal in its last HA loop. The second check begins this long before it.
+constexpr auto k_second_check_time = k_catch_up_time + k_withdrawal_limit;
 
 /// A switchover or a restart that Patroni begins by itself at the announced time. If it does not,
 /// the request disappears from the DCS, and nothing has changed.
@@ -34,6 +40,8 @@ public:
         return switchover() != nullptr ? *switchover()->at : *restart()->how.schedule;
     }
     std::chrono::seconds loop_wait() const { return settings::loop_wait(plan_.seen.config); }
+    /// False once Patroni may be in its last HA loop before the change.
+    bool can_be_cancelled() const { return at() - wall_now() > loop_wait(); }
 
     bool is_done(const ClusterStatus& seen) const {
         if (switchover() != nullptr) {
@@ -69,6 +77,19 @@ public:
     bool is_restart_of(const PublishedMember* member) const {
         return member != nullptr &&
                is_its_time(codec::text_field(member->scheduled_restart, "schedule"));
+    }
+
+    /// Returns the cluster as it would be without this announcement.
+    Cluster removed_from(Cluster seen) const {
+        if (switchover() != nullptr && is_switchover_in(seen)) {
+            seen.scheduled_switchover.reset();
+        }
+        for (PublishedMember& member : seen.members) {
+            if (restart() != nullptr && is_restart_of(&member)) {
+                member.scheduled_restart = {};
+            }
+        }
+        return seen;
     }
 
 private:
@@ -126,7 +147,7 @@ std::chrono::seconds notice_for(const OperationPlan& plan, std::chrono::seconds 
 void set_pending(const AnnouncedChange& change, ChangeReport& report) {
     report.outcome->kind = OutcomeKind::unknown;
     report.outcome->reason = Reason::no_answer;
-    const bool can_be_cancelled = change.at() - wall_now() > change.loop_wait();
+    const bool can_be_cancelled = change.can_be_cancelled();
     const char* flush = change.switchover() != nullptr ? "flush switchover" : "flush restart";
     report.problem = {
         .message = "announced for " + to_iso(change.at()) +
@@ -221,7 +242,14 @@ void plan_announcement(OperationPlan& plan, std::chrono::seconds notice) {
     }
 }
 
-void announce(OperationPlan& plan, StepLoop& loop) {
+bool is_checked_twice(const OperationPlan& plan, std::chrono::seconds notice) {
+    return notice > settings::loop_wait(plan.seen.config) + k_second_check_time;
+}
+
+Announcement::Announcement(Session& session, ChangeReport& report)
+    : session_(session), report_(report), checked_(report.plan) {
+    OperationPlan& plan = report.plan;
+    StepLoop& loop = session.loop();
     const auto notice = notice_for(plan, *loop.options().announce);
     loop.set_notice(notice);
     const WallTime at = wall_now() + notice;
@@ -230,34 +258,35 @@ void announce(OperationPlan& plan, StepLoop& loop) {
     } else if (auto* switchover = std::get_if<SwitchLeader>(&plan.action)) {
         switchover->at = at;
         plan.leader_request->scheduled_at = to_iso(at);
+        checked_.seen.scheduled_switchover.reset();  // The announcement replaces it.
     }
     loop.report_state("announced for " + to_iso(at));
 }
 
-void await_announced(ChangeReport& report, Session& session) {
-    Outcome& outcome = *report.outcome;
+void Announcement::await() {
+    Outcome& outcome = *report_.outcome;
     if (outcome.kind == OutcomeKind::unknown && outcome.http_status != 0) {
         outcome.reason = Reason::no_answer;
         outcome.message = "the member accepted the request, but the DCS does not show it";
     }
-    if (outcome.kind != OutcomeKind::scheduled) {
+    if (outcome.kind != OutcomeKind::scheduled || withdraw_if_check_fails()) {
         return;
     }
-    const AnnouncedChange change(report.plan);
-    const auto now = session.await(report.plan.seen.scope,
-                                   [&](const ClusterStatus& seen) { return change.missing(seen); });
+    const AnnouncedChange change(report_.plan);
+    const auto now = session_.await(
+        report_.plan.seen.scope, [&](const ClusterStatus& seen) { return change.missing(seen); });
     outcome.server_text = {};
     outcome.http_status = 0;
-    report.is_verified = now && change.is_done(*now);
+    report_.is_verified = now && change.is_done(*now);
     if (!now) {
-        return set_pending(change, report);
+        return set_pending(change, report_);
     }
-    if (!report.is_verified) {
-        return set_cancelled(change, report.plan, outcome);
+    if (!report_.is_verified) {
+        return set_cancelled(change, report_.plan, outcome);
     }
     outcome.kind = OutcomeKind::done;
     outcome.message.clear();
-    for (auto& step : report.steps) {
+    for (auto& step : report_.steps) {
         step.outcome = outcome;
     }
     if (change.switchover() != nullptr) {
@@ -265,33 +294,89 @@ void await_announced(ChangeReport& report, Session& session) {
     }
 }
 
-void withdraw_announced(ChangeReport& report, const Session& session) {
-    Outcome& outcome = *report.outcome;
-    const std::vector<std::string> members = pending_members(report);
-    if (!may_happen(outcome) && members.empty()) {
-        return;
+/// Returns true if the report is final.
+bool Announcement::withdraw_if_check_fails() {
+    if (!is_checked_twice(checked_, *session_.loop().options().announce)) {
+        return false;
     }
-    const AnnouncedChange change(report.plan);
-    Withdrawal withdrawal(change, report.plan.seen.scope, session);
+    const AnnouncedChange change(report_.plan);
+    const WallTime due = change.at() - change.loop_wait() - k_second_check_time;
+    const auto status = session_.await(checked_.seen.scope, [&](const ClusterStatus& seen) {
+        return wall_now() < due ? change.missing(seen) : std::nullopt;
+    });
+    if (!status || !change.missing(*status) || !change.can_be_cancelled()) {
+        return false;
+    }
+    session_.loop().report_state("checking the announced change again");
+    session_.requests().prepare_for(checked_.action);
+    const auto now = session_.requests().read(checked_.scope, checked_.group);
+    const auto fault = now ? check_again(change.removed_from(*now)) : to_line(now.error());
+    if (!fault || session_.loop().is_cancelled()) {
+        return false;
+    }
+    std::vector<std::string> members = pending_members(report_);
+    // Patroni itself drops the scheduled restart of a member that has restarted.
+    std::erase_if(members, [&](const std::string& name) {
+        return now && now->find(name) != nullptr && !change.is_restart_of(now->find(name));
+    });
+    withdraw_from(members, Reason::check_failed, "the second check failed (" + *fault + "); ");
+    return true;
+}
+
+/// Returns why the change must not happen; nullopt if nothing speaks against it.
+std::optional<std::string> Announcement::check_again(Cluster now) {
+    const RunOptions& options = session_.loop().options();
+    OperationPlan plan = change::make_plan(now, checked_.action);
+    plan.scope = checked_.scope;
+    plan.refusal = change::find_mismatch(checked_, std::move(now));
+    change::check_silent_namesake(plan, options.anyway);
+    if (!plan.refusal) {
+        plan_announcement(plan, *options.announce);
+    }
+    if (const auto checked = run_checks(session_, plan); !checked) {
+        return to_line(checked.error());
+    }
+    if (plan.refusal) {
+        return plan.refusal->message;
+    }
+    return circumstances_of(plan).find_new(circumstances_of(checked_).marks());
+}
+
+void Announcement::withdraw() {
+    const std::vector<std::string> members = pending_members(report_);
+    if (may_happen(*report_.outcome) || !members.empty()) {
+        withdraw_from(members, Reason::cancelled, "");
+    }
+}
+
+void Announcement::withdraw_from(const std::vector<std::string>& members, Reason reason,
+                                 const std::string& cause) {
+    Outcome& outcome = *report_.outcome;
+    const AnnouncedChange change(report_.plan);
+    Withdrawal withdrawal(change, report_.plan.seen.scope, session_);
     const bool is_withdrawn = change.switchover() != nullptr ? withdrawal.of_switchover()
                                                              : withdrawal.of_restarts(members);
     outcome = {};
-    report.is_verified = false;
+    report_.is_verified = false;
     if (!is_withdrawn) {
-        set_pending(change, report);
-    } else if (change.at() - wall_now() > change.loop_wait()) {
+        set_pending(change, report_);
+    } else if (change.can_be_cancelled()) {
         outcome.kind = OutcomeKind::rejected;
         outcome.message = "the announcement was withdrawn, and nothing was changed";
-        report.problem.reset();
+        report_.problem.reset();
     } else {
         outcome.kind = OutcomeKind::unknown;
         outcome.message = "the announcement for " + to_iso(change.at()) +
                           " was withdrawn, but Patroni can miss that in its last HA loop. Check "
                           "the result";
-        report.problem = {.message = outcome.message, .command = "status"};
+        report_.problem = {.message = outcome.message, .command = "status"};
     }
-    outcome.reason = Reason::cancelled;
-    for (auto& step : report.steps) {
+    outcome.reason = reason;
+    outcome.message.insert(0, cause);
+    if (report_.problem) {
+        report_.problem->message = outcome.message;
+    }
+    for (auto& step : report_.steps) {
         if (step.outcome && step.outcome->kind == OutcomeKind::scheduled) {
             step.outcome = outcome;
         }

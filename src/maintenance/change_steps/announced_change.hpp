@@ -6,7 +6,10 @@
 #include <patroni/maintenance_tasks.hpp>
 
 #include <chrono>
+#include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace patroni::maintenance {
 
@@ -20,14 +23,33 @@ bool can_be_announced(const Action& action);
 /// Adds the announcement to the summary of the plan, or refuses the plan.
 void plan_announcement(OperationPlan& plan, std::chrono::seconds notice);
 
-/// Sets the time of the change, counted from now.
-void announce(OperationPlan& plan, StepLoop& loop);
+/// True if the notice is long enough to check the plan again, and to withdraw the change then.
+bool is_checked_twice(const OperationPlan& plan, std::chrono::seconds notice);
 
-/// After the request, waits until the change has happened or is no longer scheduled.
-void await_announced(ChangeReport& report, Session& session);
+/// The steps of one announced change, in their order.
+class Announcement {
+public:
+    /// Sets the time of the change in `report.plan`, counted from now. If the plan
+    /// `is_checked_twice`, it must have passed `run_checks`.
+    Announcement(Session& session, ChangeReport& report);
 
-/// After a stop, withdraws the change if it is still announced, and reports what is known of it.
-/// That takes 5 s at most.
-void withdraw_announced(ChangeReport& report, const Session& session);
+    /// After the request, waits until the change has happened or is no longer scheduled. It is
+    /// withdrawn if its second check fails.
+    void await();
+    /// After a stop, withdraws the change if it is still announced, and reports what is known of
+    /// it. That takes 5 s at most.
+    void withdraw();
+
+private:
+    bool withdraw_if_check_fails();
+    std::optional<std::string> check_again(Cluster now);
+    /// `members` may have a scheduled restart. The message of the outcome begins with `cause`.
+    void withdraw_from(const std::vector<std::string>& members, Reason reason,
+                       const std::string& cause);
+
+    Session& session_;
+    ChangeReport& report_;
+    OperationPlan checked_;  ///< The plan without its time.
+};
 
 }  // namespace patroni::maintenance

@@ -229,8 +229,9 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
             on_cluster(before, now, loss);
         });
     }
+    std::optional<Announcement> announcement;
     if (options.announce) {
-        announce(plan, loop());
+        announcement.emplace(session_, report);
     }
 
     auto result = send(plan);
@@ -244,9 +245,12 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     session_.reader().forget_overview();
     if (options.waits && !loop().is_cancelled() && may_have_begun(result->outcome)) {
         verify(report, *result, watch ? &*watch : nullptr);
+        if (announcement) {
+            announcement->await();
+        }
     }
-    if (options.announce && loop().is_stopped()) {
-        withdraw_announced(report, session_);
+    if (announcement && loop().is_stopped()) {
+        announcement->withdraw();
     }
     change::set_new_leader_alias(*report.outcome, plan.seen);
     report.elapsed = loop().change_duration();
@@ -327,9 +331,6 @@ void Changer::verify(ChangeReport& report, const OperationResult& result, const 
     const bool is_visible = !std::holds_alternative<ReloadMembers>(action) &&
                             !std::holds_alternative<RestartMembers>(action);
     report.is_verified = is_visible && !report.is_unknown();
-    if (run_options().announce) {
-        await_announced(report, session_);
-    }
 }
 
 void Changer::on_cluster(const Cluster* before, const Cluster& now,
@@ -345,6 +346,20 @@ void Changer::on_cluster(const Cluster* before, const Cluster& now,
     }
 }
 
+/// A step relies on the checks of its task, unless its second check needs a first one to compare.
+Result<OperationResult> Changer::execute_step(ChangeReport& report, std::vector<Finding> accepted) {
+    if (const auto& notice = run_options().announce;
+        notice && is_checked_twice(report.plan, *notice)) {
+        loop().begin_change();
+        auto checked = run_checks(session_, report.plan);
+        if (!checked) {
+            return std::move(checked).error();
+        }
+        catch_up_ = std::move(checked->catch_up);
+    }
+    return execute_checked(report, std::move(accepted));
+}
+
 ChangeReport Changer::run_step(const std::string& cluster, const std::string& member, Action action,
                                const std::vector<Finding>& accepted) {
     ChangeReport report;
@@ -357,7 +372,7 @@ ChangeReport Changer::run_step(const std::string& cluster, const std::string& me
         report.outcome = report.plan.refusal;
     }
     if (!report.error && !report.outcome && !run_options().dry_run) {
-        if (auto done = execute_checked(report, accepted); !done) {
+        if (auto done = execute_step(report, accepted); !done) {
             report.error = std::move(done).error();
         }
         check_effect(report);

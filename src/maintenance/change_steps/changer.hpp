@@ -79,6 +79,7 @@ private:
     std::string make_fingerprint(const OperationPlan& plan, const Value& task);
     std::string fingerprint_for(const OperationPlan& plan) const;
     Result<void> await_candidate(OperationPlan& plan);
+    Result<OperationResult> execute_step(ChangeReport& report, std::vector<Finding> accepted);
     Result<OperationResult> send(const OperationPlan& plan);
     void verify(ChangeReport& report, const OperationResult& result, const PlanWatch* watch);
     void on_cluster(const Cluster* before, const Cluster& now, std::optional<LossCheck>& loss);
