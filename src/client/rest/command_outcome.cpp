@@ -143,7 +143,8 @@ std::string message_of(const ParsedMessage& parsed) {
             return "this member cannot reach the REST API of any candidate, or each one has the "
                    "nofailover tag or lacks its watchdog. Run patctl doctor --ssh --sudo";
         case Reason::switchover_failed:
-            return "it failed: the leader is still the same";
+            return "it failed: the leader is still the same, but its PostgreSQL may have been "
+                   "restarted. The reason is in its Patroni log";
         case Reason::busy:
             return "the member is busy. Try again when its current operation has finished";
         case Reason::nothing_changed:

@@ -56,8 +56,9 @@ constexpr std::array k_switchover_messages = {
     Row{Match::within, "status unknown", unknown, Reason::status_unknown},
     Row{Match::whole, "switchover scheduled", scheduled, Reason::none},
     Row{Match::whole, "failover scheduled", scheduled, Reason::none},
-    Row{Match::whole, "switchover failed", rejected, Reason::switchover_failed},
-    Row{Match::whole, "failover failed", rejected, Reason::switchover_failed},
+    // The leader may have been demoted and restarted, and then have taken its lock again.
+    Row{Match::whole, "switchover failed", unknown, Reason::switchover_failed},
+    Row{Match::whole, "failover failed", unknown, Reason::switchover_failed},
     // Also if the DCS was slow. It may have written the key.
     Row{Match::begin, "failed to write ", unknown, Reason::write_failed},
     Row{Match::whole, "leader name does not match", rejected, Reason::leader_mismatch},

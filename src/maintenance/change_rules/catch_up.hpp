@@ -17,6 +17,8 @@ using topology::WalPosition;
 struct CatchUp {
     /// The position that the primary reported at the beginning; nullopt if it reported none.
     std::optional<WalPosition> primary;
+    /// When its PostgreSQL was started, as it reported then.
+    std::optional<Timestamp> primary_started;
     std::optional<Outcome> refusal;
     std::vector<std::string> warnings;
 };

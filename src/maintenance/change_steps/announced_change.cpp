@@ -27,8 +27,8 @@ constexpr std::chrono::seconds k_last_withdrawal{1};
 /// Patroni can miss a withdrawal in its last HA loop. The second check begins this long before it.
 constexpr auto k_second_check_time = k_catch_up_time + k_withdrawal_limit;
 
-/// A switchover or a restart that Patroni begins by itself at the announced time. If it does not,
-/// the request disappears from the DCS, and nothing has changed.
+/// A switchover or a restart that Patroni begins by itself at the announced time. If it is dropped
+/// or fails, the request disappears from the DCS.
 class AnnouncedChange {
 public:
     explicit AnnouncedChange(const OperationPlan& plan) : plan_(plan) {}
@@ -115,17 +115,25 @@ private:
     const OperationPlan& plan_;
 };
 
-void set_cancelled(const AnnouncedChange& change, const OperationPlan& plan, Outcome& outcome) {
+/// For a change that is neither done nor scheduled.
+void set_dropped(const AnnouncedChange& change, const OperationPlan& plan, bool had_no_effect,
+                 Outcome& outcome) {
     const auto* restart = change.restart();
-    outcome.kind = OutcomeKind::rejected;
-    outcome.reason = restart == nullptr ? Reason::switchover_failed
-                     : restart->how.only_if_pending || restart->how.postgres_version
-                         ? Reason::conditions_not_met
-                         : Reason::restart_failed;
+    const bool has_condition =
+        restart != nullptr && (restart->how.only_if_pending || restart->how.postgres_version);
+    outcome.kind = had_no_effect ? OutcomeKind::rejected : OutcomeKind::unknown;
+    if (restart == nullptr) {
+        outcome.reason = Reason::switchover_failed;
+    } else {
+        outcome.reason =
+            has_condition && had_no_effect ? Reason::conditions_not_met : Reason::restart_failed;
+    }
     outcome.message =
-        "it was cancelled, or Patroni refused it. The reason is in the Patroni log on " +
-        in_quotes(restart == nullptr ? plan.seen.leader.value_or("")
-                                     : plan.requests.front().member);
+        had_no_effect ? "it was cancelled, or Patroni refused it"
+                      : "it was not completed, but PostgreSQL may have been stopped or restarted";
+    outcome.message += ". The reason is in the Patroni log on " +
+                       in_quotes(restart == nullptr ? plan.seen.leader.value_or("")
+                                                    : plan.requests.front().member);
 }
 
 void set_new_leader(const SwitchLeader& switchover, const std::string& leader, Outcome& outcome) {
@@ -263,7 +271,7 @@ Announcement::Announcement(Session& session, ChangeReport& report)
     loop.report_state("announced for " + to_iso(at));
 }
 
-void Announcement::await() {
+void Announcement::await(const ServerStarts& starts) {
     Outcome& outcome = *report_.outcome;
     if (outcome.kind == OutcomeKind::unknown && outcome.http_status != 0) {
         outcome.reason = Reason::no_answer;
@@ -282,7 +290,10 @@ void Announcement::await() {
         return set_pending(change, report_);
     }
     if (!report_.is_verified) {
-        return set_cancelled(change, report_.plan, outcome);
+        // Before its last HA loop, Patroni cannot have begun it.
+        const bool had_no_effect =
+            change.can_be_cancelled() || starts.are_unchanged(session_.requests());
+        return set_dropped(change, report_.plan, had_no_effect, outcome);
     }
     outcome.kind = OutcomeKind::done;
     outcome.message.clear();

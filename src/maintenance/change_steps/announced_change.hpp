@@ -1,6 +1,7 @@
 // A switchover or restart that is in the DCS before it begins, so that clients can prepare for it.
 #pragma once
 
+#include "change_steps/server_starts.hpp"
 #include "change_steps/session.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
@@ -35,7 +36,7 @@ public:
 
     /// After the request, waits until the change has happened or is no longer scheduled. It is
     /// withdrawn if its second check fails.
-    void await();
+    void await(const ServerStarts& starts);
     /// After a stop, withdraws the change if it is still announced, and reports what is known of
     /// it. That takes 5 s at most.
     void withdraw();

@@ -72,6 +72,7 @@ private:
         const bool has_responded = !statuses.empty();
         if (has_responded) {
             result_.primary = leader_position(statuses.begin()->second, plan_.seen.standby_cluster);
+            result_.primary_started = statuses.begin()->second.postmaster_start_time;
         }
         if (result_.primary) {
             target_ = *result_.primary;

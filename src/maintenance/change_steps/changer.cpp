@@ -16,6 +16,7 @@
 #include "change_steps/read_plan.hpp"
 #include "change_steps/send_plan.hpp"
 #include "change_steps/server_files.hpp"
+#include "change_steps/server_starts.hpp"
 #include "change_steps/verification.hpp"
 
 #include <algorithm>
@@ -35,6 +36,18 @@ bool may_have_begun(const Outcome& outcome) {
 /// The source of a standby cluster keeps all commits.
 bool can_lose_commits_now(const OperationPlan& plan) {
     return plan.leader_request && !plan.leader_request->scheduled_at && !plan.seen.standby_cluster;
+}
+
+/// For a leader change that Patroni has reported as failed.
+void set_not_demoted(OperationResult& result, const std::string& leader) {
+    result.outcome.kind = OutcomeKind::rejected;
+    result.outcome.message = "it failed, and the leader " + in_quotes(leader) +
+                             " was not demoted. The reason is in its Patroni log";
+    for (OperationResult::Step& step : result.steps) {
+        if (step.outcome && step.outcome->reason == Reason::switchover_failed) {
+            step.outcome = result.outcome;
+        }
+    }
 }
 
 void set_aliases(OperationResult& result, const Cluster& seen) {
@@ -221,6 +234,7 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     if (options.waits && can_lose_commits_now(plan)) {
         loss.emplace(requests, plan, catch_up_->primary);
     }
+    const auto primary_started = catch_up_ ? catch_up_->primary_started : std::nullopt;
     catch_up_.reset();
     last_seen_ = nullptr;
     std::optional<PlanWatch> watch;
@@ -239,6 +253,10 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     if (!result) {
         return result;
     }
+    const ServerStarts starts(plan, *result, primary_started);
+    if (result->outcome.reason == Reason::switchover_failed && starts.are_unchanged(requests)) {
+        set_not_demoted(*result, *plan.seen.leader);
+    }
     set_aliases(*result, plan.seen);
     report.steps = result->steps;
     report.outcome = result->outcome;
@@ -246,7 +264,7 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     if (options.waits && !loop().is_cancelled() && may_have_begun(result->outcome)) {
         verify(report, *result, watch ? &*watch : nullptr);
         if (announcement) {
-            announcement->await();
+            announcement->await(starts);
         }
     }
     if (announcement && loop().is_stopped()) {
@@ -315,8 +333,9 @@ Result<OperationResult> Changer::send(const OperationPlan& plan) {
 }
 
 void Changer::verify(ChangeReport& report, const OperationResult& result, const PlanWatch* watch) {
-    if (result.outcome.reason == Reason::restart_failed) {
-        return;  // Its cause does not end by itself.
+    if (result.outcome.reason == Reason::restart_failed ||
+        result.outcome.reason == Reason::switchover_failed) {
+        return;  // Patroni has given up.
     }
     // The responses prove a restart. Its verification would wait for the missing standbys until the
     // time limit, and then call the outcome unknown.

@@ -61,6 +61,9 @@ Step<OperationResult> execute_step(const OperationPlan& plan) {
 Step<Outcome> verify_step(const OperationPlan& plan, const OperationResult& result,
                           milliseconds timeout) {
     return {[plan, result, timeout](Session& session) {
+        if (result.outcome.reason == Reason::switchover_failed) {
+            return result.outcome;  // Patroni has given up, so no other leader will appear.
+        }
         Outcome outcome = maintenance::verify_plan(session.requests(), plan, result, timeout);
         change::set_new_leader_alias(outcome, plan.seen);
         return outcome;

@@ -138,7 +138,7 @@ FAILOVER = [
     Row("failover to a member with nofailover", "leader", "failover", {"candidate": "guarded"},
         "rejected(leader_mismatch), 1.1 rejected(no_candidate)", to.nothing),
     Row("failover to the leader", "leader", "failover", {"candidate": "leader"},
-        "rejected(leader_mismatch), 1.1 rejected(switchover_failed)", to.nothing),
+        "rejected(leader_mismatch), 1.1 unknown(switchover_failed)", to.nothing),
     Row("failover", "replica", "failover", {"candidate": "replica"}, "rejected(leader_mismatch), 1.1 done", to.leader_changed),
 ]
 
@@ -163,7 +163,7 @@ MAINTENANCE = [
     Row("switchover in an hour, paused", "leader", "switchover", {"leader": "leader", "candidate": "replica", "schedule": HOUR},
         "scheduled, 1.4 rejected(paused)", to.nothing_kept),
     Row("switchover without candidate, paused", "leader", "switchover", {"leader": "leader"},
-        "done, 1.1 rejected(switchover_failed), 1.4 rejected(candidate_required)", to.leader_changed),
+        "done, 1.1 unknown(switchover_failed), 1.4 rejected(candidate_required)", to.leader_changed),
     Row("patch the end of pause", "leader", "patch_config", {"patch": {"pause": None}}, "unsupported, 1.0 done", to.resumed),
 ]
 
