@@ -10,10 +10,26 @@
 namespace patroni::change {
 namespace {
 
+/// For a cluster without candidates: all members except the leader then have the tag.
+std::string no_candidate_text(const Cluster& seen) {
+    std::vector<const PublishedMember*> tagged;
+    for (const PublishedMember& member : seen.members) {
+        if (member.name != seen.leader) {
+            tagged.push_back(&member);
+        }
+    }
+    std::string text = "there is no failover candidate";
+    if (!tagged.empty()) {
+        text += ": " + names_of(tagged) + (tagged.size() == 1 ? " has" : " have") +
+                " the nofailover tag or failover_priority 0";
+    }
+    return text;
+}
+
 void check_candidate(OperationPlan& plan, const std::optional<std::string>& candidate) {
     const auto possible = candidates(plan.seen);
     if (possible.empty()) {
-        refuse(plan, Reason::no_candidate, "there is no failover candidate");
+        refuse(plan, Reason::no_candidate, no_candidate_text(plan.seen));
     } else if (candidate && candidate == plan.seen.leader) {
         refuse(plan, Reason::same_member, in_quotes(*candidate) + " is already the leader");
     } else if (candidate && std::ranges::count(possible, *candidate, [](const auto* member) {
@@ -155,7 +171,11 @@ void plan_action(OperationPlan& plan, const SwitchLeader& action) {
 
 void plan_action(OperationPlan& plan, const FailOver& action) {
     if (action.candidate.empty()) {
-        return refuse(plan, Reason::candidate_required, "a failover needs a candidate");
+        const auto possible = candidates(plan.seen);
+        return refuse(plan, Reason::candidate_required,
+                      "a failover needs a candidate" +
+                          (possible.empty() ? ", but " + no_candidate_text(plan.seen)
+                                            : ". The candidates are: " + names_of(possible)));
     }
     if (refuse_unknown_name(plan, action.candidate)) {
         return;

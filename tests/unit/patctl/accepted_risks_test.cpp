@@ -61,6 +61,17 @@ TEST_F(AcceptedRisks, DoNotIncludeALossWithYes) {
     EXPECT_THAT(accepted.err, Not(HasSubstr("--accept-data-loss")));
 }
 
+TEST_F(AcceptedRisks, DoNotIncludeAMemberWithNofailover) {
+    start({.members = {"pg1", {"pg2", Value::object({{"nofailover", true}})}}});
+    for (const Words& words :
+         {Words{"failover", "--candidate", "pg2", "--yes", "-fpretty"},
+          Words{"failover", "--yes", "-fpretty"}, Words{"switchover", "--yes", "-fpretty"}}) {
+        const Printed printed = run(words);
+        EXPECT_NE(printed.code, 0);
+        EXPECT_THAT(printed.out + printed.err, HasSubstr(R"("pg2" has the nofailover tag)"));
+    }
+}
+
 TEST_F(AcceptedRisks, AreShownBeforeTheQuestion) {
     lose_primary();
     const Printed printed =
