@@ -11,21 +11,24 @@ namespace {
 
 constexpr std::size_t k_mark_digits = 8;
 
-/// The warnings of the plan itself share one Kind. Their first sentences have no measured values.
-std::string kind_of(const Finding& finding) {
-    return finding.kind == Finding::Kind::plan
-               ? finding.message.substr(0, finding.message.find(". "))
-               : std::string(to_string(finding.kind));
+/// The warnings of the plan itself share one Finding::Kind. The faults of settings have no
+/// WarningKind either: each is a risk of its own, so an approval covers only the same text.
+Value kind_of(const Finding& finding, const WarningKinds& kinds) {
+    if (finding.kind != Finding::Kind::plan) {
+        return to_string(finding.kind);
+    }
+    const auto found = kinds.find(finding.message);
+    return found != kinds.end() ? Value(std::to_underlying(found->second)) : Value(finding.message);
 }
 
 }  // namespace
 
-Circumstances::Circumstances(const std::vector<Finding>& findings,
+Circumstances::Circumstances(const std::vector<Finding>& findings, const WarningKinds& kinds,
                              const std::optional<ClusterStatus>& status,
                              const std::vector<std::string>& members) {
     for (const Finding& finding : findings) {
         if (finding.severity != Finding::Severity::note) {
-            add(Value::Array{kind_of(finding), finding.loses_data, finding.stops_cluster},
+            add(Value::Array{kind_of(finding, kinds), finding.loses_data, finding.stops_cluster},
                 "it has a new warning: " + finding.message);
         }
     }

@@ -1,6 +1,8 @@
 // What an approval covers beside its task: the kinds of warnings, and the starts of the members.
 #pragma once
 
+#include "change_rules/warning_kinds.hpp"
+
 #include <patroni/finding.hpp>
 #include <patroni/status.hpp>
 
@@ -16,8 +18,10 @@ namespace patroni::change {
 /// approves a plan that has fewer warnings.
 class Circumstances {
 public:
-    /// `members` are those that the task restarts, rebuilds or promotes.
-    Circumstances(const std::vector<Finding>& findings, const std::optional<ClusterStatus>& status,
+    /// `kinds` are for the findings of Kind::plan. `members` are those that the task restarts,
+    /// rebuilds or promotes.
+    Circumstances(const std::vector<Finding>& findings, const WarningKinds& kinds,
+                  const std::optional<ClusterStatus>& status,
                   const std::vector<std::string>& members);
 
     std::string marks() const;

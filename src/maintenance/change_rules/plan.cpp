@@ -58,8 +58,13 @@ void warn(OperationPlan& plan, std::string text) {
     plan.warnings.push_back(std::move(text));
 }
 
+void warn(PlanDraft& plan, WarningKind kind, std::string text) {
+    plan.kinds.emplace(text, kind);
+    plan.warnings.push_back(std::move(text));
+}
+
 void warn(OperationPlan& plan, Finding finding) {
-    warn(plan, finding.message);
+    plan.warnings.push_back(finding.message);
     plan.findings.push_back(std::move(finding));
 }
 
@@ -93,7 +98,7 @@ bool has_request(const OperationPlan& plan, const std::string& member) {
 
 /// A member key expires one ttl after Patroni has stopped. In Kubernetes, a pod keeps its entry
 /// forever, so there only a leader proves that the cluster is running.
-void plan_action(OperationPlan& plan, const RemoveCluster& action) {
+void plan_action(PlanDraft& plan, const RemoveCluster& action) {
     if (plan.seen.path.empty()) {
         return refuse(plan, Reason::bad_request, "this needs the DCS, but the source is not a DCS");
     }
@@ -118,13 +123,15 @@ void plan_action(OperationPlan& plan, const RemoveCluster& action) {
         if (!action.anyway) {
             return refuse(plan, Reason::conditions_not_met, runs + ". Stop Patroni on them first");
         }
-        warn(plan, runs);
+        warn(plan, WarningKind::running_cluster, runs);
     }
 }
 
+namespace {
+
 /// The scope of a Citus group ends with its number, which is a separate field of the plan.
-OperationPlan make_plan(const Cluster& seen, Action action) {
-    OperationPlan plan;
+PlanDraft draft_plan(const Cluster& seen, Action action) {
+    PlanDraft plan;
     plan.action = std::move(action);
     plan.scope = seen.group ? ClusterName::parse(seen.scope).scope : seen.scope;
     plan.group = seen.group;
@@ -147,6 +154,22 @@ OperationPlan make_plan(const Cluster& seen, Action action) {
         plan.leader_request.reset();
     }
     return plan;
+}
+
+}  // namespace
+
+OperationPlan make_plan(const Cluster& seen, Action action) {
+    PlanDraft draft = draft_plan(seen, std::move(action));
+    return std::move(static_cast<OperationPlan&>(draft));
+}
+
+/// The same cluster and action give the same warnings, so the plan is made again.
+WarningKinds warning_kinds(const OperationPlan& plan) {
+    WarningKinds kinds = draft_plan(plan.seen, plan.action).kinds;
+    if (const Problem* namesake = find_namesake(plan.seen)) {
+        kinds.emplace(namesake->message, WarningKind::silent_namesake);
+    }
+    return kinds;
 }
 
 }  // namespace patroni::change

@@ -129,7 +129,7 @@ void check_switchover(OperationPlan& plan, const SwitchLeader& action) {
 }
 
 /// Patroni restarts PostgreSQL on the old leader.
-void warn_of_leader_restart(OperationPlan& plan) {
+void warn_of_leader_restart(PlanDraft& plan) {
     add_effect(plan,
                "all connections to the leader " + in_quotes(*plan.seen.leader) + " are closed");
     warn_of_dropped_restart(plan, *plan.seen.leader);
@@ -146,7 +146,7 @@ void warn_of_leader_restart(OperationPlan& plan) {
 
 }  // namespace
 
-void plan_action(OperationPlan& plan, const SwitchLeader& action) {
+void plan_action(PlanDraft& plan, const SwitchLeader& action) {
     check_switchover(plan, action);
     if (plan.refusal) {
         return;
@@ -158,8 +158,9 @@ void plan_action(OperationPlan& plan, const SwitchLeader& action) {
         warn_of_leader_restart(plan);
     }
     if (plan.seen.scheduled_switchover) {
-        warn(plan, "it replaces the switchover that is scheduled at " +
-                       shown_word(plan.seen.scheduled_switchover->at));
+        warn(plan, WarningKind::replaced_switchover,
+             "it replaces the switchover that is scheduled at " +
+                 shown_word(plan.seen.scheduled_switchover->at));
     }
     const std::string when = action.at ? " at " + *request.scheduled_at : std::string();
     set_request(plan, std::move(request),
@@ -169,7 +170,7 @@ void plan_action(OperationPlan& plan, const SwitchLeader& action) {
                     when);
 }
 
-void plan_action(OperationPlan& plan, const FailOver& action) {
+void plan_action(PlanDraft& plan, const FailOver& action) {
     if (action.candidate.empty()) {
         const auto possible = candidates(plan.seen);
         return refuse(plan, Reason::candidate_required,
@@ -192,22 +193,25 @@ void plan_action(OperationPlan& plan, const FailOver& action) {
                     " is not a synchronous standby: commits that it has not received would "
                     "be lost");
         }
-        warn(plan, in_quotes(action.candidate) + " is not a synchronous standby");
+        warn(plan, WarningKind::asynchronous_candidate,
+             in_quotes(action.candidate) + " is not a synchronous standby");
     }
     const PublishedMember* candidate = plan.seen.find(action.candidate);
-    warn(plan, "commits that " + in_quotes(action.candidate) + " has not received are lost" +
-                   (candidate && candidate->lag ? ". By its last published position, it is " +
-                                                      byte_size_text(*candidate->lag) + " behind"
-                                                : std::string()));
+    warn(plan, WarningKind::unreceived_commits,
+         "commits that " + in_quotes(action.candidate) + " has not received are lost" +
+             (candidate && candidate->lag ? ". By its last published position, it is " +
+                                                byte_size_text(*candidate->lag) + " behind"
+                                          : std::string()));
     if (const auto reason = quorum_refusal(plan); !reason.empty()) {
-        warn(plan, reason + "It ignores the failover while it is running");
+        warn(plan, WarningKind::ignored_failover,
+             reason + "It ignores the failover while it is running");
     }
     set_request(plan, leader_request(plan, LeaderRequest::Kind::failover, action.candidate),
                 "fail over to " + in_quotes(action.candidate));
 }
 
 /// Patroni can cancel only a scheduled request. Any other one is removed from the DCS.
-void plan_action(OperationPlan& plan, const CancelScheduledSwitchover&) {
+void plan_action(PlanDraft& plan, const CancelScheduledSwitchover&) {
     if (const auto& waiting = plan.seen.waiting_switchover) {
         plan.summary = "cancel the pending " +
                        std::string(waiting->from ? "switchover" : "failover") +

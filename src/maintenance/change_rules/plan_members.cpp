@@ -36,7 +36,7 @@ bool is_selected(const OperationPlan& plan, const WhichMembers& which,
 /// Plans one request for each selected member that fits `filter`. One unknown name refuses all of
 /// them: it may be a typing error. `none_message`: the refusal if no member fits.
 template <class Filter>
-void request_each_member(OperationPlan& plan, const WhichMembers& which, const char* call,
+void request_each_member(PlanDraft& plan, const WhichMembers& which, const char* call,
                          std::string_view what, Filter filter, const char* none_message = "") {
     for (const std::string& name : which.names) {
         if (plan.seen.find(name) == nullptr) {
@@ -47,7 +47,7 @@ void request_each_member(OperationPlan& plan, const WhichMembers& which, const c
     }
     for (const GoneMember& gone :
          which.names.empty() ? plan.seen.gone : decltype(plan.seen.gone)()) {
-        warn(plan,
+        warn(plan, WarningKind::skipped_member,
              in_quotes(gone.name) +
                  " is skipped: its member key has expired, so its Patroni is stopped or hung");
     }
@@ -82,7 +82,7 @@ void request_each_member(OperationPlan& plan, const WhichMembers& which, const c
 }
 
 /// A standby stops if its primary has higher limits, such as `max_connections`.
-void warn_of_raised_limits(OperationPlan& plan) {
+void warn_of_raised_limits(PlanDraft& plan) {
     const Value reason = pending_on_leader(plan);
     const auto raised = settings::raised_limits(reason);
     if (raised.empty() || !has_request(plan, *plan.seen.leader)) {
@@ -90,9 +90,10 @@ void warn_of_raised_limits(OperationPlan& plan) {
     }
     for (const PublishedMember& member : plan.seen.members) {
         if (member.pending_restart && !has_request(plan, member.name)) {
-            warn(plan, joined(raised, ", ") + (raised.size() == 1 ? " is" : " are") +
-                           " raised. Restart the replicas first, or they stop. A rolling restart "
-                           "does that");
+            warn(plan, WarningKind::raised_limits,
+                 joined(raised, ", ") + (raised.size() == 1 ? " is" : " are") +
+                     " raised. Restart the replicas first, or they stop. A rolling restart "
+                     "does that");
             return;
         }
     }
@@ -100,7 +101,7 @@ void warn_of_raised_limits(OperationPlan& plan) {
 
 /// A standby does not start with lower limits than its primary. So Patroni starts it with the old
 /// ones, and the restart stays pending.
-void warn_of_kept_limits(OperationPlan& plan) {
+void warn_of_kept_limits(PlanDraft& plan) {
     const Cluster& seen = plan.seen;
     const PublishedMember* leader = find_leader(seen);
     const auto kept_by_leader = settings::lowered_limits(pending_on_leader(plan));
@@ -116,7 +117,7 @@ void warn_of_kept_limits(OperationPlan& plan) {
             });
         }
         if (!kept.empty()) {
-            warn(plan,
+            warn(plan, WarningKind::kept_limits,
                  "the restart of " + in_quotes(request.member) + " does not lower " + joined(kept) +
                      ". " +
                      (seen.standby_cluster
@@ -126,7 +127,7 @@ void warn_of_kept_limits(OperationPlan& plan) {
     }
 }
 
-void warn_of_overridden_settings(OperationPlan& plan) {
+void warn_of_overridden_settings(PlanDraft& plan) {
     for (const PublishedMember& member : plan.seen.members) {
         const Value& reason = member.pending_restart_reason;
         const Value changes = settings::pending_changes(reason, plan.seen.config);
@@ -135,7 +136,7 @@ void warn_of_overridden_settings(OperationPlan& plan) {
         }
         for (const auto& [name, change] : *reason.if_object()) {
             if (changes.find(name) == nullptr) {
-                warn(plan,
+                warn(plan, WarningKind::overridden_setting,
                      "a restart does not change " + escape_untrusted(name, 128) + " of " +
                          in_quotes(member.name) +
                          ": the dynamic configuration overrides ALTER SYSTEM. Reset it there with "
@@ -171,15 +172,16 @@ void warn_of_joint_restart(OperationPlan& plan) {
                        .stops_cluster = stops_cluster});
 }
 
-void warn_of_dropped_restart(OperationPlan& plan, const std::string& member) {
+void warn_of_dropped_restart(PlanDraft& plan, const std::string& member) {
     const PublishedMember* found = plan.seen.find(member);
     if (found != nullptr && !found->scheduled_restart.is_null()) {
-        warn(plan, "it cancels the restart of " + in_quotes(member) + " that is scheduled at " +
-                       shown_word(codec::text_field(found->scheduled_restart, "schedule")));
+        warn(plan, WarningKind::dropped_restart,
+             "it cancels the restart of " + in_quotes(member) + " that is scheduled at " +
+                 shown_word(codec::text_field(found->scheduled_restart, "schedule")));
     }
 }
 
-void plan_action(OperationPlan& plan, const RestartMembers& action) {
+void plan_action(PlanDraft& plan, const RestartMembers& action) {
     if (action.how.schedule && is_paused(plan)) {
         return refuse(plan, Reason::paused,
                       "a restart cannot be scheduled while the cluster is paused");
@@ -210,7 +212,7 @@ void plan_action(OperationPlan& plan, const RestartMembers& action) {
     }
 }
 
-void plan_action(OperationPlan& plan, const CancelRestarts& action) {
+void plan_action(PlanDraft& plan, const CancelRestarts& action) {
     request_each_member(
         plan, action.which, "DELETE /restart", "cancel the scheduled restart of",
         [](const PublishedMember& member) {
@@ -220,7 +222,7 @@ void plan_action(OperationPlan& plan, const CancelRestarts& action) {
         "no restart is scheduled");
 }
 
-void plan_action(OperationPlan& plan, const ReinitializeMembers& action) {
+void plan_action(PlanDraft& plan, const ReinitializeMembers& action) {
     // Without names, this would delete all copies of the data.
     if (action.which.names.empty()) {
         return refuse(plan, Reason::bad_request, "name the replicas to reinitialize");
@@ -233,8 +235,9 @@ void plan_action(OperationPlan& plan, const ReinitializeMembers& action) {
     }
     request_each_member(plan, action.which, "POST /reinitialize", "reinitialize",
                         [](const PublishedMember&) { return true; });
-    warn(plan, action.which.names.size() == 1 ? "its data directory is deleted and rebuilt"
-                                              : "their data directories are deleted and rebuilt");
+    warn(plan, WarningKind::deleted_data,
+         action.which.names.size() == 1 ? "its data directory is deleted and rebuilt"
+                                        : "their data directories are deleted and rebuilt");
     for (const PlannedRequest& request : plan.requests) {
         warn_of_dropped_restart(plan, request.member);
     }
@@ -243,13 +246,13 @@ void plan_action(OperationPlan& plan, const ReinitializeMembers& action) {
                std::ranges::count(action.which.names, member.name) == 0;
     });
     if (action.which.names.size() > 1 && copies == 0) {
-        warn(plan,
+        warn(plan, WarningKind::no_other_copy,
              "all replicas are rebuilt at the same time, so the leader has the only copy until "
              "then");
     }
 }
 
-void plan_action(OperationPlan& plan, const ReloadMembers& action) {
+void plan_action(PlanDraft& plan, const ReloadMembers& action) {
     request_each_member(plan, action.which, "POST /reload", "reload the configuration of",
                         [](const PublishedMember&) { return true; });
 }

@@ -78,11 +78,15 @@ void refuse_ambiguous_names(OperationPlan& plan, Action requested) {
     });
 }
 
+const Problem* find_namesake(const Cluster& seen) {
+    const auto found =
+        std::ranges::find(seen.problems, problem_kind::two_system_identifiers, &Problem::kind);
+    return found != seen.problems.end() ? &*found : nullptr;
+}
+
 void check_silent_namesake(OperationPlan& plan, bool anyway) {
-    const auto& problems = plan.seen.problems;
-    const auto namesake =
-        std::ranges::find(problems, problem_kind::two_system_identifiers, &Problem::kind);
-    if (namesake == problems.end() || plan.refusal) {
+    const Problem* namesake = find_namesake(plan.seen);
+    if (namesake == nullptr || plan.refusal) {
         return;
     }
     const Action& action = plan.action;
@@ -91,7 +95,7 @@ void check_silent_namesake(OperationPlan& plan, bool anyway) {
                          std::holds_alternative<CancelRestarts>(action) ||
                          std::holds_alternative<CancelScheduledSwitchover>(action);
     if (anyway || is_mild) {
-        return warn(plan, namesake->message);
+        return plan.warnings.push_back(namesake->message);
     }
     withdraw(plan, namesake->message + ". To change this cluster, use --anyway");
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "change_rules/plan.hpp"
+#include "change_rules/warning_kinds.hpp"
 
 #include <patroni/operation_plan.hpp>
 
@@ -10,23 +11,29 @@
 
 namespace patroni::change {
 
+/// A plan while it is made.
+struct PlanDraft : OperationPlan {
+    WarningKinds kinds;
+};
+
 /// Completes a plan that has `seen` and `action`; the second argument is that action. Refuses what
 /// Patroni would refuse, and what Patroni would accept although it cannot succeed.
-void plan_action(OperationPlan& plan, const SwitchLeader& action);
-void plan_action(OperationPlan& plan, const FailOver& action);
-void plan_action(OperationPlan& plan, const CancelScheduledSwitchover& action);
-void plan_action(OperationPlan& plan, const RestartMembers& action);
-void plan_action(OperationPlan& plan, const CancelRestarts& action);
-void plan_action(OperationPlan& plan, const ReinitializeMembers& action);
-void plan_action(OperationPlan& plan, const ReloadMembers& action);
+void plan_action(PlanDraft& plan, const SwitchLeader& action);
+void plan_action(PlanDraft& plan, const FailOver& action);
+void plan_action(PlanDraft& plan, const CancelScheduledSwitchover& action);
+void plan_action(PlanDraft& plan, const RestartMembers& action);
+void plan_action(PlanDraft& plan, const CancelRestarts& action);
+void plan_action(PlanDraft& plan, const ReinitializeMembers& action);
+void plan_action(PlanDraft& plan, const ReloadMembers& action);
 void plan_action(OperationPlan& plan, const SetPause& action);
 void plan_action(OperationPlan& plan, const ChangeConfig& action);
 void plan_action(OperationPlan& plan, const DemoteCluster& action);
 void plan_action(OperationPlan& plan, const PromoteCluster& action);
-void plan_action(OperationPlan& plan, const RemoveCluster& action);
+void plan_action(PlanDraft& plan, const RemoveCluster& action);
 
 void refuse(OperationPlan& plan, Reason reason, std::string message);
 void warn(OperationPlan& plan, std::string text);
+void warn(PlanDraft& plan, WarningKind kind, std::string text);
 /// For what the action always does. It is among the `warnings`, but its finding is only a note.
 void add_effect(OperationPlan& plan, std::string text, Finding::Kind kind = Finding::Kind::plan);
 /// A warning that later steps recognize by its kind.
@@ -35,7 +42,7 @@ void warn(OperationPlan& plan, Finding finding);
 /// For restarts that have one time, if there are several.
 void warn_of_joint_restart(OperationPlan& plan);
 /// For a member whose PostgreSQL is restarted now: Patroni then drops its scheduled restart.
-void warn_of_dropped_restart(OperationPlan& plan, const std::string& member);
+void warn_of_dropped_restart(PlanDraft& plan, const std::string& member);
 
 /// Plans a request that any member can carry out for the whole cluster.
 void request_any_member(OperationPlan& plan, const char* call, std::string summary);
@@ -47,6 +54,8 @@ Value standby_patch(const StandbySource& source, const Value& config = {});
 /// The settings that a restart will change on the leader; null if no restart is pending there.
 Value pending_on_leader(const OperationPlan& plan);
 
+/// The problem of another cluster with the same name; nullptr if there is none.
+const Problem* find_namesake(const Cluster& seen);
 /// Replaces each `PublishedMember::alias` in the action by the member's name.
 void resolve_aliases(OperationPlan& plan);
 /// For a member that a request must name. Returns true if the plan is refused.

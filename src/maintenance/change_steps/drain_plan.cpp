@@ -302,7 +302,8 @@ void Drainer::check_switchover(DrainedMember& local, const ClusterStatus& now) {
     if (find_refusal(local.findings) != nullptr) {
         return;
     }
-    changer_.check_circumstances(plan, {local.findings, std::nullopt, {}});
+    changer_.check_circumstances(plan,
+                                 {local.findings, change::warning_kinds(plan), std::nullopt, {}});
     if (plan.refusal) {
         local.findings.push_back(
             make_refusal(Finding::Kind::plan, "", about(local, plan.refusal->message)));

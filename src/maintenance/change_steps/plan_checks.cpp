@@ -213,7 +213,7 @@ Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
 }
 
 change::Circumstances circumstances_of(const OperationPlan& plan) {
-    return {findings_of(plan), plan.status, affected_members(plan)};
+    return {findings_of(plan), change::warning_kinds(plan), plan.status, affected_members(plan)};
 }
 
 }  // namespace patroni::maintenance

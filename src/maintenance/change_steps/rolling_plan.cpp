@@ -237,7 +237,8 @@ void RollingRestarter::check_approval() {
 }
 
 void RollingRestarter::check_circumstances() {
-    changer_.check_circumstances(restart_, {report_.findings, before_, report_.members});
+    changer_.check_circumstances(restart_,
+                                 {report_.findings, warning_kinds_, before_, report_.members});
     if (restart_.refusal) {
         report_.findings.push_back(
             make_refusal(Finding::Kind::plan, "", restart_.refusal->message));
@@ -342,6 +343,7 @@ void RollingRestarter::find_risks() {
     }
     std::vector<Finding>& findings = report_.findings;
     append(findings, findings_of(restart_));
+    warning_kinds_ = change::warning_kinds(restart_);
     append(findings,
            change::timing_risks(restart_, before_, session_.loop().options().announce.has_value()));
     for (const std::string& name : report_.members) {
@@ -381,6 +383,7 @@ void RollingRestarter::find_risks() {
     append(findings, change::maintenance_risks(before_, session_.has_dcs()));
     if (!report_.candidate.empty()) {
         auto switchover = changer_.plan(report_.cluster, switchover_to(report_.candidate)).value();
+        warning_kinds_.merge(change::warning_kinds(switchover));
         append(findings,
                changer_.preview_step(report_.cluster, before_, std::move(switchover)).value());
     }

@@ -75,8 +75,9 @@ private:
     RollingRestart task_;
     RollingRestartReport report_;
     ClusterStatus before_;
-    OperationPlan restart_;    ///< Of all selected members.
-    StalledReplicas stalled_;  ///< They seem healthy in `before_`, but receive no WAL.
+    OperationPlan restart_;               ///< Of all selected members.
+    StalledReplicas stalled_;             ///< They seem healthy in `before_`, but receive no WAL.
+    change::WarningKinds warning_kinds_;  ///< Of `restart_` and of the switchover.
     bool is_leader_first_ = false;
     std::string restarting_;  ///< Empty: none.
 };

@@ -137,5 +137,22 @@ TEST_F(AcceptedRisks, CoverFewerWarningsButNoNewOne) {
     EXPECT_EQ(run({"reinit", "--member", "pg3", "--dry-run", with_warning}).code, 0);
 }
 
+TEST_F(AcceptedRisks, CoverAWarningOfThePlanByItsKind) {
+    start();
+    const auto schedule = [&](const char* time) {
+        ASSERT_EQ(run({"restart", "--member", "pg3", "--scheduled", time, "--yes"}).code, 0);
+    };
+    const auto reinit = [&](const std::string& approved) {
+        return run({"reinit", "--member", "pg3", "--dry-run", approved, "-fpretty"});
+    };
+    const std::string before = approval({"reinit", "--member", "pg3"});
+    schedule("2098-01-01T00:00Z");
+    EXPECT_THAT(reinit(before).out, HasSubstr("it has a new warning: it cancels the restart"));
+    const std::string with_warning = approval({"reinit", "--member", "pg3"});
+    Member("http://" + sim_.api("pg3").text()).call(CancelRestart{});
+    schedule("2099-01-01T00:00Z");
+    EXPECT_EQ(reinit(with_warning).code, 0) << "only the text of the warning is different";
+}
+
 }  // namespace
 }  // namespace patroni::testing
