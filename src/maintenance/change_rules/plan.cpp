@@ -54,10 +54,6 @@ void refuse(OperationPlan& plan, Reason reason, std::string message) {
     plan.refusal = rest::rejected_outcome(reason, std::move(message));
 }
 
-void warn(OperationPlan& plan, std::string text) {
-    plan.warnings.push_back(std::move(text));
-}
-
 void warn(PlanDraft& plan, WarningKind kind, std::string text) {
     plan.kinds.emplace(text, kind);
     plan.warnings.push_back(std::move(text));

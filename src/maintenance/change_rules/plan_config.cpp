@@ -80,7 +80,7 @@ settings::PatroniVersions patroni_versions_of(const Cluster& cluster) {
     return versions;
 }
 
-void warn_of_new_role(OperationPlan& plan, const Value& now) {
+void warn_of_new_role(PlanDraft& plan, const Value& now) {
     const Value& before = plan.seen.config;
     const auto names_other = [&](const char* field) {
         const Value* old = before.find("standby_cluster")->find(field);
@@ -94,7 +94,7 @@ void warn_of_new_role(OperationPlan& plan, const Value& now) {
                        "server");
         } else if (names_other("host") || names_other("port") || names_other("restore_command")) {
             warn(
-                plan,
+                plan, WarningKind::other_source,
                 "the standby cluster will replicate from another source. That fails if it is not a "
                 "copy of the same data");
         }
@@ -109,13 +109,13 @@ void warn_of_new_role(OperationPlan& plan, const Value& now) {
 constexpr std::string_view k_postgres_cluster = "PostgresCluster";
 
 /// Operators write parts of the configuration again from their own resource.
-void warn_of_operator(OperationPlan& plan, const std::vector<std::string>& settings) {
+void warn_of_operator(PlanDraft& plan, const std::vector<std::string>& settings) {
     // Zalando's operator also restores other settings, but only if the manifest has them.
     constexpr std::array<std::string_view, 3> k_always_restored = {
         "synchronous_mode", "synchronous_mode_strict", "synchronous_node_count"};
     const std::string& resource = plan.seen.managed_by;
     if (resource == k_postgres_cluster) {
-        warn(plan,
+        warn(plan, WarningKind::undone_by_operator,
              "the operator undoes this change: it writes the whole configuration again from "
              "spec.patroni.dynamicConfiguration of the PostgresCluster (with Percona, of the "
              "PerconaPGCluster). Make the change there");
@@ -123,11 +123,11 @@ void warn_of_operator(OperationPlan& plan, const std::vector<std::string>& setti
                std::ranges::any_of(settings, [&](const std::string& setting) {
                    return std::ranges::count(k_always_restored, setting) > 0;
                })) {
-        warn(plan,
+        warn(plan, WarningKind::undone_by_operator,
              "the operator undoes this change: it restores synchronous_mode and its options from "
              "spec.patroni of the postgresql resource. Make the change there");
     } else if (resource == "SGCluster") {
-        warn(plan,
+        warn(plan, WarningKind::undone_by_operator,
              "the operator can undo this change: make it in the SGCluster or its "
              "SGPostgresConfig");
     }
@@ -140,15 +140,19 @@ std::string fault_text(const settings::ConfigFault& fault, const ChangeConfig& a
 }
 
 /// A finding with the name of the leader announces that its commits can stay blocked.
-void warn_of_blocked_commits(OperationPlan& plan, const ChangeConfig& action, const Value& before,
+void warn_of_blocked_commits(PlanDraft& plan, const ChangeConfig& action, const Value& before,
                              const Value& config) {
     const std::string leader = plan.seen.leader.value_or("");
     if (const auto fault = standby_names_fault(config, before, plan.seen)) {
         const bool blocks =
             topology::CommitPath(plan.seen, config).with_primary(leader).is_blocked();
-        warn(plan, Finding{.kind = blocks ? Finding::Kind::no_standby : Finding::Kind::plan,
-                           .member = leader,
-                           .message = fault_text(*fault, action)});
+        if (blocks) {
+            warn(plan, Finding{.kind = Finding::Kind::no_standby,
+                               .member = leader,
+                               .message = fault_text(*fault, action)});
+        } else {
+            warn(plan, WarningKind::standby_names, fault_text(*fault, action));
+        }
     }
     if (settings::is_truthy(config.find("synchronous_mode_strict")) &&
         !settings::is_truthy(before.find("synchronous_mode_strict"))) {
@@ -255,7 +259,7 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
     return review;
 }
 
-void warn_of_restart(OperationPlan& plan, const Value& config,
+void warn_of_restart(PlanDraft& plan, const Value& config,
                      const std::vector<settings::ConfigChange>& changes) {
     const auto waiting = settings::settings_for_restart(changes, versions_of(plan.seen));
     if (waiting.empty()) {
@@ -268,7 +272,7 @@ void warn_of_restart(OperationPlan& plan, const Value& config,
         parameters != nullptr ? parameters->find("shared_preload_libraries") : nullptr;
     if (std::ranges::count(waiting, "shared_preload_libraries") > 0 && libraries != nullptr &&
         !libraries->is_null()) {
-        warn(plan,
+        warn(plan, WarningKind::missing_library,
              "PostgreSQL does not start on a member where this library is missing. Check that it "
              "is installed on all members");
     }
@@ -276,7 +280,7 @@ void warn_of_restart(OperationPlan& plan, const Value& config,
 
 }  // namespace
 
-void plan_action(OperationPlan& plan, const SetPause& action) {
+void plan_action(PlanDraft& plan, const SetPause& action) {
     if (auto fault = config_fault(plan); !fault.empty()) {
         return refuse(plan, Reason::no_config, std::move(fault));
     }
@@ -289,7 +293,7 @@ void plan_action(OperationPlan& plan, const SetPause& action) {
     if (action.on) {
         add_effect(plan, "there is no automatic failover while the cluster is paused");
         if (plan.seen.waiting_switchover) {
-            warn(plan,
+            warn(plan, WarningKind::pending_leader_change,
                  "a leader change is pending in the DCS. Even during the pause it can promote a "
                  "member, and then a second primary. Cancel it first with flush switchover");
         }
@@ -301,7 +305,7 @@ void plan_action(OperationPlan& plan, const SetPause& action) {
         plan.seen.members,
         [&](const PublishedMember& member) { return !member.scheduled_restart.is_null(); });
     if (plan.seen.scheduled_switchover || is_restart_scheduled) {
-        warn(plan,
+        warn(plan, WarningKind::affected_schedules,
              action.on
                  ? "scheduled switchovers and restarts do not happen while the cluster is paused. "
                    "Afterwards, overdue ones happen, or are dropped after one and a half HA loops"
@@ -313,7 +317,7 @@ void plan_action(OperationPlan& plan, const SetPause& action) {
 /// Patroni accepts any value, and reports a wrong one only in its log. So new faults are refused
 /// here, except with `anyway`. A value that makes the configuration unreadable is always refused:
 /// members would ignore most of the settings.
-void plan_action(OperationPlan& plan, const ChangeConfig& action) {
+void plan_action(PlanDraft& plan, const ChangeConfig& action) {
     const std::string unknown = missing_config_reason(plan);
     if (!unknown.empty() && !action.replaces) {
         return refuse(plan, Reason::no_config, unknown);
@@ -341,12 +345,13 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
         return refuse(plan, Reason::bad_request, joined(review.faults, "; "));
     }
     if (!unknown.empty()) {
-        warn(plan, "it replaces the whole configuration: " + unknown);
+        warn(plan, WarningKind::replaced_config, "it replaces the whole configuration: " + unknown);
     }
     request_any_member(plan, action.replaces ? "PUT /config" : "PATCH /config",
                        summary_of(changes));
     if (plan.requests.empty() && !plan.seen.path.empty()) {
-        warn(plan, "the DCS has no member, so the configuration is written there directly");
+        warn(plan, WarningKind::written_without_member,
+             "the DCS has no member, so the configuration is written there directly");
     }
     std::ranges::copy(review.faults, std::back_inserter(plan.warnings));
     std::ranges::copy(review.remarks, std::back_inserter(plan.warnings));
@@ -377,7 +382,7 @@ Value standby_patch(const StandbySource& source, const Value& config) {
     return Value::object({{"standby_cluster", std::move(fields)}});
 }
 
-void plan_action(OperationPlan& plan, const DemoteCluster& action) {
+void plan_action(PlanDraft& plan, const DemoteCluster& action) {
     const StandbySource& source = action.source;
     if (!source.host && !source.port && !source.restore_command) {
         return refuse(plan, Reason::bad_request,
@@ -400,7 +405,7 @@ void plan_action(OperationPlan& plan, const DemoteCluster& action) {
     warn_of_new_role(plan, config);
 }
 
-void plan_action(OperationPlan& plan, const PromoteCluster&) {
+void plan_action(PlanDraft& plan, const PromoteCluster&) {
     change_role(plan, Role::primary, !settings::is_standby_cluster(plan.seen.config),
                 "turn the standby cluster into a regular cluster");
     warn_of_new_role(plan, Value::object());

@@ -25,14 +25,13 @@ void plan_action(PlanDraft& plan, const RestartMembers& action);
 void plan_action(PlanDraft& plan, const CancelRestarts& action);
 void plan_action(PlanDraft& plan, const ReinitializeMembers& action);
 void plan_action(PlanDraft& plan, const ReloadMembers& action);
-void plan_action(OperationPlan& plan, const SetPause& action);
-void plan_action(OperationPlan& plan, const ChangeConfig& action);
-void plan_action(OperationPlan& plan, const DemoteCluster& action);
-void plan_action(OperationPlan& plan, const PromoteCluster& action);
+void plan_action(PlanDraft& plan, const SetPause& action);
+void plan_action(PlanDraft& plan, const ChangeConfig& action);
+void plan_action(PlanDraft& plan, const DemoteCluster& action);
+void plan_action(PlanDraft& plan, const PromoteCluster& action);
 void plan_action(PlanDraft& plan, const RemoveCluster& action);
 
 void refuse(OperationPlan& plan, Reason reason, std::string message);
-void warn(OperationPlan& plan, std::string text);
 void warn(PlanDraft& plan, WarningKind kind, std::string text);
 /// For what the action always does. It is among the `warnings`, but its finding is only a note.
 void add_effect(OperationPlan& plan, std::string text, Finding::Kind kind = Finding::Kind::plan);
