@@ -1,8 +1,10 @@
 #pragma once
 
 #include <patroni/secret.hpp>
+#include <patroni/url.hpp>
 
 #include <chrono>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,6 +36,14 @@ struct ConfiguredLogin {
     std::string scope = {};  ///< Only the members of this cluster get it.
     /// With the keywords of libpq, such as "user", "password" and "sslmode". Empty: there is none.
     std::vector<std::pair<std::string, Secret>> parameters = {};
+
+    /// The two addresses of a PostgreSQL.
+    struct OwnServer {
+        HostPort published;
+        HostPort local;  ///< Where its Patroni logs in. The host can be the directory of a socket.
+    };
+    /// Set if the PostgreSQL of the file's member is running on this host.
+    std::optional<OwnServer> own_server = {};
 };
 
 }  // namespace patroni

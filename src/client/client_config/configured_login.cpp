@@ -57,11 +57,10 @@ void add_own_server(const Configuration& configuration, ConfiguredLogin& login) 
         address.empty() ? bracketed(local_tcp_host(configuration, listener)) + ":" + lines[port]
                         : address,
         5432);
-    if (published) {
-        login.parameters.emplace_back(
-            "host", Secret(local_host(configuration, listener) + "," + published->host));
-        login.parameters.emplace_back("port",
-                                      Secret(lines[port] + "," + std::to_string(published->port)));
+    const auto local_port = parse_integer<std::uint16_t>(lines[port]);
+    if (published && local_port) {
+        login.own_server = {.published = *published,
+                            .local = {local_host(configuration, listener), *local_port}};
     }
 }
 

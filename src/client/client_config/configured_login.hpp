@@ -22,9 +22,6 @@ std::string local_host(const Configuration& configuration, const Listener& liste
 
 /// The superuser, unless an option has replaced the DCS or the namespace of the configuration.
 /// There, another cluster can have the same name.
-///
-/// If the member's PostgreSQL is running on this host, `host` and `port` are lists of libpq with
-/// two entries: the address of `local_host`, and the address that the member publishes.
 ConfiguredLogin superuser_for(const Settings& settings, const Seeds& source);
 
 }  // namespace patroni::config

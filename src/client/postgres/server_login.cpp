@@ -3,41 +3,10 @@
 #include "base/clock.hpp"
 #include "base/cluster_name.hpp"
 #include "base/host.hpp"
-#include "base/text.hpp"
 
 #include <algorithm>
 
 namespace patroni::postgres {
-namespace {
-
-/// Removes a keyword, and returns its value; empty if it is missing.
-std::string take_keyword(Parameters& parameters, std::string_view keyword) {
-    const auto found = std::ranges::find(parameters, keyword, &Parameters::value_type::first);
-    if (found == parameters.end()) {
-        return {};
-    }
-    std::string value = std::move(found->second);
-    parameters.erase(found);
-    return value;
-}
-
-/// See `config::superuser_for`.
-std::optional<OwnServer> take_own_server(Parameters& parameters) {
-    const std::string host_list = take_keyword(parameters, "host");
-    const std::string port_list = take_keyword(parameters, "port");
-    const auto hosts = split(host_list, ',');
-    const auto ports = split(port_list, ',');
-    if (hosts.size() != 2 || ports.size() != 2) {
-        return std::nullopt;
-    }
-    const auto entry = [&](std::size_t index) {
-        return HostPort{std::string(hosts[index]),
-                        parse_integer<std::uint16_t>(ports[index]).value_or(0)};
-    };
-    return OwnServer{.published = entry(1), .local = entry(0)};
-}
-
-}  // namespace
 
 bool ServerLogin::is_possible() const {
     return !parameters.empty() || has_libpq_user(environment);
@@ -78,7 +47,7 @@ ServerLogin choose_login(const SqlOptions& own, const config::Environment& envir
     const bool belongs = !cluster.empty() && superuser.scope == ClusterName::parse(cluster).scope;
     if (!login.is_possible() && belongs) {
         login.parameters = parameters_of(superuser);
-        login.own_server = take_own_server(login.parameters);
+        login.own_server = superuser.own_server;
         login.is_configured = login.is_possible();
     }
     return login;

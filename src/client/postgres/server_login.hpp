@@ -12,19 +12,13 @@
 
 namespace patroni::postgres {
 
-/// The PostgreSQL of the member on this host.
-struct OwnServer {
-    HostPort published;
-    HostPort local;  ///< Where its Patroni logs in. The host can be the directory of a socket.
-};
-
 struct ServerLogin {
     config::Environment environment = {};
     /// They replace libpq's variables.
     Parameters parameters = {};
     /// True for the superuser of Patroni's file. It may be admitted only on the server's own host.
     bool is_configured = false;
-    std::optional<OwnServer> own_server = {};  ///< Only for that superuser.
+    std::optional<ConfiguredLogin::OwnServer> own_server = {};  ///< Only for that superuser.
 
     /// False if there is no login.
     bool is_possible() const;

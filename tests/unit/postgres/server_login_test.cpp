@@ -66,6 +66,8 @@ TEST(ServerLogin, IsThatOfTheUserIfThereIsOne) {
     }
 }
 
+using OwnServer = ConfiguredLogin::OwnServer;
+
 class LoginOfAMember : public testing::TestWithFolder {
 protected:
     void start_postgres(const std::string& cluster) {
