@@ -37,9 +37,8 @@ bool is_request_done(const patroni::OperationResult::Step& request) {
     return request.outcome && is_change(*request.outcome);
 }
 
-/// A step for several members has the worst of their outcomes.
 bool has_changed(const Step& step) {
-    return is_change_done(step) || std::ranges::any_of(step.steps, is_request_done);
+    return is_change_done(step) || (step.outcome && step.outcome->kind == OutcomeKind::incomplete);
 }
 
 std::vector<std::string> warnings_of(const CommandResult& command) {

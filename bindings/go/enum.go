@@ -124,6 +124,7 @@ const (
 	OutcomeRejected    OutcomeKind = "rejected"
 	OutcomeUnsupported OutcomeKind = "unsupported"
 	OutcomeUnknown     OutcomeKind = "unknown"
+	OutcomeIncomplete  OutcomeKind = "incomplete"
 )
 
 func (k OutcomeKind) Value() OutcomeKind { return k }

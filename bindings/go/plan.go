@@ -25,7 +25,7 @@ type Step struct {
 
 // Result is the result of a Step.
 type Result struct {
-	Kind      string `json:"kind"`       // "done", "scheduled", "rejected", "unsupported", "unknown".
+	Kind      string `json:"kind"`       // "done", "scheduled", "rejected", "unsupported", "unknown", "incomplete".
 	Reason    string `json:"reason"`     // For programs.
 	Message   string `json:"message"`    // For display.
 	NewLeader string `json:"new_leader"` // After a switchover or failover.

@@ -120,8 +120,8 @@ struct Discovery {
     std::map<std::string, WallTime> promotions_due = {};
 
     /// Replaces the members with those that a source lists at `now`. Members that are no longer
-    /// listed stay for one day, with `seen_at`. They may be dead, and some sources list only
-    /// running members. `Client::known` returns such a list, with more facts.
+    /// listed stay for one day or more, with `seen_at`. They may be dead, and some sources list
+    /// only running members. `Client::known` returns such a list, with more facts.
     void remember(std::vector<DiscoveredMember> named, WallTime now);
     /// The limit for members that are no longer listed. The oldest are dropped first.
     static constexpr std::size_t k_most_vanished = 100;

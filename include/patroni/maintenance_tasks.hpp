@@ -95,7 +95,7 @@ struct Change {
 /// The result of a task with several changes.
 struct StepsReport {
     /// `done` if everything was done, or if a dry run was not refused. `unknown` if a change may
-    /// still happen. Otherwise `rejected`; earlier steps may have been made.
+    /// still happen. `incomplete` if it has failed after a change. Otherwise `rejected`.
     OutcomeKind outcome = OutcomeKind::done;
     /// The results of the checks before the first change.
     std::vector<Finding> findings;

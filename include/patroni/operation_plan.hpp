@@ -183,7 +183,7 @@ struct OperationResult {
         std::optional<MemberStatus> status_before = {};
     };
     /// For several members, the worst of their outcomes, in this order: unknown, rejected,
-    /// unsupported, scheduled, done.
+    /// unsupported, scheduled, done. A refusal beside a success is `incomplete`.
     Outcome outcome;
     std::vector<Step> steps;  ///< In the order of the requests.
     /// The write to the DCS, if there was one.

@@ -17,6 +17,8 @@ enum class OutcomeKind {
     unsupported,  ///< Not carried out: this version of Patroni does not support it.
     /// May have been carried out, partly or later. Check the cluster before you repeat it.
     unknown,
+    /// Only for several members or steps: some were carried out, and another one was not.
+    incomplete,
 };
 
 /// The reason for an outcome. The same for all versions of Patroni, although their messages differ.

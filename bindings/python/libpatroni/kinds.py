@@ -66,7 +66,7 @@ SourceProblemKind = Literal[
 #: A problem is `critical` if writes are impossible or can be lost.
 Severity = Literal["warning", "critical"]
 #: The result of a change.
-OutcomeKind = Literal["done", "scheduled", "rejected", "unsupported", "unknown"]
+OutcomeKind = Literal["done", "scheduled", "rejected", "unsupported", "unknown", "incomplete"]
 #: The reason for the result of a change. include/patroni/outcome.hpp explains the reasons.
 OutcomeReason = Literal[
     "none", "unrecognized", "not_authenticated", "access_denied", "certificate_required", "bad_request",

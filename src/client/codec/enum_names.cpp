@@ -104,8 +104,8 @@ std::string_view to_string(Risk risk) noexcept {
 }
 
 std::string_view to_string(OutcomeKind kind) noexcept {
-    return name_of<OutcomeKind::unknown>(
-        kind, {"done", "scheduled", "rejected", "unsupported", "unknown"});
+    return name_of<OutcomeKind::incomplete>(
+        kind, {"done", "scheduled", "rejected", "unsupported", "unknown", "incomplete"});
 }
 
 std::string_view to_string(Reason reason) noexcept {

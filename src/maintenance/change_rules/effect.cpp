@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "change_rules/plan.hpp"
+#include "change_rules/step_rules.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
 
@@ -169,8 +170,7 @@ private:
 std::optional<Outcome> observed_outcome(const OperationPlan& plan, const Outcome& outcome,
                                         const Cluster& now,
                                         const std::set<std::string>& interrupted) {
-    if (plan.refusal || outcome.kind == OutcomeKind::rejected ||
-        outcome.kind == OutcomeKind::unsupported) {
+    if (plan.refusal || has_failed(outcome)) {
         return outcome;
     }
     // Without members, conditions on all of them would be true.

@@ -2,6 +2,8 @@
 
 #include "change_rules/plan_parts.hpp"
 
+#include <algorithm>
+
 namespace patroni::change {
 namespace {
 
@@ -15,6 +17,7 @@ int badness(OutcomeKind kind) {
             return 2;
         case OutcomeKind::rejected:
             return 3;
+        case OutcomeKind::incomplete:
         case OutcomeKind::unknown:
             break;
     }
@@ -58,7 +61,26 @@ Outcome worst_outcome(const std::vector<OperationResult::Step>& steps) {
             }
         }
     }
+    const auto has_changed = [](const OperationResult::Step& step) {
+        return step.outcome && has_had_effect(*step.outcome);
+    };
+    if (has_failed(worst) && std::ranges::any_of(steps, has_changed)) {
+        worst.kind = OutcomeKind::incomplete;
+    }
     return worst;
+}
+
+bool has_had_effect(const Outcome& outcome) {
+    const bool is_accepted =
+        outcome.kind == OutcomeKind::done || outcome.kind == OutcomeKind::scheduled;
+    const bool was_needed =
+        outcome.reason != Reason::nothing_to_do && outcome.reason != Reason::conditions_not_met;
+    return (is_accepted && was_needed) || outcome.kind == OutcomeKind::incomplete;
+}
+
+bool has_failed(const Outcome& outcome) {
+    return outcome.kind == OutcomeKind::rejected || outcome.kind == OutcomeKind::unsupported ||
+           outcome.kind == OutcomeKind::incomplete;
 }
 
 bool must_stop(const Action& action, const Result<Outcome>& last) {

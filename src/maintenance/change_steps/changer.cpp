@@ -7,6 +7,7 @@
 #include "change_rules/fingerprint.hpp"
 #include "change_rules/plan.hpp"
 #include "change_rules/plan_match.hpp"
+#include "change_rules/step_rules.hpp"
 #include "change_steps/address_advice.hpp"
 #include "change_steps/announced_change.hpp"
 #include "change_steps/citus_check.hpp"
@@ -28,10 +29,6 @@ namespace patroni::maintenance {
 namespace {
 
 using std::chrono::steady_clock;
-
-bool may_have_begun(const Outcome& outcome) {
-    return outcome.kind != OutcomeKind::rejected && outcome.kind != OutcomeKind::unsupported;
-}
 
 /// The source of a standby cluster keeps all commits.
 bool can_lose_commits_now(const OperationPlan& plan) {
@@ -261,7 +258,7 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     report.steps = result->steps;
     report.outcome = result->outcome;
     session_.reader().forget_overview();
-    if (options.waits && !loop().is_cancelled() && may_have_begun(result->outcome)) {
+    if (options.waits && !loop().is_cancelled() && !change::has_failed(result->outcome)) {
         verify(report, *result, watch ? &*watch : nullptr);
         if (announcement) {
             announcement->await(starts);

@@ -1,5 +1,6 @@
 #include "change_rules/fingerprint.hpp"
 #include "change_rules/plan.hpp"
+#include "change_rules/step_rules.hpp"
 #include "change_steps/address_advice.hpp"
 #include "change_steps/announced_change.hpp"
 #include "change_steps/drain.hpp"
@@ -14,6 +15,7 @@
 
 #include <patroni/maintenance.hpp>
 
+#include <algorithm>
 #include <array>
 #include <optional>
 #include <set>
@@ -89,7 +91,14 @@ typename Task::Report carry_out_steps(Changer& changer, const Task& task, const 
         steps->plan().value();
     }
     steps->execute();
-    return report();
+    auto result = report();
+    const auto has_changed = [](const ChangeReport& step) {
+        return step.outcome && change::has_had_effect(*step.outcome);
+    };
+    if (result.outcome == OutcomeKind::rejected && std::ranges::any_of(result.steps, has_changed)) {
+        result.outcome = OutcomeKind::incomplete;
+    }
+    return result;
 }
 
 RollingRestartReport carry_out(Changer& changer, const RollingRestart& task,

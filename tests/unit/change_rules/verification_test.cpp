@@ -167,7 +167,8 @@ TEST(WorstOutcome, IsTheWorstOfAllMembers) {
     Error refused;
     refused.kind = ErrorKind::connect_refused;
     steps.push_back({"pg3", refused});
-    EXPECT_EQ(worst_outcome(steps).kind, OutcomeKind::rejected);
+    EXPECT_EQ(worst_outcome(steps).kind, OutcomeKind::incomplete);
+    EXPECT_EQ(worst_outcome({steps[2], {"pg4", refused}}).kind, OutcomeKind::rejected);
     EXPECT_EQ(worst_outcome(steps).message, "pg3: not sent");
     steps.push_back({"pg4", outcome(OutcomeKind::unknown, Reason::no_answer)});
     EXPECT_EQ(worst_outcome(steps).kind, OutcomeKind::unknown);
