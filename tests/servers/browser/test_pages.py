@@ -5,91 +5,14 @@ Needs chromium and its driver (scripts/install-dependencies full). --save DIR wr
 
 import importlib.resources
 import json
-import shutil
 import signal
-import subprocess
 import time
 import urllib.request
 
-import pytest
-from lab import parts, processes
-from lab.ports import free_port
-from lab.waiting import wait_until
-from selenium import webdriver
-from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 
-
-def installed(name):
-    return shutil.which(name) or pytest.skip(f"no {name} on PATH (scripts/install-dependencies full installs it)")
-
-
-class Pages:
-    def __init__(self, url, pictures, javascript=True):
-        options = webdriver.ChromeOptions()
-        options.binary_location = installed("chromium")
-        for option in ("--headless=new", "--no-sandbox", "--disable-gpu", "--run-all-compositor-stages-before-draw", "--window-size=1440,960"):
-            options.add_argument(option)
-        options.set_capability("goog:loggingPrefs", {"browser": "ALL", "performance": "ALL"})
-        if not javascript:
-            options.add_experimental_option("prefs", {"profile.managed_default_content_settings.javascript": 2})
-        self.url, self.pictures = url, pictures
-        self.browser = webdriver.Chrome(service=Service(installed("chromedriver")), options=options)
-
-    def open(self, path="/"):
-        self.browser.get(self.url + path)
-
-    def texts(self, selector):
-        """Reads all texts in one script, because the page updates itself."""
-        return self.browser.execute_script("return [...document.querySelectorAll(arguments[0])].map((one) => one.innerText)", selector)
-
-    def text(self, selector):
-        return next(iter(self.texts(selector)), "")
-
-    def press(self, *keys):
-        webdriver.ActionChains(self.browser).send_keys(*keys).perform()
-
-    def click(self, text):
-        """Clicks the link or button with this text."""
-        clicked = self.browser.execute_script(
-            "const one = [...document.querySelectorAll('#page a, #page button')].find((one) => one.innerText.includes(arguments[0]));"
-            "one?.click(); return Boolean(one)", text)
-        assert clicked, f"there is no {text!r}"
-
-    def type(self, field, *keys):
-        self.browser.execute_script("const one = document.getElementsByName(arguments[0])[0]; one.focus(); one.select()", field)
-        self.press(*keys)
-
-    def wait(self, what, condition, seconds=10):
-        end = time.monotonic() + seconds
-        while not condition():
-            assert time.monotonic() < end, f"not within {seconds} s: {what}"
-            time.sleep(0.02)
-
-    def picture(self, name):
-        if self.pictures:
-            self.browser.save_screenshot(str(self.pictures / f"{name}.png"))
-
-
-def get(url):
-    with urllib.request.urlopen(url, timeout=5) as answer:
-        return json.load(answer)
-
-
-@pytest.fixture(scope="module")
-def pages(options):
-    address = f"127.0.0.1:{free_port()}"
-    demo = subprocess.Popen([parts.built("patctl-console-demo"), "--listen", address], stderr=subprocess.DEVNULL)
-    processes.adopt(demo)
-    try:
-        wait_until("the console responds", lambda: get(f"http://{address}/api/v1/events"))
-        opened = Pages(f"http://{address}", options.save)
-        opened.server = demo
-        yield opened
-        opened.browser.quit()
-    finally:
-        processes.kill(demo)
+from browser.pages import Pages
 
 
 def test_the_heading_has_the_number_of_alerts(pages):
@@ -132,7 +55,7 @@ def test_a_switchover_appears_without_a_reload(pages):
     pages.open("/c/etcd3/shop-01")
     pages.wait("its leader", lambda: "Primary shop-01-1 is running" in pages.text(".lead"))
     pages.browser.execute_script("window.isTheSame = true")
-    api = next(one["api_url"] for one in get(pages.url + "/api/v1/clusters/etcd3/shop-01")["status"]["clusters"][0]["members"]
+    api = next(one["api_url"] for one in pages.get("/api/v1/clusters/etcd3/shop-01")["status"]["clusters"][0]["members"]
                if one["name"] == "shop-01-1")
     begin = time.monotonic()
     urllib.request.urlopen(urllib.request.Request(api + "/switchover", json.dumps({"leader": "shop-01-1", "candidate": "shop-01-2"}).encode()),
@@ -187,9 +110,8 @@ def test_switchover_with_buttons(pages):
 
 
 def test_outages_and_silences(pages):
-    silence = json.dumps({"scope": "shop-05", "seconds": 600, "reason": "new disks in rack 4"}).encode()
-    urllib.request.urlopen(urllib.request.Request(pages.url + "/api/v1/silences", silence, {"X-Patctl": "1", "Content-Type": "application/json"})).close()
-    switched = next(one["scope"] for one in get(pages.url + "/api/v1/events?kind=leader")["events"])
+    pages.post("/api/v1/silences", {"scope": "shop-05", "seconds": 600, "reason": "new disks in rack 4"})
+    switched = next(one["scope"] for one in pages.get("/api/v1/events?kind=leader")["events"])
     views = {"start": "/", "silenced": "/c/etcd3/shop-05", "switched": f"/c/etcd3/{switched}", "outages": f"/c/etcd3/{switched}/outages",
              "silences": "/silences", "audit": "/audit"}
     for name, width in (("phone", 400), ("wide", 1440)):

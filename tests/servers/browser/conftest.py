@@ -1,0 +1,3 @@
+from browser.pages import pages
+
+__all__ = ["pages"]
