@@ -1,34 +1,35 @@
 #pragma once
 
 #include "codec/roster_types.hpp"
-#include "console/history/event_history.hpp"
+#include "console/history/event_kinds.hpp"
+#include "console/history/event_list.hpp"
+#include "console/history/event_text.hpp"
+#include "console/history/open_problems.hpp"
 #include "console/history/outage_log.hpp"
 #include "console/history/outage_text.hpp"
+#include "console/history/vanished_members.hpp"
 #include "console/text/kinds.hpp"
 #include "console/watch/lost_hosts.hpp"
 #include "console/watch/watched_cluster.hpp"
 
-#include <array>
 #include <cstdint>
 #include <deque>
 #include <functional>
-#include <map>
 #include <memory>
 #include <set>
 #include <string>
-#include <string_view>
+#include <utility>
 #include <vector>
 
 namespace console {
 
-std::vector<std::string_view> problem_kinds();
-std::vector<std::string_view> event_kinds();
-/// True for what users have done or tried in the console.
-bool is_audited(const Event& event);
-
-/// Changes, leader changes and open problems. Keeps ten thousand events in memory.
+/// Turns changes, leader changes and problems into events, and answers questions about them.
 class EventLog {
 public:
+    EventLog() = default;
+    EventLog(const EventLog&) = delete;
+    EventLog& operator=(const EventLog&) = delete;
+
     /// Restores the events of earlier runs.
     void set_history(std::unique_ptr<EventHistory> history);
     void close_other_stores(const std::set<std::string>& stores, patroni::WallTime now);
@@ -60,7 +61,7 @@ public:
     std::vector<PlannedWork> planned_work(const std::string& store,
                                           const std::string& cluster) const;
 
-    /// Stores the members without a key in the history, because nothing else has their addresses.
+    /// See `VanishedMembers`.
     void on_vanished(const std::string& store, const WatchedCluster& cluster,
                      patroni::WallTime now);
     std::vector<patroni::RosterEntry> vanished(const std::string& store,
@@ -78,48 +79,23 @@ public:
     std::vector<TimedProblem> open_problems(const std::string& store,
                                             const std::string& cluster) const;
 
-    /// Searches the file too, if the events in memory are not enough. `search.done` always gets
-    /// events, and is called on any thread.
-    void search(EventHistory::Search search) const;
+    /// See `EventList::search`.
+    void search(EventHistory::Search search) const { events_.search(std::move(search)); }
     /// The last events of one cluster in memory, from the id `first` on. The newest first.
     std::vector<Event> of_cluster(const std::string& store, const std::string& cluster,
                                   std::size_t max, std::uint64_t first = 0) const;
-    const std::deque<Event>& all() const noexcept { return events_; }
-    EventHistory* history() const noexcept { return history_.get(); }
+    const std::deque<Event>& all() const noexcept { return events_.all(); }
+    EventHistory* history() const noexcept { return events_.history(); }
 
 private:
-    using Key = std::array<std::string, 4>;
-
-    static Key key_of(const Event& event);
-    void open(Event event);
-    void end(const Key& key, patroni::WallTime at);
-    template <class IsPresent>
-    void close_missing(const std::string& store, patroni::WallTime at, IsPresent is_present);
-    void add(Event event);
-    void save(const Event& event);
-    template <class IsPresent>
-    void end_vanished(const Key& first, patroni::WallTime at, IsPresent is_present);
-    Event* find(std::uint64_t id);
-
-    std::deque<Event> events_;
-    std::optional<patroni::WallTime> left_out_until_;  ///< Later events are all in memory.
+    EventList events_;
+    OpenProblems open_{events_};
+    VanishedMembers vanished_{events_};
     OutageLog outages_;
-    std::uint64_t last_id_ = 0;
-    std::map<Key, std::uint64_t> open_;
-    /// Rows of the history that are no events: their text is JSON.
-    std::map<Key, Event> vanished_;
-    std::unique_ptr<EventHistory> history_;
 };
 
 inline double seconds_of(std::chrono::milliseconds time) {
     return std::chrono::duration<double>(time).count();
 }
-std::string lost_host_text(const std::string& host);
-/// "pg2: 2.4 GB behind".
-std::string sentence(const patroni::ClusterProblem& problem);
-/// Also with its forecast and planned work.
-std::string sentence(const TimedProblem& problem);
-/// The short form for lists: "pg2 has been gone for 40 s".
-std::string summary(const patroni::ClusterStatus& status, const TimedProblem& problem);
 
 }  // namespace console

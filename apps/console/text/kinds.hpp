@@ -4,7 +4,8 @@
 
 namespace console {
 
-// Kinds of events, besides "leader" and the kinds of problems.
+// Kinds of events, besides the kinds of problems.
+inline constexpr std::string_view k_leader = "leader";  ///< A leader change, an outage, or both.
 inline constexpr std::string_view k_change = "change";
 inline constexpr std::string_view k_work = "work";
 inline constexpr std::string_view k_login_failed = "login_failed";
@@ -12,6 +13,8 @@ inline constexpr std::string_view k_store_lost = "store_lost";
 inline constexpr std::string_view k_store_fragile = "store_fragile";
 inline constexpr std::string_view k_host_lost = "host_lost";  ///< `member` is the host.
 inline constexpr std::string_view k_console_unseen = "console_unseen";
+/// A row of the history that is no event: a member without a key. Its text is JSON.
+inline constexpr std::string_view k_vanished = "vanished";
 
 // Kinds of problems that only the console reports, because they need time.
 inline constexpr std::string_view k_restless = "restless";

@@ -1,0 +1,34 @@
+#include "console/history/event_kinds.hpp"
+
+#include "console/watch/watched_cluster.hpp"
+#include "report/problem_kinds.hpp"
+
+namespace console {
+
+std::vector<std::string_view> problem_kinds() {
+    std::vector<std::string_view> kinds;
+    for (const patroni::topology::ProblemKind& row : patroni::topology::problem_kinds()) {
+        kinds.push_back(row.kind);
+    }
+    kinds.insert(kinds.end(), k_lasting_problems.begin(), k_lasting_problems.end());
+    kinds.push_back(k_store_lost);
+    return kinds;
+}
+
+std::vector<std::string_view> event_kinds() {
+    std::vector<std::string_view> kinds{k_leader,       k_change,    k_work,
+                                        k_login_failed, k_host_lost, k_console_unseen};
+    const auto problems = problem_kinds();
+    kinds.insert(kinds.end(), problems.begin(), problems.end());
+    return kinds;
+}
+
+bool is_audited(const Event& event) {
+    return event.kind == k_change || event.kind == k_work || event.kind == k_login_failed;
+}
+
+bool is_open_problem(const Event& event) {
+    return !event.ended && event.kind != k_leader && event.kind != k_change;
+}
+
+}  // namespace console
