@@ -6,6 +6,7 @@
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "console/actions/change_outcome.hpp"
 #include "console/actions/hidden_paths.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/render/words.hpp"
@@ -47,47 +48,6 @@ constexpr std::size_t k_max_planning_users = 10;
 constexpr std::chrono::seconds k_plan_timeout{40};
 constexpr std::size_t k_max_messages_bytes = std::size_t{1024} * 1024;
 
-/// Empty for a step of a dry run that is possible.
-std::string result_text(const OperationReport& step) {
-    if (step.error) {
-        return step.error->message;
-    }
-    if (!step.outcome) {
-        return "";
-    }
-    if (step.problem && !step.is_unknown()) {
-        return step.problem->message;
-    }
-    const std::string& server_text = step.outcome->server_text.raw();
-    return step.outcome->message + (server_text.empty() ? "" : " (" + server_text + ")");
-}
-
-/// That of the last step which has one.
-std::string result_text(const CommandResult& result) {
-    for (auto step = result.steps.rbegin(); step != result.steps.rend(); ++step) {
-        const std::string text = result_text(*step);
-        if (text.empty()) {
-            continue;
-        }
-        const bool needs_name = result.steps.size() > 1 && !step->plan.summary.empty();
-        return needs_name ? step->plan.summary + ": " + text : text;
-    }
-    return "";
-}
-
-std::vector<std::string> notices_of(const CommandResult& result) {
-    std::vector<std::string> notices;
-    for (const OperationReport& step : result.steps) {
-        notices.insert(notices.end(), step.notices.begin(), step.notices.end());
-        // The message of a leader change says whether commits may be missing.
-        if (step.outcome && step.outcome->new_leader && !step.outcome->message.empty() &&
-            std::ranges::count(notices, step.outcome->message) == 0) {
-            notices.push_back(step.outcome->message);
-        }
-    }
-    return notices;
-}
-
 std::vector<Value> documents_of(const CommandResult& result) {
     std::vector<Value> documents;
     for (const OperationReport& step : result.steps) {
@@ -100,17 +60,6 @@ std::string summary_of(const Change& change) {
     std::string text = patroni::joined(
         change.plan, ", ", [](const Value& step) { return text_field(step, "summary"); });
     return text.empty() ? std::string(change.kind->command) + " " + change.member : text;
-}
-
-std::string outcome_word(int exit_code) {
-    switch (exit_code) {
-        case patctl::exit_done:
-            return "done";
-        case patctl::exit_unknown:
-            return "unknown";
-        default:
-            return "failed";
-    }
 }
 
 /// The options that name the member, as a user would type them.
@@ -286,7 +235,7 @@ void Changes::plan(const Row& row, const ChangeKind& kind, std::string member, b
     const auto on_end = [this, open, change, on_planned](const CommandResult& result) {
         open_plans_.erase(open);
         change->plan = documents_of(result);
-        change->refusal = result.steps.empty() ? result.message : result_text(result);
+        change->refusal = refusal_of(result);
         store(change);
         on_planned(change);
     };
@@ -406,15 +355,9 @@ void Changes::run(const std::shared_ptr<Change>& change) {
 void Changes::end(Change& change, const CommandResult& result) {
     change.ended = patroni::wall_now();
     change.steps = documents_of(result);
-    change.outcome = outcome_word(result.exit_code);
-    change.result = result_text(result);
-    if (result.exit_code == patctl::exit_done) {
-        const auto notices = notices_of(result);
-        change.result = "after " + patroni::duration_text(*change.ended - *change.began) +
-                        (notices.empty() ? "" : ". " + patroni::joined(notices, ". "));
-    } else if (change.result.empty() || result.steps.back().succeeded()) {
-        change.result = result.message;  // Something else than a step has ended the command.
-    }
+    ChangeOutcome outcome = outcome_of(result, *change.ended - *change.began);
+    change.outcome = std::move(outcome.word);
+    change.result = std::move(outcome.text);
     ++counts_[{std::string(change.kind->command), change.outcome}];
     // Viewers read the events. An error in the configuration names a file.
     const bool may_name_file = result.exit_code == patctl::exit_usage;
