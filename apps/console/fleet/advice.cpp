@@ -1,6 +1,7 @@
 #include "console/fleet/advice.hpp"
 
 #include "advice/cluster_state.hpp"
+#include "advice/recovery.hpp"
 #include "advice/state_text.hpp"
 #include "advice/survivors.hpp"
 #include "advice/words.hpp"
@@ -12,7 +13,7 @@
 #include "patctl/render/next_steps.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
-#include "report/analysis/partner_problems.hpp"
+#include "report/analysis/failover_candidates.hpp"
 #include "report/commit_path.hpp"
 
 #include <algorithm>
@@ -151,9 +152,8 @@ std::string candidate_text(const WatchedCluster& cluster) {
     const ClusterStatus& status = cluster.status();
     const MemberHealth* candidate = status.heir();
     if (const auto outage = write_outage(cluster); outage && outage->failover_by) {
-        const auto next = std::ranges::find_if(status.members, &MemberHealth::takes_over);
-        return " Patroni should promote " + next->name + " by " + time_text(*outage->failover_by) +
-               " UTC.";
+        return " Patroni should promote " + patroni::topology::next_leader_names(status) + " by " +
+               time_text(*outage->failover_by) + " UTC.";
     }
     if (candidate != nullptr) {
         return " " + candidate->name + " can take over" +
@@ -167,6 +167,14 @@ std::string candidate_text(const WatchedCluster& cluster) {
     return status.members.size() <= 1 ? ""
            : is_unknown               ? " The failover candidates are unknown."
                                       : " There is no failover candidate.";
+}
+
+std::string manual_failover_advice(const ClusterStatus& status, const MemberHealth& next) {
+    if (const MemberHealth* survivor = patroni::advice::survivor_ahead_of(status, next)) {
+        return "Take care: " + patroni::advice::avoidable_loss_text(next, *survivor) + ".";
+    }
+    return (status.paused == true ? "End the pause, or fail over to " : "You can fail over to ") +
+           next.name + " manually. It " + patroni::advice::missing_wal_text(next) + ".";
 }
 
 std::string critical_advice(const Row& row, const TimedProblem& problem) {
@@ -189,11 +197,7 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
         return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
     }
     if (const MemberHealth* next = patroni::advice::manual_successor(status)) {
-        if (const MemberHealth* survivor = patroni::advice::survivor_ahead_of(status, *next)) {
-            return "Take care: " + patroni::advice::avoidable_loss_text(*next, *survivor) + ".";
-        }
-        return "You can fail over to " + next->name + " manually. It " +
-               patroni::advice::missing_wal_text(*next) + ".";
+        return manual_failover_advice(status, *next);
     }
     if (const MemberHealth* next = patroni::advice::withheld_by_tag(status)) {
         return next->name + " " + next->obstacle +
@@ -216,6 +220,10 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
     if (problem.what.kind == k_keys_lost) {
         return "Check which DCS its members are configured with. If it is this one, there is no "
                "automatic failover.";
+    }
+    if (status.paused == true && status.leader() == nullptr && status.heir() != nullptr) {
+        return "Check the last leader. If it is down, end the pause: until then, Patroni promotes "
+               "no member.";
     }
     return "Check the state and the logs of its members.";
 }
@@ -240,25 +248,34 @@ std::string state_text(const WatchedCluster& cluster) {
                        : "");
 }
 
+const TimedProblem* current_problem(const Row& row) {
+    const auto& problems = row.cluster->problems();
+    const auto found = std::ranges::find_if(
+        problems, [&](const TimedProblem& one) { return !row.cluster->is_resolved(one); });
+    return found == problems.end() ? nullptr : &*found;
+}
+
+bool may_recover(const Row& row, const TimedProblem& problem) {
+    return !problem.is_open() && !row.store->is_down() &&
+           patroni::advice::recovers_on_its_own(row.cluster->status(), problem.what);
+}
+
 std::string advice(const Row& row) {
     const ClusterStatus& status = row.cluster->status();
     if (!other_primaries(status).empty()) {
         return split_brain_advice(status);
     }
-    const TimedProblem* problem = row.problem();
-    if (problem != nullptr && row.cluster->is_resolved(*problem)) {
+    const TimedProblem* problem = current_problem(row);
+    if (problem == nullptr && row.problem() != nullptr) {
         return "The problem seems to be over.";
     }
     if (problem != nullptr && problem->what.severity == patroni::Severity::critical) {
+        if (!may_recover(row, *problem)) {
+            return critical_advice(row, *problem);
+        }
         const auto left = problem->what.hold - (problem->seen - problem->since);
-        const bool is_manual = status.paused == true || row.store->is_down() ||
-                               problem->what.kind == problem_kind::unfenced_leader ||
-                               problem->what.kind == problem_kind::not_running ||
-                               patroni::topology::is_problem_of_partners(problem->what);
-        return problem->is_open() || is_manual ? critical_advice(row, *problem)
-                                               : "Patroni usually recovers from this on its "
-                                                 "own. If not, it needs attention in " +
-                                                     patroni::duration_text(left) + ".";
+        return "Patroni usually recovers from this on its own. If not, it needs attention in " +
+               patroni::duration_text(left) + ".";
     }
     if (row.cluster->leadership().no_commit_since()) {
         return "Check whether applications can write. If they can, check the connection from this "

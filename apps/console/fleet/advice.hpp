@@ -10,6 +10,12 @@ namespace console {
 /// The state of a cluster in a few sentences, the most important first.
 std::string state_text(const WatchedCluster& cluster);
 
+/// The worst problem that the last poll has found; nullptr: none.
+const TimedProblem* current_problem(const Row& row);
+
+/// True if Patroni can end the problem, and has not yet taken too long for that.
+bool may_recover(const Row& row, const TimedProblem& problem);
+
 /// The first step for a cluster with a problem, in a sentence.
 std::string advice(const Row& row);
 

@@ -1,4 +1,3 @@
-#include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
@@ -6,9 +5,7 @@
 #include "console/fleet/advice.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
-#include "observe/member_health.hpp"
 #include "patctl/render/words.hpp"
-#include "report/analysis/partner_problems.hpp"
 
 #include <algorithm>
 
@@ -21,9 +18,9 @@ using patroni::MemberHealth;
 constexpr std::size_t k_events = 20;
 
 Html steps_card(const Row& row, bool is_operator) {
-    const TimedProblem* problem = row.problem();
-    const bool is_alarm = problem != nullptr && !row.cluster->is_resolved(*problem) &&
-                          problem->what.severity == patroni::Severity::critical;
+    const TimedProblem* problem = current_problem(row);
+    const bool is_alarm =
+        problem != nullptr && problem->what.severity == patroni::Severity::critical;
     Html html;
     html << "<section class=\"card advice\"><h2>Next steps</h2><p class=\"calm"_html
          << (is_alarm ? " alarm" : "") << "\">"_html << advice(row) << "</p><ol class=steps>"_html;
@@ -37,11 +34,16 @@ Html steps_card(const Row& row, bool is_operator) {
     return html;
 }
 
-/// The page does not wait for an alert delay if both the test writes and the polls show a failure.
+/// The page does not wait for an alert delay if both the test writes and the polls show a failure,
+/// or if Patroni cannot end it.
 Urgency shown_urgency(const Row& row) {
     const bool is_down =
         row.cluster->leadership().no_commit_since() && !row.cluster->status().accepts_writes();
-    return is_down ? Urgency::critical : row.urgency;
+    const TimedProblem* problem = current_problem(row);
+    const bool needs_user = problem != nullptr &&
+                            problem->what.severity == patroni::Severity::critical &&
+                            !may_recover(row, *problem);
+    return is_down || needs_user ? Urgency::critical : row.urgency;
 }
 
 Html outage_line(const WatchedStore& store) {
@@ -75,17 +77,6 @@ Html forget_button(const Row& row, std::string_view field, const std::string& na
     return html;
 }
 
-bool may_recover(const ClusterStatus& status, const TimedProblem& problem) {
-    const MemberHealth* member = status.find(problem.what.member);
-    if (member != nullptr && patroni::topology::has_tls_error(*member)) {
-        return false;
-    }
-    return !problem.is_open() && !patroni::advice::fails_writers(status) && status.paused != true &&
-           problem.what.kind != patroni::problem_kind::unfenced_leader &&
-           !patroni::topology::is_problem_of_partners(problem.what) &&
-           status.verdict != patroni::Verdict::split;
-}
-
 /// The summary opens to the whole message, which can have keys and addresses.
 void add_problem(Html& html, const Row& row, const TimedProblem& problem, bool is_operator) {
     const auto& [kind, member] = std::tie(problem.what.kind, problem.what.member);
@@ -96,7 +87,7 @@ void add_problem(Html& html, const Row& row, const TimedProblem& problem, bool i
          << "</code></p></details><span class=age>"_html
          << patroni::duration_text(patroni::wall_now() - problem.since)
          << "</span><div class=note>"_html << problem_name(kind)
-         << (may_recover(row.cluster->status(), problem) ? "; usually resolves on its own" : "");
+         << (may_recover(row, problem) ? "; usually resolves on its own" : "");
     if (is_operator && kind == patroni::problem_kind::gone && row.cluster->can_forget(member)) {
         html << forget_button(row, "member", member, "Removed or renamed?");
     }
@@ -128,7 +119,7 @@ std::vector<std::string_view> possible_changes(const Row& row) {
     if (!other_primaries(status).empty()) {
         return commands;
     }
-    if (status.leader() == nullptr && row.urgency == Urgency::critical) {
+    if (status.leader() == nullptr && shown_urgency(row) == Urgency::critical) {
         commands.emplace_back("failover");
     } else if (status.leader() != nullptr && status.members.size() > 1) {
         commands.emplace_back("switchover");

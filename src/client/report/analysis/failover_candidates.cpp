@@ -194,6 +194,11 @@ void check_promotion(ClusterStatus& cluster, const PublishedView& published,
     }
 }
 
+std::string next_leader_names(const ClusterStatus& cluster) {
+    return joined(names_of(cluster, [](const MemberHealth& member) { return member.takes_over; }),
+                  " or ");
+}
+
 FailoverForecast forecast_failover(const ClusterStatus& cluster) {
     if (cluster.has_problem(problem_kind::store_unwritable)) {
         return {"no failover until the DCS accepts writes again"};
@@ -218,20 +223,19 @@ FailoverForecast forecast_failover(const ClusterStatus& cluster) {
             return {std::move(pause)};
         }
     }
-    const auto next =
-        names_of(cluster, [](const MemberHealth& member) { return member.takes_over; });
+    const std::string next = next_leader_names(cluster);
     if (next.empty()) {
         return {why_no_failover(cluster)};
     }
     // No time is known: the DCS may be down for the members too.
     if (cluster.has_problem(problem_kind::store_silent)) {
-        return {"Patroni can promote " + joined(next, " or ") +
+        return {"Patroni can promote " + next +
                 " only if it reaches the DCS, and the leader lock has expired"};
     }
     if (cluster.has_problem(problem_kind::promotion_overdue)) {
-        return {"Patroni should have promoted " + joined(next, " or ") + " by now"};
+        return {"Patroni should have promoted " + next + " by now"};
     }
-    const std::string promotion = "Patroni will promote " + joined(next, " or ");
+    const std::string promotion = "Patroni will promote " + next;
     if (cluster.starting_leader() != nullptr) {
         const auto timeout = cluster.primary_start_timeout.count();
         if (timeout == 0) {
@@ -252,7 +256,7 @@ FailoverForecast forecast_failover(const ClusterStatus& cluster) {
         return {
             "replicas are still streaming, so the last leader may accept writes. Patroni can "
             "promote " +
-            joined(next, " or ") + " only if that leader no longer responds as primary"};
+            next + " only if that leader no longer responds as primary"};
     }
     // One report rarely shows for how long the lock has been free.
     return {promotion + " in its next HA loop" +

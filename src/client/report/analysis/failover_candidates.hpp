@@ -25,6 +25,9 @@ void check_promotion(ClusterStatus& cluster, const PublishedView& published,
 std::optional<ClusterProblem> overdue_promotion(const PublishedView& published, WallTime free_since,
                                                 WallTime now);
 
+/// The member that Patroni promotes without a leader, or all equal ones: "pg2 or pg3". Empty: none.
+std::string next_leader_names(const ClusterStatus& cluster);
+
 /// What happens without a leader.
 struct FailoverForecast {
     std::string text;  ///< "Patroni will promote pg2 in its next HA loop".
