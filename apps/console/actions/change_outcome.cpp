@@ -10,6 +10,8 @@ namespace console {
 namespace {
 
 using patctl::CommandResult;
+using patroni::Finding;
+using patroni::OutcomeKind;
 using patroni::codec::OperationReport;
 
 /// Empty for a step of a dry run that is possible.
@@ -40,28 +42,53 @@ std::string result_text(const CommandResult& result) {
     return "";
 }
 
+/// Each of them once.
 std::vector<std::string> notices_of(const CommandResult& result) {
     std::vector<std::string> notices;
-    for (const OperationReport& step : result.steps) {
-        notices.insert(notices.end(), step.notices.begin(), step.notices.end());
-        // The message of a leader change says whether commits may be missing.
-        if (step.outcome && step.outcome->new_leader && !step.outcome->message.empty() &&
-            std::ranges::count(notices, step.outcome->message) == 0) {
-            notices.push_back(step.outcome->message);
+    const auto add = [&](const std::string& text) {
+        if (std::ranges::none_of(notices, [&](const auto& one) { return one.contains(text); }) &&
+            !text.empty()) {
+            notices.push_back(text);
         }
+    };
+    for (const OperationReport& step : result.steps) {
+        // The message of a leader change says whether commits may be missing.
+        if (step.outcome && step.outcome->new_leader) {
+            add(step.outcome->message);
+        }
+        std::ranges::for_each(step.notices, add);
     }
     return notices;
 }
 
-std::string outcome_word(int exit_code) {
-    switch (exit_code) {
-        case patctl::exit_done:
-            return "done";
-        case patctl::exit_unknown:
-            return "unknown";
-        default:
-            return "failed";
+bool has_warning(const OperationReport& step) {
+    const bool is_leader_change = step.outcome && step.outcome->new_leader;
+    return !step.warnings.empty() || (is_leader_change && step.has_lost_data != false);
+}
+
+/// The library does not fail a change if commits were blocked before, or if its plan said so.
+bool leaves_commits_blocked(const OperationReport& step) {
+    return std::ranges::any_of(step.warnings, [](const Finding& warning) {
+        return warning.kind == Finding::Kind::no_standby &&
+               warning.severity == Finding::Severity::doubt;
+    });
+}
+
+bool has_had_effect(const OperationReport& step) {
+    return step.outcome && !step.plan.refusal &&
+           (step.outcome->kind == OutcomeKind::done ||
+            step.outcome->kind == OutcomeKind::incomplete);
+}
+
+std::string outcome_word(const CommandResult& result) {
+    if (result.exit_code == patctl::exit_unknown) {
+        return "unknown";
     }
+    if (result.exit_code != patctl::exit_done) {
+        return std::ranges::any_of(result.steps, has_had_effect) ? "incomplete" : "failed";
+    }
+    return !result.steps.empty() && leaves_commits_blocked(result.steps.back()) ? "incomplete"
+                                                                                : "done";
 }
 
 }  // namespace
@@ -71,15 +98,22 @@ std::string refusal_of(const CommandResult& result) {
 }
 
 ChangeOutcome outcome_of(const CommandResult& result, patroni::WallTime::duration took) {
-    ChangeOutcome outcome{outcome_word(result.exit_code), result_text(result)};
+    ChangeOutcome outcome{outcome_word(result), result_text(result)};
     if (result.exit_code == patctl::exit_done) {
-        const auto notices = notices_of(result);
-        outcome.text = "after " + patroni::duration_text(took) +
-                       (notices.empty() ? "" : ". " + patroni::joined(notices, ". "));
+        outcome.text = outcome.word == "done" ? "after " : "the change was made after ";
+        outcome.text += patroni::duration_text(took);
+        for (const std::string& notice : notices_of(result)) {
+            outcome.text += "; " + notice;
+        }
+        outcome.has_warning = std::ranges::any_of(result.steps, has_warning);
     } else if (outcome.text.empty() || result.steps.back().succeeded()) {
         outcome.text = result.message;  // Something else than a step has ended the command.
     }
     return outcome;
+}
+
+std::string_view separator_after(std::string_view word) {
+    return word == "done" ? " " : ": ";
 }
 
 }  // namespace console

@@ -358,12 +358,13 @@ void Changes::end(Change& change, const CommandResult& result) {
     ChangeOutcome outcome = outcome_of(result, *change.ended - *change.began);
     change.outcome = std::move(outcome.word);
     change.result = std::move(outcome.text);
+    change.has_warning = outcome.has_warning;
     ++counts_[{std::string(change.kind->command), change.outcome}];
     // Viewers read the events. An error in the configuration names a file.
     const bool may_name_file = result.exit_code == patctl::exit_usage;
-    fleet_.events().end_change(
-        change.event, *change.ended,
-        change.outcome + " " + (may_name_file ? without_paths(change.result) : change.result));
+    fleet_.events().end_change(change.event, *change.ended,
+                               change.outcome + std::string(separator_after(change.outcome)) +
+                                   (may_name_file ? without_paths(change.result) : change.result));
     write_audit(change, "end", change.user, change.result);
     on_progress_(change);
 }

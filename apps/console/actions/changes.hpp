@@ -62,8 +62,9 @@ struct Change {
     std::optional<patroni::WallTime> ended = {};
     std::string messages = {};
     std::vector<patroni::Value> steps = {};
-    std::string outcome = {};  ///< "done", "failed" or "unknown".
+    std::string outcome = {};  ///< See `ChangeOutcome` for these three.
     std::string result = {};
+    bool has_warning = false;
 };
 
 /// Plans and executes changes with the commands of patctl, each on a thread. The user is logged

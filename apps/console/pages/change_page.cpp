@@ -4,6 +4,7 @@
 #include "base/url_encoding.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "codec/fields.hpp"
+#include "console/actions/change_outcome.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
@@ -174,6 +175,13 @@ Html plan(const EventLog& events, const Row& row, const Change& change,
     return html;
 }
 
+std::string_view outcome_classes(const Change& change) {
+    if (change.outcome != "done") {
+        return "calm alarm";
+    }
+    return change.has_warning ? "lead warn" : "calm";
+}
+
 Html outcome(const Change& change) {
     Html html;
     if (!change.ended) {
@@ -183,10 +191,10 @@ Html outcome(const Change& change) {
             << "/stop\"><button class=btn title=\"A request that was sent is still carried out\">Stop</button><output class=warn></output></form>"_html;
         return html;
     }
-    html << "<p class=\"calm"_html << (change.outcome == "done" ? "" : " alarm") << "\"><b>"_html
-         << capitalized(change.outcome) << (change.outcome == "done" ? "</b> "_html : "</b>: "_html)
+    html << "<p class=\""_html << outcome_classes(change) << "\"><b>"_html
+         << capitalized(change.outcome) << "</b>"_html << separator_after(change.outcome)
          << change.result
-         << (change.outcome == "unknown" ? " Check the cluster before you repeat the change." : "")
+         << (change.outcome == "unknown" ? ". Check the cluster before you repeat the change." : "")
          << "</p>"_html;
     return html;
 }

@@ -224,6 +224,7 @@ void EffectCheck::judge_commits(ChangeReport& report) const {
         });
         add_effect(report,
                    {.kind = Finding::Kind::no_standby,
+                    .severity = Finding::Severity::doubt,
                     .member = leader,
                     .message = "commits are blocked, because too few standbys confirm them to " +
                                in_quotes(leader),

@@ -1,5 +1,7 @@
 #include "console/actions/changes.hpp"
 
+#include "console/actions/change_outcome.hpp"
+#include "console/pages/html_pages.hpp"
 #include "support/event_loop.hpp"
 #include "unit/console/serve_options.hpp"
 
@@ -12,6 +14,7 @@ namespace {
 
 using testing::AllOf;
 using testing::HasSubstr;
+using testing::Not;
 using testing::StartsWith;
 
 /// Simulated clusters.
@@ -36,6 +39,25 @@ protected:
         EXPECT_TRUE(changes_.execute(change->id, "anna"));
         EXPECT_TRUE(run_until([&] { return change->ended.has_value(); }));
         return change;
+    }
+    Row row() const { return fleet_.find("eu1", "one").value(); }
+    std::string plan_page(const Change& change) const {
+        return document(change_page(fleet_.events(), row(), *change.kind, &change, "", {}));
+    }
+    std::string result_page(const Change& change) const {
+        return document(progress_page(fleet_, change));
+    }
+    std::string event_of(const Change& change) const {
+        return std::ranges::find(fleet_.events().all(), change.event, &Event::id)->text;
+    }
+    /// During a pause, because Patroni would otherwise promote a2.
+    void lose_primary() {
+        sim_.maintenance();
+        sim_.kill("a1");
+        sim_.expire();
+        ASSERT_TRUE(run_until([&] {
+            return !row().cluster->published().leader && !row().cluster->status().lock_holder;
+        }));
     }
 
     patroni::Simulator sim_{{.time = patroni::SimulatedTime::real, .time_scale = 20}};
@@ -65,14 +87,51 @@ TEST_F(ChangesOfAFleet, ArePlannedThenExecutedOnce) {
 }
 
 TEST_F(ChangesOfAFleet, ReportTheWarningsOfTheResult) {
-    sim_.maintenance();  // Otherwise Patroni would promote a2.
-    sim_.kill("a1");
-    sim_.expire();
-    ASSERT_TRUE(run_until([&] { return !fleet_.find("eu1", "one")->cluster->published().leader; }));
+    lose_primary();
     const auto change = executed(planned("a2", "failover"));
     EXPECT_EQ(change->outcome, "done") << change->result;
     EXPECT_THAT(change->result,
                 AllOf(StartsWith("after "), HasSubstr("the last commits of the old primary")));
+    EXPECT_THAT(result_page(*change), HasSubstr("<p class=\"lead warn\"><b>Done</b>"));
+}
+
+TEST_F(ChangesOfAFleet, AreGreenWithoutAWarning) {
+    EXPECT_THAT(result_page(*executed(planned("a2", "switchover"))),
+                HasSubstr("<p class=\"calm\"><b>Done</b> after "));
+}
+
+TEST_F(ChangesOfAFleet, ReportLostWalOnceAndAsAWarning) {
+    sim_.stall_replication("a2");
+    sim_.write(100'000);
+    sim_.advance(std::chrono::seconds(11));
+    lose_primary();
+    const auto change = executed(planned("a2", "failover"));
+    EXPECT_THAT(event_of(*change), AllOf(HasSubstr("of WAL are lost"),
+                                         Not(testing::ContainsRegex("are lost.*are lost"))));
+    EXPECT_THAT(result_page(*change), HasSubstr("<p class=\"lead warn\"><b>Done</b>"));
+}
+
+TEST_F(ChangesOfAFleet, AreNoSuccessIfCommitsStayBlocked) {
+    sim_.sync_mode(patroni::SimulatedSync::sync);
+    sim_.put(patroni::SimulatedStore::etcd3, "/service/one/config",
+             R"({"ttl":30,"loop_wait":1,"synchronous_mode":true,"synchronous_mode_strict":true})");
+    sim_.advance(std::chrono::seconds(11));
+    lose_primary();
+    const auto change = planned("a2", "failover");
+    EXPECT_THAT(plan_page(*change), HasSubstr("blocks all commits"));
+    executed(change);
+    EXPECT_THAT(event_of(*change), AllOf(HasSubstr("; incomplete: the change was made after "),
+                                         HasSubstr("commits are blocked")));
+    EXPECT_THAT(result_page(*change), HasSubstr("<p class=\"calm alarm\"><b>Incomplete</b>"));
+}
+
+TEST(ChangeOutcome, IsIncompleteIfAStepFailsAfterAnother) {
+    patctl::CommandResult result{.exit_code = patctl::exit_failed};
+    result.steps.emplace_back().outcome.emplace().kind = patroni::OutcomeKind::rejected;
+    EXPECT_EQ(outcome_of(result, {}).word, "failed");
+    result.steps.push_back(result.steps.front());
+    result.steps.front().outcome.emplace().kind = patroni::OutcomeKind::done;
+    EXPECT_EQ(outcome_of(result, {}).word, "incomplete");
 }
 
 TEST_F(ChangesOfAFleet, HaveAnUnknownOutcomeAfterAStop) {
@@ -84,6 +143,7 @@ TEST_F(ChangesOfAFleet, HaveAnUnknownOutcomeAfterAStop) {
     changes_.stop(change->id);
     ASSERT_TRUE(run_until([&] { return change->ended.has_value(); }));
     EXPECT_EQ(change->outcome, "unknown") << change->result;
+    EXPECT_THAT(event_of(*change), HasSubstr("; unknown: "));
 }
 
 TEST_F(ChangesOfAFleet, AreRefusedForAClusterThatHasChanged) {
