@@ -37,6 +37,25 @@ void add_choice(Html& html, const std::string& label, const std::string& address
          << (is_possible ? "</a>"_html : "</span>"_html);
 }
 
+/// For one of `ClusterStatus::successors`.
+bool can_be_chosen(const patroni::ClusterStatus& status, const ChangeKind& kind,
+                   const MemberHealth& member) {
+    if (kind.target != Target::candidate) {
+        return member.name != status.lock_holder;
+    }
+    return member.can_take_over == true || (kind.can_lose_data && member.observed_at &&
+                                            patroni::settings::allows_promotion(member.tags));
+}
+
+/// A failover has no default if Patroni would promote no member.
+bool lacks_only_choice(const Row& row, const Change& change) {
+    const auto& status = row.cluster->status();
+    return change.kind->command == "failover" && change.member.empty() &&
+           std::ranges::any_of(status.successors(), [&](const MemberHealth* one) {
+               return can_be_chosen(status, *change.kind, *one);
+           });
+}
+
 Html member_choices(const Row& row, const ChangeKind& kind, const Change* change) {
     Html html;
     const auto& status = row.cluster->status();
@@ -54,17 +73,12 @@ Html member_choices(const Row& row, const ChangeKind& kind, const Change* change
         }
     }
     for (const MemberHealth* one : status.successors()) {
-        const bool is_possible =
-            kind.target != Target::candidate
-                ? one->name != status.lock_holder
-                : *one->can_take_over || (kind.can_lose_data && one->observed_at &&
-                                          patroni::settings::allows_promotion(one->tags));
         std::string about = patroni::advice::role_text(*one) + ", ";
         about += kind.target == Target::candidate && !*one->can_take_over
                      ? one->obstacle
                      : patroni::advice::missing_wal_text(*one);
         add_choice(html, one->name, member_query(one->name), about, is_chosen(one->name),
-                   is_possible);
+                   can_be_chosen(status, kind, *one));
     }
     html << "</div>"_html;
     return html;
@@ -240,7 +254,7 @@ Page change_page(const EventLog& events, const Row& row, const ChangeKind& kind,
                      : "Which member?")
              << "</p>"_html << member_choices(row, kind, change);
     }
-    if (change != nullptr) {
+    if (change != nullptr && !lacks_only_choice(row, *change)) {
         html << time_choices(row, *change);
         if (change->refusal.empty()) {
             html << plan(events, row, *change, obstacle);

@@ -49,10 +49,11 @@ void RollingRestarter::execute() {
     }
 }
 
+/// The switchover restarts the old leader, so that has no step of its own.
 void RollingRestarter::plan_steps() {
     for (const std::string& name : report_.members) {
-        if ((needs_switchover(name) && !run_step(name, switchover_to(report_.candidate))) ||
-            !run_step(name, restart_of(name))) {
+        if (!run_step(name, needs_switchover(name) ? Action(switchover_to(report_.candidate))
+                                                   : Action(restart_of(name)))) {
             report_.outcome = OutcomeKind::rejected;
             return;
         }

@@ -1,5 +1,6 @@
 #include "console/actions/changes.hpp"
 
+#include "codec/fields.hpp"
 #include "console/actions/change_outcome.hpp"
 #include "console/pages/html_pages.hpp"
 #include "support/event_loop.hpp"
@@ -132,6 +133,19 @@ TEST(ChangeOutcome, IsIncompleteIfAStepFailsAfterAnother) {
     result.steps.push_back(result.steps.front());
     result.steps.front().outcome.emplace().kind = patroni::OutcomeKind::done;
     EXPECT_EQ(outcome_of(result, {}).word, "incomplete");
+}
+
+TEST_F(ChangesOfAFleet, AskForTheCandidateOfAFailover) {
+    lose_primary();
+    EXPECT_THAT(plan_page(*planned("", "failover")),
+                AllOf(HasSubstr("?member=a2"), Not(HasSubstr("Not possible"))));
+}
+
+TEST_F(ChangesOfAFleet, PlanNoRestartOfTheLeaderAfterTheSwitchover) {
+    const auto change = planned("", "restart");
+    ASSERT_EQ(change->plan.size(), 2U) << change->refusal;
+    EXPECT_THAT(patroni::codec::text_field(change->plan.back(), "summary"),
+                StartsWith("switch over from "));
 }
 
 TEST_F(ChangesOfAFleet, HaveAnUnknownOutcomeAfterAStop) {
