@@ -124,14 +124,14 @@ std::string PatctlResult::last_message() const {
 
 Result<pid_t> run_patctl(boost::asio::io_context& context, std::vector<std::string> arguments,
                          std::function<void(const PatctlResult&)> on_end,
-                         std::chrono::seconds limit) {
+                         std::chrono::seconds limit, const std::vector<std::string>& variables) {
     auto output = open_pipe();
     auto errors = open_pipe();
     if (!output || !errors) {
         return Error{.kind = ErrorKind::limit,
                      .message = "cannot run patctl: no file descriptor is left"};
     }
-    const auto process = start_program(std::move(arguments), own_environment(),
+    const auto process = start_program(std::move(arguments), environment_with(variables),
                                        output->writer.number(), errors->writer.number());
     if (process) {
         std::make_shared<Run>(context, *process, std::move(on_end))

@@ -27,9 +27,10 @@ struct PatctlResult {
 /// Runs `patctl doctor` or `postmortem` in a child process, which can be killed. `arguments` begin
 /// with the program. `on_end` is called once on the thread of `context`, unless this returns an
 /// Error. After `limit` the process is killed. Returns its process group, which is valid until
-/// `on_end`.
+/// `on_end`. `variables` are added to its environment, as "NAME=VALUE".
 Result<pid_t> run_patctl(boost::asio::io_context& context, std::vector<std::string> arguments,
                          std::function<void(const PatctlResult&)> on_end,
-                         std::chrono::seconds limit);
+                         std::chrono::seconds limit,
+                         const std::vector<std::string>& variables = {});
 
 }  // namespace patroni::daemon_support

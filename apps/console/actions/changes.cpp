@@ -204,6 +204,17 @@ patctl::CommandTask Changes::task_for(const Change& change) const {
     return task;
 }
 
+patroni::config::Environment Changes::environment_for(const Change& change) const {
+    patroni::config::Environment environment = settings_.environment;
+    if (const auto row = fleet_.find(change.store, change.cluster)) {
+        environment.variable = [known = row->known_members(),
+                                others = environment.variable](const std::string& name) {
+            return name == patctl::k_known_members ? std::optional(known) : others(name);
+        };
+    }
+    return environment;
+}
+
 std::string Changes::plan_refusal(const Row& row, const Change& change,
                                   const std::string& user) const {
     if (!change.member.empty() && row.cluster->published().find(change.member) == nullptr) {
@@ -240,7 +251,7 @@ void Changes::plan(const Row& row, const ChangeKind& kind, std::string member, b
         on_planned(change);
     };
     try {
-        open->thread.emplace(runtime_, task_for(*change), settings_.environment,
+        open->thread.emplace(runtime_, task_for(*change), environment_for(*change),
                              patctl::BackgroundCommand::Callbacks{nullptr, on_end});
     } catch (const patroni::Failure& failure) {
         open_plans_.erase(open);
@@ -344,7 +355,7 @@ void Changes::run(const std::shared_ptr<Change>& change) {
                        .message = "nothing was changed: it was stopped before its begin"});
     }
     try {
-        run.thread.emplace(runtime_, task_for(*change), settings_.environment,
+        run.thread.emplace(runtime_, task_for(*change), environment_for(*change),
                            patctl::BackgroundCommand::Callbacks{on_text, on_end});
     } catch (const patroni::Failure& failure) {
         return on_end({.exit_code = patctl::exit_failed, .message = failure.error().message});

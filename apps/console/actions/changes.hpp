@@ -125,6 +125,7 @@ private:
 
     std::string plan_refusal(const Row& row, const Change& change, const std::string& user) const;
     patctl::CommandTask task_for(const Change& change) const;
+    patroni::config::Environment environment_for(const Change& change) const;
     std::string execution_refusal(const Change& change) const;
     void store(const std::shared_ptr<Change>& change);
     bool is_outdated(const Change& change) const;

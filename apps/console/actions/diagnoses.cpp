@@ -7,6 +7,7 @@
 #include "codec/fields.hpp"
 #include "console/actions/hidden_paths.hpp"
 #include "entry_points/runtime_impl.hpp"
+#include "patctl/source/source.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -114,7 +115,7 @@ void Diagnoses::start(const Row& row) {
                 end(path, ended);
             }
         },
-        limit_);
+        limit_, {std::string(patctl::k_known_members) + "=" + row.known_members()});
     if (!run) {
         diagnosis.ended = now;
         diagnosis.error = "The diagnosis failed: " + run.error().message + ".";

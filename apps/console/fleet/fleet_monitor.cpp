@@ -3,6 +3,8 @@
 #include "base/certificate_expiry.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
+#include "codec/json.hpp"
+#include "codec/known_document.hpp"
 
 #include <algorithm>
 #include <array>
@@ -60,6 +62,10 @@ const TimedProblem* Row::problem() const {
 
 std::string Row::path() const {
     return cluster_path(store->name(), cluster->scope(), cluster->group());
+}
+
+std::string Row::known_members() const {
+    return patroni::codec::to_json(patroni::codec::known_document(cluster->known()));
 }
 
 std::string cluster_path(const std::string& store, const std::string& scope,

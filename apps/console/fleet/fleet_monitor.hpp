@@ -44,6 +44,8 @@ struct Row {
 
     const TimedProblem* problem() const;
     std::string path() const;
+    /// What the console remembers of the members, as the value of `patctl::k_known_members`.
+    std::string known_members() const;
 };
 
 /// "eu1/payments", percent-encoded.

@@ -171,6 +171,7 @@ public:
     std::optional<patroni::WallTime> lost_since(const std::string& member) const;
     /// The members whose keys have expired within a day, and the forgotten ones.
     std::vector<patroni::RosterEntry> vanished() const { return roster_->missing(name()); }
+    patroni::RosterState known() const { return roster_->known_cluster(name()); }
     const RoleHistory& roles() const noexcept { return roles_; }
     const Leadership& leadership() const noexcept { return leadership_; }
     Leadership& leadership() noexcept { return leadership_; }

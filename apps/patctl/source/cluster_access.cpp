@@ -124,7 +124,7 @@ Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
     try {
         patroni::Client client = client_of(seeds);
         auto report = client.status(std::min(limit, time_left().value_or(limit)));
-        save_known_members(seeds, client.known(), terminal_.environment);
+        remember_members(seeds, client.known(), terminal_);
         on_status(report);
         return patroni::topology::select_cluster(report.clusters, cluster);
     } catch (const patroni::Failure& failure) {
@@ -157,7 +157,7 @@ patroni::Maintenance ClusterAccess::maintenance() {
         return known_members(cached_source_.value_or(seeds), options_, terminal_);
     };
     const auto save_known = [this](const patroni::Seeds& seeds, const patroni::Discovery& known) {
-        save_known_members(cached_source_.value_or(seeds), known, terminal_.environment);
+        remember_members(cached_source_.value_or(seeds), known, terminal_);
     };
     const auto check_source = [this](const patroni::Seeds&, const patroni::StatusReport& report) {
         on_status(report);

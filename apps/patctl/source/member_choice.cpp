@@ -1,7 +1,6 @@
 #include "patctl/source/member_choice.hpp"
 
 #include "base/cluster_name.hpp"
-#include "client_config/known_members.hpp"
 #include "client_config/load.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/source/passwords.hpp"
@@ -18,7 +17,7 @@ Result<patroni::ChosenMembers> find_members(const ResolvedSource& source, const 
     query.group = options.group;
     query.timeout = options.timeout;
     query.save_known = [&](const patroni::Discovery& known) {
-        save_known_members(source.seeds, known, terminal.environment);
+        remember_members(source.seeds, known, terminal);
     };
     return patroni::choose_members(source.seeds, source.client, query);
 }

@@ -418,8 +418,18 @@ Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal
     return source;
 }
 
+void remember_members(const Seeds& seeds, const patroni::Discovery& known,
+                      const Terminal& terminal) {
+    if (!terminal.environment.set(k_known_members)) {
+        save_known_members(seeds, known, terminal.environment);
+    }
+}
+
 patroni::Discovery known_members(const Seeds& seeds, const Options& options,
                                  const Terminal& terminal) {
+    if (const auto given = terminal.environment.set(k_known_members)) {
+        return patroni::known_from_json(*given).value_or(patroni::Discovery());
+    }
     patroni::Discovery cached = load_known_members(seeds, terminal.environment);
     if (!options.known_containers) {
         return cached;

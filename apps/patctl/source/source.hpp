@@ -44,6 +44,14 @@ patroni::Result<ResolvedSource> resolve_store(const Options& options, Terminal& 
 /// members if there are none. Call it again after replacing them.
 void add_own_member(ResolvedSource& source);
 
+/// The console sets this variable for its commands: `known_to_json` of its memory. It replaces the
+/// cache, which is then neither read nor written.
+inline constexpr std::string_view k_known_members = "PATCTL_KNOWN_MEMBERS";
+
+/// Saves them in the cache.
+void remember_members(const patroni::Seeds& seeds, const patroni::Discovery& known,
+                      const Terminal& terminal);
+
 /// Returns the members in the cache, and those that the running program knows.
 patroni::Discovery known_members(const patroni::Seeds& seeds, const Options& options,
                                  const Terminal& terminal);

@@ -148,6 +148,17 @@ TEST_F(ChangesOfAFleet, PlanNoRestartOfTheLeaderAfterTheSwitchover) {
                 StartsWith("switch over from "));
 }
 
+TEST_F(ChangesOfAFleet, KnowAMissingMemberUntilItIsForgotten) {
+    sim_.add_member("a3");
+    ASSERT_TRUE(run_until([&] { return row().cluster->published().find("a3") != nullptr; }));
+    sim_.kill("a3");
+    sim_.expire();
+    ASSERT_TRUE(run_until([&] { return row().cluster->can_forget("a3"); }));
+    EXPECT_THAT(planned("", "restart")->refusal, HasSubstr("a3 "));
+    ASSERT_TRUE(fleet_.forget(row(), "a3"));
+    EXPECT_EQ(planned("", "restart")->refusal, "");
+}
+
 TEST_F(ChangesOfAFleet, HaveAnUnknownOutcomeAfterAStop) {
     const auto change = planned("a2", "restart");
     sim_.fault("a2", patroni::Fault::silent().on("POST /restart"));

@@ -2,6 +2,7 @@
 
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "codec/public_members.hpp"
 #include "console/pages/html_pages.hpp"
 #include "support/event_loop.hpp"
 #include "support/own_file.hpp"
@@ -103,6 +104,19 @@ TEST_F(ConsoleDiagnoses, AreSharedByAllWhoAsk) {
     diagnosed();
     diagnosed();
     EXPECT_EQ(std::ranges::count(runs(), '\n'), 1);
+}
+
+TEST_F(ConsoleDiagnoses, GetTheMembersThatTheConsoleRemembers) {
+    sim_.kill("a2");
+    sim_.expire();
+    ASSERT_TRUE(run_until([&] { return row().cluster->can_forget("a2"); }));
+    ASSERT_TRUE(fleet_.forget(row(), "a2"));
+    write_program("echo \"$PATCTL_KNOWN_MEMBERS\" > " + program_ + ".runs");
+    diagnosed();
+    const auto known = patroni::to_roster_state(patroni::known_from_json(runs()).value());
+    ASSERT_EQ(known.members.size(), 2U);
+    EXPECT_TRUE(known.members.front().was_primary());
+    EXPECT_TRUE(known.members.back().memory.is_forgotten);
 }
 
 TEST_F(ConsoleDiagnoses, OnlyRunWhenStarted) {
