@@ -27,22 +27,24 @@ constexpr std::chrono::seconds k_shared{5};
 constexpr std::size_t k_max_runs = 4;
 constexpr std::size_t k_max_results = 200;
 
-Value item_without_paths(const Value& item) {
+Value item_without_paths(const Value& item, std::string_view key_prefix) {
     Value result = Value::object();
     for (const auto& [name, value] : *item.if_object()) {
         const std::string* text = value.if_string();
-        result.set(name, text == nullptr     ? value
-                         : name == "command" ? Value(without_paths(without_file_options(*text)))
-                                             : Value(without_paths(*text)));
+        result.set(name, text == nullptr ? value
+                         : name == "command"
+                             ? Value(without_paths(without_file_options(*text), key_prefix))
+                             : Value(without_paths(*text, key_prefix)));
     }
     return result;
 }
 
-std::vector<Value> items(const Value& document, std::string_view field) {
+std::vector<Value> items(const Value& document, std::string_view field,
+                         std::string_view key_prefix) {
     std::vector<Value> items;
     for (const Value& item : list_field(document, field)) {
         if (item.if_object() != nullptr) {
-            items.push_back(item_without_paths(item));
+            items.push_back(item_without_paths(item, key_prefix));
         }
     }
     return items;
@@ -102,7 +104,8 @@ void Diagnoses::start(const Row& row) {
     const auto running = std::ranges::count_if(
         diagnoses_, [](const auto& one) { return !one.second.ended.has_value(); });
     const std::string path = row.path();
-    Diagnosis& diagnosis = diagnoses_[path] = {.began = now};
+    Diagnosis& diagnosis =
+        diagnoses_[path] = {.began = now, .key_prefix = row.cluster->published().path};
     if (std::cmp_greater_equal(running, k_max_runs)) {
         diagnosis.ended = now;
         diagnosis.error = "Other clusters are being examined. Try again in a moment.";
@@ -129,8 +132,8 @@ void Diagnoses::end(const std::string& path, const PatctlResult& run) {
     const Value document = documents.empty() ? Value() : documents.back();
     diagnosis.ended = patroni::wall_now();
     diagnosis.error = failure_of(run, document, limit_);
-    diagnosis.findings = items(document, "findings");
-    diagnosis.unexamined = items(document, "not_examined");
+    diagnosis.findings = items(document, "findings", diagnosis.key_prefix);
+    diagnosis.unexamined = items(document, "not_examined", diagnosis.key_prefix);
     on_end_(path);
 }
 

@@ -21,6 +21,7 @@ namespace console {
 /// What `patctl doctor` found in a cluster. The texts contain no paths of files.
 struct Diagnosis {
     patroni::WallTime began{};
+    std::string key_prefix = {};  ///< Of the cluster in its DCS.
     std::optional<patroni::WallTime> ended = {};
     std::string error = {};  ///< Why nothing was examined; empty: something was.
     /// `findings` and `not_examined` of docs/schema/doctor-1.json.

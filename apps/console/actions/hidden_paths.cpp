@@ -45,10 +45,12 @@ void hide_paths(patroni::Value& step) {
 
 }  // namespace
 
-std::string without_paths(const std::string& text) {
+std::string without_paths(const std::string& text, std::string_view key_prefix) {
     std::string result;
     for (std::size_t at = 0; at < text.size();) {
-        if (is_path(text, at)) {
+        const bool is_key =
+            !key_prefix.empty() && std::string_view(text).substr(at).starts_with(key_prefix);
+        if (is_path(text, at) && !is_key) {
             result += "PATH";
             at = end_of_path(text, at);
         } else {

@@ -4,13 +4,15 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace console {
 
 // The files of the console's host are of no use to its visitors.
 
-/// Replaces each absolute path in a message by "PATH".
-std::string without_paths(const std::string& text);
+/// Replaces each absolute path in a message by "PATH". The keys below `key_prefix` in the DCS are
+/// no files, so they stay.
+std::string without_paths(const std::string& text, std::string_view key_prefix = {});
 
 /// Removes the options of a patctl command that name a file, such as `-c`, and `--api-user`, which
 /// needs one. On another host patctl finds its own configuration.

@@ -16,10 +16,14 @@ using patroni::Value;
 using patroni::codec::list_field;
 using patroni::codec::text_field;
 
+std::string with_full_stop(const std::string& text) {
+    return text.ends_with('.') ? text : text + ".";
+}
+
 Html paragraph(const std::string& text) {
     Html html;
     if (!text.empty()) {
-        html << "<p>"_html << text << ".</p>"_html;
+        html << "<p>"_html << with_full_stop(text) << "</p>"_html;
     }
     return html;
 }
@@ -52,8 +56,9 @@ Html unexamined_card(const Value& document) {
     html << "<section class=\"card finding\"><h2>Not examined</h2><ul>"_html;
     for (const Value& part : parts) {
         const std::string member = text_field(part, "member");
-        html << "<li>"_html << (member.empty() ? "" : member + ": ") << text_field(part, "reason")
-             << "."_html << paragraph(text_field(part, "remedy")) << "</li>"_html;
+        html << "<li>"_html << (member.empty() ? "" : member + ": ")
+             << with_full_stop(text_field(part, "reason")) << paragraph(text_field(part, "remedy"))
+             << "</li>"_html;
     }
     html << "</ul></section>"_html;
     return html;

@@ -130,7 +130,8 @@ std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& clust
             lacks_host && (server.failure || (!member->healthy && server.log.seen() == nullptr));
         if (needs_host && (!gap || gap->remedy.empty())) {
             gap = Gap{gap ? gap->reason : "the PostgreSQL log",
-                      "Add --ssh --sudo, or run patctl doctor on the host of " +
+                      "Add --ssh --sudo, or run patctl doctor with -c and Patroni's configuration "
+                      "file on the host of " +
                           escape_untrusted(server.member) + " as root"};
         }
         add(server.member, gap ? std::move(gap) : gap_in_work(cluster, server));

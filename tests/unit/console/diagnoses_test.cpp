@@ -119,6 +119,17 @@ TEST_F(ConsoleDiagnoses, GetTheMembersThatTheConsoleRemembers) {
     EXPECT_TRUE(known.members.back().memory.is_forgotten);
 }
 
+TEST_F(ConsoleDiagnoses, ShowKeysOfTheDcsAndOneFullStop) {
+    write_program(R"sh(cat <<END
+{"format": "patroni.doctor/1", "members": [{"name": "a2"}], "findings": [
+ {"cause": "is gone (/service/one/status lists it)", "remedy": "Read /var/log/a. Start it."}]
+}
+END)sh");
+    diagnosed();
+    EXPECT_THAT(page(false), AllOf(HasSubstr("(/service/one/status lists it)"),
+                                   HasSubstr("<p>Read PATH. Start it.</p>")));
+}
+
 TEST_F(ConsoleDiagnoses, OnlyRunWhenStarted) {
     write_program(k_report);
     EXPECT_EQ(diagnoses_.find(row()), nullptr);
