@@ -13,7 +13,8 @@ namespace {
 
 void add_pause(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     const auto& status = cluster.status;
-    if (status.paused != true) {
+    // Without a running Patroni, the end of the pause changes nothing.
+    if (status.paused != true || status.has_problem(problem_kind::nobody_answered)) {
         return;
     }
     if (const MemberHealth* stopped = advice::stopped_leader(status)) {

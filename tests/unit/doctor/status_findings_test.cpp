@@ -21,6 +21,20 @@ TEST_F(Findings, WhatPagesInStatusIsAFailureOrAGap) {
     EXPECT_FALSE(report_for(status).is_healthy());
 }
 
+TEST_F(Findings, APauseIsNoCauseWhileAllMembersAreDown) {
+    status.paused = true;
+    EXPECT_EQ(findings_of(cluster).front().kind, "paused");
+    status.problems = {{problem_kind::nobody_answered, "", "start pg1 first", Severity::critical}};
+    EXPECT_EQ(findings_of(cluster).front().kind, problem_kind::nobody_answered);
+}
+
+TEST_F(Findings, TheAdviceForAHostNamesTheConfiguration) {
+    status.members[1].healthy = false;
+    replica().version = 170000;
+    EXPECT_THAT(unexamined_parts(cluster, "").back().remedy,
+                ::testing::HasSubstr("doctor with -c and Patroni's configuration file"));
+}
+
 TEST_F(Findings, AWarningDoesNotHideThatWritesFail) {
     status.problems = {{problem_kind::read_only, "pg1", "is read-only", Severity::critical}};
     std::vector<Finding> findings = {{.kind = "other", .cause = "", .member = "pg1"}};
