@@ -170,7 +170,7 @@ TEST(StatusDocument, HasTheClaimsOfTheText) {
                    {"clusters.0.next_commands.0",
                     R"("edit-config synchronous_mode_strict=false --dry-run")"}});
 
-    status.sync = SyncSummary{.quorum_mode = true};
+    status.sync.emplace().quorum_mode = true;
     expect_fields(
         advice::status_document(report_of({status})),
         {{"clusters.0.next_commands.0",
