@@ -52,13 +52,12 @@ std::vector<Event> all_events(const Statement& rows) {
 
 class SqliteHistory final : public EventHistory {
 public:
-    SqliteHistory(std::string name, patroni::Result<HistoryFile> file, Log log)
+    SqliteHistory(std::string name, HistoryFile file, Log log)
+        : name_(std::move(name)), file_(std::move(file)), log_(std::move(log)) {}
+
+    SqliteHistory(std::string name, const std::string& failure, Log log)
         : name_(std::move(name)), log_(std::move(log)) {
-        if (file) {
-            file_ = *std::move(file);
-        } else {
-            set_failure(file.error().code.message());
-        }
+        set_failure(failure);
     }
 
     ~SqliteHistory() override {
@@ -174,7 +173,7 @@ private:
         const bool is_new = std::exchange(failure_, reason).empty() && !reason.empty();
         lock.unlock();
         if (is_new) {
-            log_(name_ + ": " + reason + "; events stay in memory");
+            log_((name_.empty() ? "" : name_ + ": ") + reason + "; events stay in memory");
         }
     }
 
@@ -232,9 +231,12 @@ private:
         return found;
     }
 
-    /// Called if the disk was full or read-only when the program started. New events get ids after
+    /// Called if the file could not be opened when the program started. New events get ids after
     /// those of earlier runs.
     bool open_late() {
+        if (name_.empty()) {
+            return false;
+        }
         auto opened = open_history_file(name_, log_);
         if (!opened) {
             return false;
@@ -314,11 +316,19 @@ private:
 patroni::Result<std::unique_ptr<EventHistory>> EventHistory::open(const std::string& file,
                                                                   Log log) {
     auto opened = open_history_file(file, log);
-    if (!opened && !lacks_disk_space(opened.error())) {
-        return std::move(opened).error();
+    if (opened) {
+        return std::unique_ptr<EventHistory>(
+            std::make_unique<SqliteHistory>(file, *std::move(opened), std::move(log)));
     }
-    return std::unique_ptr<EventHistory>(
-        std::make_unique<SqliteHistory>(file, std::move(opened), std::move(log)));
+    if (lacks_disk_space(opened.error())) {
+        return unwritable(file, opened.error().code.message(), std::move(log));
+    }
+    return std::move(opened).error();
+}
+
+std::unique_ptr<EventHistory> EventHistory::unwritable(const std::string& file,
+                                                       const std::string& reason, Log log) {
+    return std::make_unique<SqliteHistory>(file, reason, std::move(log));
 }
 
 }  // namespace console

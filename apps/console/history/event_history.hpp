@@ -37,6 +37,9 @@ public:
     /// full or read-only, events stay in memory. Both are logged. Error config: another process
     /// uses the file, or it is from a later version or another program; then it stays as it is.
     static patroni::Result<std::unique_ptr<EventHistory>> open(const std::string& file, Log log);
+    /// Keeps events in memory until `file` can be opened; an empty one never can. Logs `reason`.
+    static std::unique_ptr<EventHistory> unwritable(const std::string& file,
+                                                    const std::string& reason, Log log);
     virtual ~EventHistory() = default;
     EventHistory(const EventHistory&) = delete;
     EventHistory& operator=(const EventHistory&) = delete;

@@ -247,7 +247,7 @@ Result<Descriptor> lock_file(const std::string& file) {
         return refused(name + " belongs to another program");
     }
     if (!is_locked) {
-        return refused("process " + std::string(holder) + " has it open");
+        return refused("process " + std::string(holder) + " has it open", EBUSY);
     }
     const std::string own = std::to_string(::getpid()) + "\n";
     if (::ftruncate(lock.number(), 0) != 0 ||
@@ -312,6 +312,10 @@ Result<HistoryFile> open_history_file(const std::string& named,
         return failed(reason);
     }
     return HistoryFile{file, *std::move(lock), std::move(database)};
+}
+
+bool is_in_use(const Error& error) {
+    return error.code == std::errc::device_or_resource_busy;
 }
 
 bool lacks_disk_space(const Error& error) {

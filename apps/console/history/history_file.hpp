@@ -32,6 +32,9 @@ struct HistoryFile {
 patroni::Result<HistoryFile> open_history_file(const std::string& file,
                                                const std::function<void(const std::string&)>& log);
 
+/// True if another console has the file open.
+bool is_in_use(const patroni::Error& error);
+
 /// True if the disk is full or read-only, which can change.
 bool lacks_disk_space(const patroni::Error& error);
 
