@@ -5,7 +5,13 @@ root.dataset.theme = localStorage.theme || "";
 const base = root.dataset.base;  // "/", or the path behind a proxy.
 
 let busy = false, again = false, stream = null;
-let seen = Date.now(), away = false;  // The last update, and whether patctl is unreachable since.
+let seen = Date.now();  // The last update.
+let failure = null;  // Why the last refresh has failed.
+const failures = {
+  silent: { sign: "waiting for patctl", text: "patctl is not responding.", patience: 3 },
+  refused: { sign: "no access", text: "Your access has ended. Reload the page to log in again.", patience: 0 },
+  other: (status) => ({ sign: "not updated", text: `The update has failed (status ${status}).`, patience: 0 }),
+};
 
 // Updates an element to its new version, and keeps all equal parts with their selection, focus and scroll position.
 function match(old, now) {
@@ -26,42 +32,64 @@ function match(old, now) {
   while (place) { const gone = place; place = place.nextSibling; gone.remove(); }
 }
 
+// A plan must not change while a user reads it.
+const showsPlan = () => Boolean(document.querySelector("#page [data-post$='/execute']"));
+
 // The selected row is found again by its key.
+function show(part) {
+  const marked = document.querySelector("[data-key].on")?.dataset.key;
+  match(document.getElementById("page"), part);
+  document.title = part.dataset.title;
+  seen = Date.now();
+  if (marked) mark([...document.querySelectorAll("[data-key]")].find((row) => row.dataset.key === marked));
+}
+
+// Returns the failure, or null. The page of a plan only checks its access.
+async function refresh() {
+  const isPlan = showsPlan();
+  const answer = await fetch(isPlan ? base + "icon.svg" : location.href,
+    { headers: { "X-Part": "1" }, cache: "no-store", signal: AbortSignal.timeout(8000) });
+  if (answer.status === 401 || answer.status === 403) return failures.refused;
+  if (isPlan && answer.ok) return null;
+  // A page with status 404 says what has become of a cluster or an operation.
+  const part = new DOMParser().parseFromString(await answer.text(), "text/html").querySelector("#page[data-title]");
+  if (!part) return failures.other(answer.status);
+  show(part);
+  return null;
+}
+
 async function renew() {
   if (busy) { again = true; return; }
-  if (document.querySelector("#page [data-post$='/execute']")) return;  // A plan must not change while a user reads it.
   busy = true;
-  try {
-    const answer = await fetch(location.href, { headers: { "X-Part": "1" }, signal: AbortSignal.timeout(8000) });
-    away = false;
-    if (answer.ok) {
-      const part = new DOMParser().parseFromString(await answer.text(), "text/html").getElementById("page");
-      const marked = document.querySelector("[data-key].on")?.dataset.key;
-      match(document.getElementById("page"), part);
-      document.title = part.dataset.title;
-      seen = Date.now();
-      if (marked) mark([...document.querySelectorAll("[data-key]")].find((row) => row.dataset.key === marked));
-    }
-  } catch { away = true; }  // Also for a hung server, which the stream does not notice.
+  failure = await refresh().catch(() => failures.silent);  // Also for a hung server, which the stream does not notice.
   busy = false;
   tell();
   if (again) { again = false; setTimeout(renew, 1000); }
 }
 
 // Buttons that change something. An error is shown beside the button.
+const sending = new WeakSet();
 addEventListener("submit", async (event) => {
   const form = event.target, said = form.querySelector("output");
   if (!form.dataset.post) return;
   event.preventDefault();
+  if (sending.has(form)) return;
+  sending.add(form);
   form.classList.add("sent");
   const fields = Object.fromEntries(new FormData(form));
   try {
     const answer = await fetch(form.dataset.post,
       { method: "POST", headers: { "Content-Type": "application/json", "X-Patctl": "1" }, body: JSON.stringify(fields) });
-    if (answer.ok) { if (form.dataset.then) location.href = form.dataset.then; return; }
-    said.textContent = await answer.text();
+    if (!answer.ok) said.textContent = await answer.text();
+    else if (form.dataset.then) location.href = form.dataset.then;
+    else await renew();
   } catch { said.textContent = "patctl is not responding. Check the cluster before you try again"; }
+  sending.delete(form);
   form.classList.remove("sent");
+});
+// By the second click of a double click, the button of the next row can be in the same place.
+addEventListener("click", (event) => {
+  if (event.detail > 1 && event.target.closest("[data-post] button")) event.preventDefault();
 });
 
 function mark(row) {
@@ -69,14 +97,15 @@ function mark(row) {
   row?.classList.add("on");
 }
 
-// Warns that the page is out of date.
+// Shows whether the page is live, and warns if it is out of date. A hidden tab gets no updates.
 function tell() {
   const sign = document.getElementById("live"), line = document.getElementById("away");
   const age = Math.round((Date.now() - seen) / 1000), time = new Date(seen).toISOString().slice(11, 19);
-  sign.classList.toggle("off", away);
-  sign.lastElementChild.textContent = away ? "waiting for patctl" : "live";
-  line.hidden = !away || age < 3;
-  line.textContent = `patctl is not responding. This page is ${age < 120 ? age + " s" : Math.floor(age / 60) + " min"} old, from ${time} UTC.`;
+  const isLive = !failure && !showsPlan() && age < 30;
+  sign.classList.toggle("off", !isLive);
+  sign.lastElementChild.textContent = isLive ? "live" : failure?.sign ?? `as of ${time} UTC`;
+  line.hidden = !failure || age < failure.patience;
+  if (failure) line.textContent = `${failure.text} This page is ${age < 120 ? age + " s" : Math.floor(age / 60) + " min"} old, from ${time} UTC.`;
 }
 
 // Browsers allow six connections per server, so hidden tabs close theirs.
@@ -85,11 +114,11 @@ function listen() {
   stream = null;
   if (document.hidden) return;
   stream = new EventSource(base + "api/v1/stream");
-  stream.onopen = () => { away = false; tell(); renew(); };
-  stream.onerror = () => { away = true; tell(); };
+  stream.onopen = stream.onerror = renew;
   stream.addEventListener("fleet", (event) => {
     const open = document.querySelector("[data-cluster]")?.dataset.cluster;
-    if (!open || JSON.parse(event.data).changed.includes(open)) renew();
+    // An empty path is a change of a DCS, such as a removed cluster.
+    if (!open || JSON.parse(event.data).changed.some((path) => path === open || path === "")) renew();
   });
 }
 
@@ -99,8 +128,13 @@ addEventListener("DOMContentLoaded", () => {
     localStorage.theme = root.dataset.theme = dark ? "light" : "dark";
   };
   listen();
-  setInterval(() => { if (!document.hidden) renew(); }, 10000);  // Ages and lags.
-  setInterval(() => { if (away) tell(); }, 1000);
+  tell();
+  setInterval(() => {
+    if (document.hidden) return;
+    renew();  // Ages and lags.
+    if (stream?.readyState === EventSource.CLOSED) listen();  // A browser gives up after an error status.
+  }, 10000);
+  setInterval(tell, 1000);
 });
 addEventListener("visibilitychange", listen);
 
@@ -117,10 +151,16 @@ addEventListener("click", (event) => {
   if (button) copy(button);
 });
 
+// Esc returns to the clusters with their last search.
+addEventListener("pageshow", () => { if (location.pathname === base) sessionStorage.search = location.search; });
+
 let before = "";
 addEventListener("keydown", (event) => {
   const field = document.querySelector(".search input");
-  if (event.target === field) { if (event.key === "Escape") field.blur(); return; }
+  if (event.target === field) {
+    if (event.key === "Escape") { event.preventDefault(); field.blur(); }  // The browser would empty the field.
+    return;
+  }
   if (event.ctrlKey || event.altKey || event.metaKey) return;
   if (event.target.matches("input") || document.querySelector("dialog[open]")) return;
   const rows = [...document.querySelectorAll("[data-key]")], at = rows.findIndex((row) => row.classList.contains("on"));
@@ -130,10 +170,11 @@ addEventListener("keydown", (event) => {
   else if (event.key === "j" || event.key === "k") {
     const next = rows[Math.min(Math.max(at + (event.key === "j" ? 1 : -1), 0), rows.length - 1)];
     mark(next);
+    if (next) document.activeElement.blur();  // Enter opens this row, not a link that had the focus.
     next?.scrollIntoView({ block: "nearest" });
   } else if (event.key === "Enter" && event.target.closest("a, button")) return;  // The browser activates it.
   else if (event.key === "Enter" && at >= 0) location.href = rows[at].href || rows[at].querySelector("a").href;
-  else if (event.key === "Escape" && location.pathname !== base) location.href = base;
+  else if (event.key === "Escape" && location.pathname !== base) location.href = base + (sessionStorage.search ?? "");
   else if (before === "g" && event.key === "f") location.href = base;
   else if (before === "g" && event.key === "e") location.href = base + "events";
   else if (before === "g" && event.key === "a") location.href = base + "audit";
