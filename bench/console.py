@@ -17,6 +17,7 @@ import pathlib
 import resource
 import statistics
 import subprocess
+import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -52,8 +53,9 @@ class Console:
 
     def __init__(self, patctl: pathlib.Path, etcd: FleetEtcd) -> None:
         self.port = free_port()
-        self.process = subprocess.Popen([str(patctl), "serve", "--etcd3", f"127.0.0.1:{etcd.port}", "--listen", f"127.0.0.1:{self.port}"],
-                                        stderr=subprocess.DEVNULL)
+        self.state = tempfile.TemporaryDirectory()
+        self.process = subprocess.Popen([str(patctl), "serve", "--etcd3", f"127.0.0.1:{etcd.port}", "--listen", f"127.0.0.1:{self.port}",
+                                         "--history", f"{self.state.name}/history.db"], stderr=subprocess.DEVNULL)
         self.pid, begin = self.process.pid, time.perf_counter()
         while time.perf_counter() - begin < 120:
             try:

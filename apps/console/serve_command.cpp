@@ -1,6 +1,7 @@
 #include "console/serve_command.hpp"
 
 #include "base/text.hpp"
+#include "console/default_history.hpp"
 #include "console/site/site.hpp"
 #include "daemon_support/listener.hpp"
 #include "daemon_support/process.hpp"
@@ -40,7 +41,8 @@ constexpr patctl::CommandRow k_serve{
     "run a web console with metrics for all clusters",
     "Watches all clusters of one or several DCSs, and listens on http://127.0.0.1:8010: a web\n"
     "console, /metrics for Prometheus, and /api/v1/ for programs. It changes clusters only with\n"
-    "the commands in --allow. Other hosts need --tokens or --trust-proxy to connect.",
+    "the commands in --allow, for the operators of --tokens or --trust-proxy, or else through\n"
+    "a link that it prints. Other hosts need one of these two options to connect.",
     "patctl serve -c /etc/patroni.yml\n"
     "patctl serve --store eu1=etcd3://10.0.0.1 --store us1=etcd3://10.1.0.1",
     run_serve};
@@ -216,12 +218,12 @@ Result<Peers::Settings> peer_settings(const Options& options, Terminal& terminal
     return settings;
 }
 
-/// By default in the StateDirectory= of systemd; nullopt: events are only kept in memory.
-std::optional<std::string> history_file(const Options& options, const Terminal& terminal) {
-    const auto directory = terminal.environment.variable("STATE_DIRECTORY");
-    return options.history                    ? options.history
-           : directory && !directory->empty() ? std::optional(*directory + "/history.db")
-                                              : std::nullopt;
+/// A file that the user has named must be usable. Throws Failure.
+std::unique_ptr<EventHistory> open_history(const Options& options, const Terminal& terminal,
+                                           const ConsoleIdentity& identity,
+                                           const EventHistory::Log& log) {
+    return options.history ? EventHistory::open(*options.history, log).value()
+                           : open_default_history(identity, terminal.environment, log);
 }
 
 /// The URL for links, without a slash at the end.
@@ -275,6 +277,21 @@ void configure(Site& site, const Options& options, const std::string& url) {
     }
 }
 
+/// `link_token`: empty if there is none.
+void print_address(const patroni::daemon_support::ListenAddress& address, const std::string& url,
+                   const std::string& link_token, Terminal& terminal) {
+    if (!address.path.empty()) {
+        terminal.err("patctl: " + address.text() + "\n");
+    }
+    if (!link_token.empty()) {
+        terminal.err(
+            "patctl: " + url + "/?token=" + link_token +
+            "\npatctl: only this link allows changes. It is valid until the console stops\n");
+    } else if (address.path.empty()) {
+        terminal.err("patctl: " + url + "/\n");
+    }
+}
+
 /// Runs the console until the program is stopped. Throws Failure.
 void serve(const Options& options, Terminal& terminal) {
     auto [address, access] = listen_settings(options).value();
@@ -283,12 +300,17 @@ void serve(const Options& options, Terminal& terminal) {
     changes.environment = terminal.environment;
     auto peers = peer_settings(options, terminal).value();
     const std::string url = public_url(options, address).value();
+    const bool needs_link = !options.allowed.empty() && !options.tokens_file && !options.proxy;
+    const std::string link_token = needs_link ? access.require_link() : "";
 
     patroni::daemon_support::prepare_process();
     patroni::daemon_support::take_standard_input();
     patroni::Runtime runtime;
     runtime.impl().awaits_logins = true;
     const patctl::StopSignals signals(runtime, [&] { runtime.stop(); }, k_grace);
+    // The address is taken first and released last, so a restart never finds its history in use.
+    patroni::daemon_support::Listener listener(runtime.impl().context, log);
+    listener.open(address).value();
     Site* pages = nullptr;
     FleetMonitor fleet(runtime, [&](const WatchedStore& store, const WatchedCluster* cluster) {
         pages->on_change(store, cluster);
@@ -296,24 +318,22 @@ void serve(const Options& options, Terminal& terminal) {
             log(*store.outage());
         }
     });
+    ConsoleIdentity identity{.sources = {}, .address = address.text()};
     for (auto& [name, source, own_options] : sources) {
+        identity.sources.emplace(name, source.seeds);
         source.client.sql = patctl::sql_options(options, source);
         fleet.add(name, std::move(source.seeds), std::move(source.client), source.described,
                   api_login_options(options));
     }
-    if (const auto file = history_file(options, terminal)) {
-        fleet.set_history(EventHistory::open(*file, log).value());
-    }
+    fleet.set_history(open_history(options, terminal, identity, log));
     Site site(runtime, fleet, std::move(access), std::move(changes), std::move(peers));
     pages = &site;
     configure(site, options, url);
-    patroni::daemon_support::Listener listener(runtime.impl().context, log);
-    listener.open(address).value();
     listener.set_handler([&](patroni::Descriptor client) {
         site.serve(patroni::daemon_support::socket_of(runtime.impl().context, std::move(client)));
     });
     fleet.start();
-    terminal.err("patctl: " + (address.path.empty() ? url + "/" : address.text()) + "\n");
+    print_address(address, url, link_token, terminal);
     patroni::daemon_support::notify_systemd("READY=1");
     runtime.run_until_stopped();
     site.stop_changes();

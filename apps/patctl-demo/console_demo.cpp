@@ -4,7 +4,10 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
+#include <filesystem>
 #include <stop_token>
+#include <system_error>
 #include <thread>
 #include <utility>
 
@@ -18,8 +21,33 @@ constexpr std::string_view k_usage =
     "usage: patctl-console-demo [OPTIONS of patctl serve]\n"
     "\n"
     "Runs patctl serve over forty simulated clusters inside this process. Some of them have\n"
-    "problems. The pages may change every cluster. Open http://127.0.0.1:8010, and end it with\n"
+    "problems. The pages may change every cluster. Open the link that it prints, and end it with\n"
     "Ctrl-C. The options are those of: patctl serve -h\n";
+
+/// The simulated clusters end with the process, and so does their history.
+class TemporaryState {
+public:
+    TemporaryState() {
+        if (::mkdtemp(directory_.data()) == nullptr) {
+            throw std::system_error(errno, std::generic_category(), directory_);
+        }
+    }
+    ~TemporaryState() {
+        std::error_code ignored;
+        std::filesystem::remove_all(directory_, ignored);
+    }
+    TemporaryState(const TemporaryState&) = delete;
+    TemporaryState& operator=(const TemporaryState&) = delete;
+
+    void use_in(patroni::config::Environment& environment) const {
+        environment.variable = [this, others = environment.variable](const std::string& name) {
+            return name == "STATE_DIRECTORY" ? std::optional(directory_) : others(name);
+        };
+    }
+
+private:
+    std::string directory_ = std::filesystem::temp_directory_path() / "patctl-demo-XXXXXX";
+};
 
 /// The members of a cluster, named after it: "pay-1".
 std::vector<SimulatedMember> members(const std::string& name, const Value& tags_of_others = {}) {
@@ -107,6 +135,8 @@ int main(int argc, char** argv) {
     std::vector<std::string> words{"serve", "--etcd3", sim.etcd().text()};
     words.emplace_back("--allow=switchover,failover,restart,reinit,pause,resume");
     words.insert(words.end(), given.begin(), given.end());
+    const TemporaryState state;
     auto terminal = patctl::Terminal::of_process();
+    state.use_in(terminal.environment);
     return patctl::run(words, terminal, {console::further_command()});
 }

@@ -1,4 +1,5 @@
-#include "console/pages/html_pages.hpp"
+#include "console/pages/frame.hpp"
+
 #include "console/pages/shapes.hpp"
 
 #include <algorithm>
@@ -68,6 +69,24 @@ void add_user(std::string& document, const std::string& name, bool is_operator) 
     }
 }
 
+void add_notice(std::string& page, std::string_view text) {
+    if (const auto at = page.find("<div id=page "); at != std::string::npos) {
+        Html html;
+        html << "<p class=notice role=status>"_html << text << "</p>"_html;
+        page.insert(page.find('>', at) + 1, html.text());
+    }
+}
+
+Page lost_operation_page() {
+    Page page{"Unknown operation", "", "", {}};
+    page.content
+        << "<main class=wide><h1>This operation is no longer known</h1><p class=lead>The console "
+           "was restarted, or the operation is too old. Patroni still carries out a request that "
+           "was already sent, so check the cluster before you repeat the change. "
+           "<a class=link href=\"/audit\">Audit</a> has what is known about its result.</p></main>"_html;
+    return page;
+}
+
 Page missing_page(const FleetMonitor& fleet) {
     Page page{"Not found", "", "", {}};
     const bool is_known = std::ranges::all_of(fleet.stores(), &WatchedStore::is_current);
@@ -75,7 +94,7 @@ Page missing_page(const FleetMonitor& fleet) {
         << "<main class=wide><h1>Page not found</h1><p class=lead>If it was the page of a cluster, "_html
         << (is_known ? "the cluster was removed from its DCS."
                      : "its state is unknown, because a DCS cannot be read.")
-        << " <a href=\"/\">All clusters</a></p></main>"_html;
+        << " <a class=link href=\"/\">All clusters</a></p></main>"_html;
     return page;
 }
 

@@ -41,7 +41,7 @@ Page events_page(const std::vector<Event>& events, const EventQuery& query,
                  const std::string& next = {});
 /// `outages`: see `OutageLog::of`.
 Page outages_page(const Row& row, std::span<const Event> outages, bool is_operator);
-Page silences_page(const FleetMonitor& fleet, bool is_operator);
+Page silences_page(const FleetMonitor& fleet, bool is_operator, const std::string& client_options);
 Page missing_page(const FleetMonitor& fleet);
 
 std::string document(const Page& page);

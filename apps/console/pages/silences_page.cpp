@@ -49,7 +49,7 @@ Html silences_card(const Row& row, bool is_operator) {
     return html;
 }
 
-Page silences_page(const FleetMonitor& fleet, bool is_operator) {
+Page silences_page(const FleetMonitor& fleet, bool is_operator, const std::string& client_options) {
     Html rows;
     for (const Row& row : fleet.rows()) {
         rows << silence_rows(row, is_operator);
@@ -57,7 +57,8 @@ Page silences_page(const FleetMonitor& fleet, bool is_operator) {
     Page page{"Silences", "Silences", "", {}};
     page.content << "<main class=wide><h1>Silences</h1><p class=lead>A silence stops alerts, but "
                     "the pages still report its problems. To add one: <code>patctl silence CLUSTER "
-                    "30min --reason TEXT</code></p><section class=card>"_html;
+                    "30min --reason TEXT"_html
+                 << client_options << "</code></p><section class=card>"_html;
     if (rows.text().empty()) {
         page.content << "<p class=more>No cluster of this console is silenced.</p>"_html;
     } else {

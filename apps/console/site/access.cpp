@@ -72,6 +72,22 @@ std::string host_of(const Request& request) {
         value.substr(0, value.starts_with('[') ? value.find(']') + 1 : value.find(':')));
 }
 
+/// Browsers share cookies between the ports of a host, so each port needs its own name.
+std::string cookie_name(const Request& request) {
+    const std::string_view host = single_header(request, "Host");
+    return "patctl-" + std::string(host.substr(host.find_last_not_of("0123456789") + 1));
+}
+
+std::string cookie_token_of(const Request& request) {
+    const std::string prefix = cookie_name(request) + "=";
+    for (const std::string_view part : patroni::split(single_header(request, "Cookie"), ';')) {
+        if (const auto cookie = patroni::trim(part); cookie.starts_with(prefix)) {
+            return std::string(cookie.substr(prefix.size()));
+        }
+    }
+    return "";
+}
+
 }  // namespace
 
 Access::Access(const std::vector<std::string>& host_names)
@@ -143,6 +159,32 @@ bool Access::has_operator() const {
            std::ranges::any_of(tokens_, [](const auto& one) { return one.second.is_operator; });
 }
 
+std::string Access::require_link() {
+    std::string token = make_token("").token;
+    link_hash_ = hash_of(token);
+    return token;
+}
+
+std::optional<std::string> Access::link_cookie(const Request& request,
+                                               const std::string& token) const {
+    if (!has_link() || hash_of(token) != link_hash_) {
+        return std::nullopt;
+    }
+    return cookie_name(request) + "=" + token + "; Path=/; HttpOnly; SameSite=Lax";
+}
+
+Visitor Access::local_visitor(const Request& request) const {
+    if (!has_link()) {
+        return {.name = "local user", .may_change = true};
+    }
+    const std::string cookie = cookie_token_of(request);
+    if (hash_of(cookie) == link_hash_ || hash_of(token_of(request)) == link_hash_) {
+        return {.name = "owner", .may_change = true};
+    }
+    using enum Visitor::MissingLink;
+    return {.name = "local user", .missing_link = cookie.empty() ? not_opened : outdated};
+}
+
 Visitor Access::visitor(const Request& request, const std::string& address) const {
     Visitor visitor = authenticate(request, address);
     visitor.address = address;
@@ -170,7 +212,7 @@ Visitor Access::authenticate(const Request& request, const std::string& address)
         return {.refusal = 421};
     }
     if (!proxy_) {
-        return {.name = "local user", .may_change = true};
+        return local_visitor(request);
     }
     const std::string name(single_header(request, proxy_->user_header));
     return address != proxy_->address || name.empty()
@@ -180,6 +222,16 @@ Visitor Access::authenticate(const Request& request, const std::string& address)
 
 std::string Visitor::text() const {
     return address.empty() ? name : name + " (" + address + ")";
+}
+
+std::string Visitor::obstacle() const {
+    if (may_change) {
+        return "";
+    }
+    return missing_link == MissingLink::no
+               ? "You are not an operator"
+               : "You are not an operator. Use the link or the token that patctl serve printed at "
+                 "its start";
 }
 
 bool is_foreign_request(const Request& request) {

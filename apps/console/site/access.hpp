@@ -15,13 +15,19 @@
 namespace console {
 
 struct Visitor {
+    /// Why a visitor lacks the token of the console's link; see `Access::require_link`.
+    enum class MissingLink { no, not_opened, outdated };
+
     int refusal = 0;  ///< HTTP status 401, 403 or 421; 0: may read all pages.
     std::string name = {};
     bool may_change = false;
     std::string address = {};
+    MissingLink missing_link = MissingLink::no;
 
     /// "anna (10.0.0.5)", for events.
     std::string text() const;
+    /// Why the visitor may change nothing; empty for an operator.
+    std::string obstacle() const;
 };
 
 /// Authentication and authorization. Without tokens or a proxy, only this host has access. Then the
@@ -43,6 +49,14 @@ public:
     patroni::Result<bool> reload_tokens();
     void set_proxy(Proxy proxy) { proxy_ = std::move(proxy); }
     bool has_operator() const;
+    /// For a console without tokens or a proxy: users of this host are only viewers, unless they
+    /// have the returned token.
+    std::string require_link();
+    bool has_link() const { return !link_hash_.empty(); }
+    bool uses_tokens() const { return has_link() || !file_.empty(); }
+    /// The cookie with which a browser keeps the token of the link; nullopt for another token.
+    std::optional<std::string> link_cookie(const patroni::protocol::Request& request,
+                                           const std::string& token) const;
 
     Visitor visitor(const patroni::protocol::Request& request, const std::string& address) const;
 
@@ -50,6 +64,7 @@ private:
     bool add_token(std::string_view line);
     Visitor authenticate(const patroni::protocol::Request& request,
                          const std::string& address) const;
+    Visitor local_visitor(const patroni::protocol::Request& request) const;
 
     struct Holder {
         std::string name;
@@ -61,6 +76,7 @@ private:
     std::string file_;  ///< Empty: no token is required.
     std::filesystem::file_time_type written_at_;
     std::optional<Proxy> proxy_;
+    std::string link_hash_;  ///< Empty: there is no link.
 };
 
 /// For background requests from pages of other sites.

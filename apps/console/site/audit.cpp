@@ -3,6 +3,7 @@
 #include "base/wall_now.hpp"
 #include "codec/document_values.hpp"
 #include "codec/json.hpp"
+#include "console/actions/hidden_paths.hpp"
 
 namespace console {
 
@@ -27,13 +28,25 @@ void Audit::on_silence(const Row& row, const PlannedWork& work) const {
            .text = work.reason});
 }
 
-void Audit::on_failed_login(const std::string& address, patroni::WallTime now) {
-    constexpr std::size_t k_max_addresses = 20;
+bool Audit::Limit::admits(const std::string& entry, patroni::WallTime now) {
+    constexpr std::size_t k_max_entries = 20;
     if (now - minute_ >= std::chrono::minutes(1)) {
         minute_ = now;
-        failed_addresses_.clear();
+        entries_.clear();
     }
-    if (failed_addresses_.size() < k_max_addresses && failed_addresses_.insert(address).second) {
+    return entries_.size() < k_max_entries && entries_.insert(entry).second;
+}
+
+void Audit::on_refusal(const Visitor& visitor, Event event, const std::string& reason) {
+    event.at = patroni::wall_now();
+    event.text = visitor.text() + ": " + event.text + "; refused: " + without_paths(reason);
+    if (refusals_.admits(event.store + " " + event.cluster + " " + event.text, event.at)) {
+        events_.note(std::move(event));
+    }
+}
+
+void Audit::on_failed_login(const std::string& address, patroni::WallTime now) {
+    if (failed_logins_.admits(address, now)) {
         on_action(k_login_failed, {.name = "unknown user", .address = address},
                   {.store = {}, .kind = std::string(k_login_failed), .text = "failed login"});
     }

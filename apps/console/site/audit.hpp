@@ -21,16 +21,28 @@ public:
     void on_action(std::string_view action, const Visitor& visitor, Event event);
     /// Writes only the line, because the silence itself is the event.
     void on_silence(const Row& row, const PlannedWork& work) const;
-    /// Records each address once a minute, and at most twenty.
+    /// Adds only the event. `Changes` writes the line. The text of the event names the change.
+    void on_refusal(const Visitor& visitor, Event event, const std::string& reason);
     void on_failed_login(const std::string& address, patroni::WallTime now);
 
 private:
+    /// Any visitor can cause refusals and failed logins. Each is recorded once a minute, and at
+    /// most twenty of a kind.
+    class Limit {
+    public:
+        bool admits(const std::string& entry, patroni::WallTime now);
+
+    private:
+        patroni::WallTime minute_{};
+        std::set<std::string> entries_;  ///< Since `minute_`.
+    };
+
     void write(std::string_view action, const std::string& user, const Event& event) const;
 
     EventLog& events_;
     std::function<void(const std::string&)> log_;  ///< May be empty.
-    patroni::WallTime minute_{};
-    std::set<std::string> failed_addresses_;  ///< Since `minute_`.
+    Limit failed_logins_;
+    Limit refusals_;
 };
 
 }  // namespace console

@@ -7,6 +7,7 @@
 #include "console/actions/hidden_paths.hpp"
 #include "console/assets.hpp"
 #include "console/fleet/search.hpp"
+#include "console/pages/frame.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/site/requests.hpp"
 #include "console/site/responses.hpp"
@@ -72,13 +73,21 @@ std::string route_name(std::string_view path) {
                                           : std::string(second.substr(1));
 }
 
-Response access_refusal(int status) {
+/// True if an open page has sent a token. It reports a refusal itself, instead of the browser's
+/// prompt for a password.
+bool is_update_with_token(const Request& request) {
+    using patroni::protocol::find_header;
+    return find_header(request.headers, "Authorization") &&
+           (wants_part(request) || find_header(request.headers, "Accept") == "text/event-stream");
+}
+
+Response access_refusal(const Request& request, int status) {
     Response response = respond(
         status, status == 421 ? "unknown host name: allow it with --host-name\n"
                 : status == 401
                     ? "a token is required, as the password or as a bearer token\n"
                     : "connect through the proxy of --trust-proxy, which must pass a user name\n");
-    if (status == 401) {
+    if (status == 401 && !is_update_with_token(request)) {
         response.headers.emplace_back("WWW-Authenticate", "Basic realm=\"patctl\"");
     }
     return response;
@@ -134,7 +143,7 @@ void Site::on_request(const patroni::daemon_support::HttpExchange& exchange) {
              patroni::protocol::find_header(request.headers, "Authorization"))) {
             audit_.on_failed_login(visitor.address, patroni::wall_now());
         }
-        return reply(access_refusal(visitor.refusal));
+        return reply(access_refusal(request, visitor.refusal));
     }
     if (is_foreign_request(request)) {
         return reply(respond(403, "requests from pages of another site are refused\n"));
@@ -142,8 +151,44 @@ void Site::on_request(const patroni::daemon_support::HttpExchange& exchange) {
     if (request.method != "GET") {
         return on_post(request, path, visitor, reply);
     }
+    if (path == "/" && access_.has_link()) {
+        const auto token = patroni::find_parameter(patroni::parse_query(request.target), "token");
+        if (token) {
+            return reply(open_link(request, *token, visitor));
+        }
+    }
     is_cacheable(path) ? reply_from_cache(request, path, visitor, exchange.reply)
                        : route(request, path, visitor, reply);
+}
+
+/// Moves the token from the address, which users share, to a cookie.
+Response Site::open_link(const Request& request, const std::string& token, const Visitor& visitor) {
+    const auto cookie = access_.link_cookie(request, token);
+    if (!cookie) {
+        audit_.on_failed_login(visitor.address, patroni::wall_now());
+        return respond(403,
+                       "this link is not valid: patctl serve prints a new one at each start\n");
+    }
+    Response response = respond(303, "");
+    response.headers.emplace_back("Location", path_ + "/");
+    response.headers.emplace_back("Set-Cookie",
+                                  *cookie + (url_.starts_with("https:") ? "; Secure" : ""));
+    return response;
+}
+
+void Site::add_notices(std::string& page, const Visitor& visitor) const {
+    if (visitor.missing_link == Visitor::MissingLink::outdated) {
+        add_notice(page,
+                   "The console was restarted, so you are only a viewer. To make changes, open the "
+                   "new link that patctl serve printed.");
+    }
+    const EventHistory* history = fleet_.events().history();
+    if (const std::string failure = history != nullptr ? history->failure() : "";
+        !failure.empty()) {
+        add_notice(page, "The history is not being stored: " + without_paths(failure) +
+                             ". A restart loses new outages, silences and Audit entries. Check the "
+                             "disk, or name a file with --history.");
+    }
 }
 
 void Site::on_post(const Request& request, const std::string& path, const Visitor& visitor,
@@ -186,8 +231,10 @@ void Site::on_post(const Request& request, const std::string& path, const Visito
 void Site::reply_from_cache(const Request& request, std::string_view path, const Visitor& visitor,
                             const Reply& send) {
     // Only whole pages have the name of the user.
-    const std::string key = (visitor.may_change ? "operator " : "") + cache_.key_of(request) +
-                            (wants_part(request) ? "" : " " + visitor.name);
+    const std::string key =
+        std::string(visitor.may_change ? "operator " : "") +
+        (visitor.missing_link == Visitor::MissingLink::outdated ? "outdated " : "") +
+        cache_.key_of(request) + (wants_part(request) ? "" : " " + visitor.name);
     if (auto cached = cache_.find(key)) {
         ++counts_.requests[{route_name(path), cached->status}];
         return send(*std::move(cached));
@@ -217,6 +264,7 @@ void Site::finish(const Request& request, const Visitor& visitor, Response respo
     }
     if (response.header("Content-Type") == k_html) {
         add_user(response.body, visitor.name, visitor.may_change);
+        add_notices(response.body, visitor);
         if (!path_.empty()) {
             response.body = with_base_path(path_, response.body);
         }
@@ -254,7 +302,7 @@ void Site::route(const Request& request, std::string_view path, const Visitor& v
         return list_clusters(request, path, reply);
     }
     if (path == "/events" || path == "/audit" || path == "/api/v1/events") {
-        return list_events(request, path, reply);
+        return list_events(request, path, visitor, reply);
     }
     const auto slash = path.rfind('/');
     const ChangeKind* kind = find_change_kind(path.substr(slash + 1));
@@ -366,6 +414,7 @@ Response Site::page(const Request& request, std::string_view path, const Visitor
             return html(progress_page(fleet_, *shown_change(change.get(), visitor.may_change)),
                         is_part);
         }
+        return html(lost_operation_page(), is_part, 404);
     } else if (const std::string_view file = asset(path.substr(1)); !file.empty()) {
         return respond(200, std::string(file),
                        path.ends_with(".css")  ? "text/css; charset=utf-8"

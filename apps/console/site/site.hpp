@@ -50,6 +50,8 @@ private:
     using Reply = std::function<void(Response)>;
 
     void on_request(const patroni::daemon_support::HttpExchange& exchange);
+    Response open_link(const Request& request, const std::string& token, const Visitor& visitor);
+    void add_notices(std::string& page, const Visitor& visitor) const;
     void on_post(const Request& request, const std::string& path, const Visitor& visitor,
                  const Reply& reply);
     void reply_from_cache(const Request& request, std::string_view path, const Visitor& visitor,
@@ -59,7 +61,8 @@ private:
     void route(const Request& request, std::string_view path, const Visitor& visitor,
                const Reply& reply);
     void list_clusters(const Request& request, std::string_view path, const Reply& reply);
-    void list_events(const Request& request, std::string_view path, const Reply& reply);
+    void list_events(const Request& request, std::string_view path, const Visitor& visitor,
+                     const Reply& reply);
     Response page(const Request& request, std::string_view path, const Visitor& visitor);
     std::optional<Response> api_response(std::string_view path, const Visitor& visitor);
     std::optional<Response> monitoring_response(std::string_view path);
@@ -79,6 +82,7 @@ private:
     Response forget(const Request& request, const Row& row, const Visitor& visitor);
     Response forget_partner(const std::string& scope, const Row& row, const Visitor& visitor);
     Response silence(const Request& request, const Visitor& visitor, bool ends);
+    std::string client_options(const Request& request) const;
     Response stop(const std::string& id, const Visitor& visitor);
     void publish_change(const std::string& path);
     void publish();

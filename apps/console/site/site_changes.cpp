@@ -1,12 +1,11 @@
-// The part of Site that changes clusters and registers planned work.
-#include "base/cluster_name.hpp"
+// The part of Site that changes clusters.
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
-#include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "console/actions/hidden_paths.hpp"
 #include "console/pages/html_pages.hpp"
+#include "console/site/body_fields.hpp"
 #include "console/site/responses.hpp"
 #include "console/site/site.hpp"
 
@@ -51,24 +50,14 @@ std::string plan_error(const Value& body) {
                : "";
 }
 
-/// The clusters of that name, in all stores if `store` is empty.
-std::vector<Row> find_rows(const FleetMonitor& fleet, const std::string& store,
-                           const std::string& cluster) {
-    std::vector<Row> rows;
-    for (const auto& one : fleet.stores()) {
-        for (const auto& [key, watched] : one->clusters()) {
-            if ((store.empty() || store == one->name()) &&
-                patroni::selects_cluster(cluster, watched->name())) {
-                rows.push_back(*fleet.find(one->name(), watched->name()));
-            }
-        }
-    }
-    return rows;
-}
-
-bool has_member(const WatchedCluster& cluster, const std::string& name) {
-    return name.empty() || cluster.published().find(name) != nullptr ||
-           cluster.status().find(name) != nullptr;
+/// For Audit: "switchover pg2".
+Event attempt_of(const Change& change) {
+    return {.store = change.store,
+            .cluster = change.cluster,
+            .kind = std::string(k_change),
+            .member = change.member,
+            .text = std::string(change.kind->command) +
+                    (change.member.empty() ? "" : " " + change.member)};
 }
 
 }  // namespace
@@ -94,8 +83,7 @@ void Site::show_change(const Request& request, const Row& row, const ChangeKind&
     const std::string obstacle =
         !changes_.is_allowed(kind)
             ? "patctl serve was started without --allow " + std::string(kind.command)
-        : !visitor.may_change ? "You are not an operator"
-                              : "";
+            : visitor.obstacle();
     const auto at = patroni::find_parameter(patroni::parse_query(request.target), "at");
     changes_.plan(row, kind, std::move(member), at != "once", visitor.text(),
                   [this, reply, is_part, obstacle,
@@ -125,6 +113,15 @@ void Site::create_plan(const Request& request, const Visitor& visitor, const Rep
         return reply(respond(404, "there is no such cluster\n"));
     }
     const ChangeKind& kind = *find_change_kind(text_field(*body, "action"));
+    if (visitor.missing_link != Visitor::MissingLink::no) {
+        audit_.on_refusal(visitor,
+                          {.store = row->store->name(),
+                           .cluster = row->cluster->name(),
+                           .kind = std::string(k_change),
+                           .text = std::string(kind.command)},
+                          "no token");
+        return reply(respond(403, visitor.obstacle() + "\n"));
+    }
     const std::string member =
         text_field(*body, kind.target == ChangeKind::Target::candidate ? "candidate" : "member");
     changes_.plan(
@@ -140,13 +137,16 @@ std::optional<Change> Site::active_change(const Row& row, bool is_operator) cons
 
 Response Site::forget(const Request& request, const Row& row, const Visitor& visitor) {
     if (!visitor.may_change) {
-        return respond(403, "you are not an operator\n");
+        return respond(403, visitor.obstacle() + "\n");
     }
-    const auto body = patroni::codec::parse_json(request.body);
-    if (const std::string partner = body ? text_field(*body, "partner") : ""; !partner.empty()) {
+    const Value body = parse_body(request.body);
+    if (const std::string error = body_error(body, {{"member"}, {"partner"}}); !error.empty()) {
+        return respond(400, error + "\n");
+    }
+    if (const std::string partner = text_field(body, "partner"); !partner.empty()) {
         return forget_partner(partner, row, visitor);
     }
-    const std::string member = body ? text_field(*body, "member") : "";
+    const std::string member = text_field(body, "member");
     if (member.empty()) {
         return respond(400, "member: expected a name\n");
     }
@@ -177,62 +177,13 @@ Response Site::forget_partner(const std::string& scope, const Row& row, const Vi
     return json(Value::object({{"forgotten", scope}}));
 }
 
-Response Site::silence(const Request& request, const Visitor& visitor, bool ends) {
-    constexpr std::uint64_t k_max_seconds = 24 * 3600;
-    constexpr std::size_t k_max_reason = 500;
-    if (!visitor.may_change) {
-        return respond(403, "you are not an operator\n");
-    }
-    auto parsed = patroni::codec::parse_json(request.body);
-    const Value body = parsed ? *std::move(parsed) : Value();
-    const auto seconds = ends ? 0 : patroni::codec::natural_field(body, "seconds");
-    const std::string cluster = text_field(body, "scope");
-    if (!seconds || *seconds > k_max_seconds || cluster.empty() ||
-        text_field(body, "reason").size() > k_max_reason) {
-        return respond(400,
-                       "expected scope and seconds (at most one day), and optionally store, member "
-                       "and reason (at most 500 bytes)\n");
-    }
-    PlannedWork work{
-        visitor.text(), text_field(body, "member"),
-        patroni::wall_now() + std::chrono::seconds(static_cast<std::int64_t>(*seconds)),
-        text_field(body, "reason")};
-    if (const Value* flag = body.find("until_recovered"); flag != nullptr && *flag == Value(true)) {
-        work.awaits = PlannedWork::Awaits::shutdown;
-    }
-    const std::string store = text_field(body, "store");
-    auto rows = find_rows(fleet_, store, cluster);
-    if (!rows.empty() && rows.front().store != rows.back().store) {
-        const auto store_of = [](const Row& row) { return row.store->name(); };
-        return respond(409, "several DCSs have a cluster " + patroni::in_quotes(cluster) + ": " +
-                                patroni::joined(rows, ", ", store_of) +
-                                ". Name one with --store, or in the field store\n");
-    }
-    if (rows.empty()) {
-        return respond(400, "there is no cluster " + patroni::in_quotes(cluster) +
-                                (store.empty() ? "" : " in " + patroni::in_quotes(store)) + "\n");
-    }
-    std::erase_if(rows,
-                  [&](const Row& row) { return !ends && !has_member(*row.cluster, work.member); });
-    if (rows.empty()) {
-        return respond(400, patroni::in_quotes(cluster) + " has no member " +
-                                patroni::in_quotes(work.member) + "\n");
-    }
-    for (const Row& group : rows) {
-        audit_.on_silence(group, work);
-        fleet_.add_planned_work(group, work);
-    }
-    return json(Value::object({{"until", patroni::to_iso(work.until)},
-                               {"clusters", std::uint64_t{rows.size()}}}),
-                201);
-}
-
 Response Site::stop(const std::string& id, const Visitor& visitor) {
     const auto change = changes_.find(id);
-    if (change == nullptr || !visitor.may_change) {
-        return respond(change == nullptr ? 404 : 403, change == nullptr
-                                                          ? "there is no such operation\n"
-                                                          : "you are not an operator\n");
+    if (change == nullptr) {
+        return respond(404, "there is no such operation\n");
+    }
+    if (!visitor.may_change) {
+        return respond(403, visitor.obstacle() + "\n");
     }
     if (change->began && !change->ended) {
         audit_.on_action(
@@ -253,9 +204,10 @@ Response Site::execute(const Request& request, const std::string& id, const Visi
         return respond(404, "there is no such plan, or it is too old: create a new plan\n");
     }
     if (!visitor.may_change || !changes_.is_allowed(*change->kind)) {
-        const std::string reason = !visitor.may_change ? "you are not an operator"
-                                                       : "--allow does not include this command";
+        const std::string reason =
+            !visitor.may_change ? visitor.obstacle() : "--allow does not include this command";
         changes_.audit_refusal(*change, visitor.text(), reason);
+        audit_.on_refusal(visitor, attempt_of(*change), reason);
         return respond(403, reason + "\n");
     }
     const auto body = patroni::codec::parse_json(request.body);
@@ -265,8 +217,11 @@ Response Site::execute(const Request& request, const std::string& id, const Visi
         return respond(400, "this can lose data: type the name of the cluster to confirm\n");
     }
     const auto started = changes_.execute(id, visitor.text());
-    return started ? json(change_document(**started), 202)
-                   : respond(409, started.error().message + "\n");
+    if (!started) {
+        audit_.on_refusal(visitor, attempt_of(*change), started.error().message);
+        return respond(409, started.error().message + "\n");
+    }
+    return json(change_document(**started), 202);
 }
 
 }  // namespace console

@@ -1,4 +1,5 @@
 // The part of Site that lists events, outages and silences.
+#include "console/actions/hidden_paths.hpp"
 #include "console/history/event_search.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/site/requests.hpp"
@@ -16,6 +17,16 @@ using patroni::protocol::Response;
 constexpr std::size_t k_max_listed_events = 1000;  ///< Per response.
 constexpr std::size_t k_shown_events = 200;        ///< Per page.
 constexpr std::string_view k_outages = "/outages";
+
+/// The result of a change can name a file of the console's host.
+std::vector<Event> shown_events(std::vector<Event> events, bool is_operator) {
+    for (Event& event : events) {
+        if (!is_operator && event.kind == k_change) {
+            event.text = without_paths(event.text);
+        }
+    }
+    return events;
+}
 
 }  // namespace
 
@@ -42,7 +53,8 @@ void Site::with_events(const EventQuery& query, bool asks_peers,
              }});
 }
 
-void Site::list_events(const Request& request, std::string_view path, const Reply& reply) {
+void Site::list_events(const Request& request, std::string_view path, const Visitor& visitor,
+                       const Reply& reply) {
     const patroni::Query parameters = patroni::parse_query(request.target);
     const auto parameter = [&](std::string_view name) {
         return patroni::find_parameter(parameters, name).value_or("");
@@ -67,7 +79,8 @@ void Site::list_events(const Request& request, std::string_view path, const Repl
         return reply(*std::move(refused));
     }
     with_events(query, !peers_.empty() && !patroni::find_parameter(parameters, "own"),
-                [=, is_part = wants_part(request)](const std::vector<Event>& events) {
+                [=, is_part = wants_part(request)](const std::vector<Event>& found) {
+                    const auto events = shown_events(found, visitor.may_change);
                     const bool is_full = !events.empty() && events.size() >= query.max;
                     const std::string next = is_full ? to_string(events.back().position()) : "";
                     reply(is_page ? html(events_page(events, query, next), is_part)
@@ -79,7 +92,8 @@ void Site::list_events(const Request& request, std::string_view path, const Repl
 std::optional<Response> Site::records_response(const Request& request, std::string_view path,
                                                const Visitor& visitor) {
     if (path == "/silences") {
-        return html(silences_page(fleet_, visitor.may_change), wants_part(request));
+        return html(silences_page(fleet_, visitor.may_change, client_options(request)),
+                    wants_part(request));
     }
     if (path == "/api/v1/silences") {
         return json(silences_document(fleet_));

@@ -368,8 +368,10 @@ constexpr std::array k_rows = {
         {"tokens", "--tokens", k_text, "access tokens: NAME and the token's SHA-256 on each line",
          "", "FILE", k_own, "serve"}},
     Row{&put<&Options::history>,
-        {"history", "--history", k_text, "event history (default: $STATE_DIRECTORY/history.db)", "",
-         "FILE", k_own, "serve"}},
+        {"history", "--history", k_text,
+         "events, outages and silences (default: a file in\n$STATE_DIRECTORY, or in "
+         "~/.local/state/patctl)",
+         "", "FILE", k_own, "serve"}},
     Row{&put<&Options::peers>,
         {"peer", "--peer", k_text, "also show the clusters of this other patctl serve", "", "URL",
          k_own, "serve"}},

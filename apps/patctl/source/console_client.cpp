@@ -14,6 +14,17 @@ namespace {
 
 constexpr std::string_view k_default_server = "http://127.0.0.1:8010";
 
+/// "/patroni" for a console behind a proxy at "https://db.example/patroni/"; usually empty.
+std::string path_of_console(std::string_view url) {
+    if (const auto scheme = url.find("://"); scheme != url.npos) {
+        url.remove_prefix(scheme + 3);
+    }
+    while (url.ends_with('/')) {
+        url.remove_suffix(1);
+    }
+    return url.contains('/') ? std::string(url.substr(url.find('/'))) : "";
+}
+
 }  // namespace
 
 patroni::Result<patroni::Value> query_console(const Options& options, Terminal& terminal,
@@ -30,6 +41,7 @@ patroni::Result<patroni::Value> query_console(const Options& options, Terminal& 
         request.headers.emplace_back("Authorization", "Bearer " + token->reveal());
     }
     const std::string address = options.server.value_or(std::string(k_default_server));
+    request.target.insert(0, path_of_console(address));
     try {
         patroni::Member server(address, how);
         const auto reply = server.call(std::move(request), {.timeout = options.timeout});
@@ -59,13 +71,20 @@ patroni::Result<std::string> silence(const Options& options, Terminal& terminal,
                                      const std::string& member, std::chrono::milliseconds length,
                                      SilenceEnd end) {
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(length).count();
-    const patroni::Value work =
+    patroni::Value work =
         patroni::Value::object({{"scope", cluster},
                                 {"member", member},
                                 {"seconds", std::int64_t{seconds}},
                                 {"until_recovered", end == SilenceEnd::at_recovery},
                                 {"store", options.stores.empty() ? "" : options.stores.back()},
                                 {"reason", options.reason.value_or("")}});
+    if (options.members_named.size() > 1) {
+        patroni::Value names = patroni::Value::array();
+        for (const std::string& name : options.members_named) {
+            names.push_back(name);
+        }
+        work.set("required_members", std::move(names));
+    }
     const auto answer =
         query_console(options, terminal, token_file,
                       {.method = "POST",

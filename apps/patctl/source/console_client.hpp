@@ -28,7 +28,8 @@ patroni::Result<patroni::Value> query_console(const Options& options, Terminal& 
 /// `at_recovery`: also as soon as the member has been down and is healthy again.
 enum class SilenceEnd { after_length, at_recovery };
 
-/// Suppresses alerts for a cluster or its members. Returns when that ends.
+/// Suppresses alerts for a cluster or its members. Returns when that ends. Changes nothing
+/// if any member that the options name is unknown.
 patroni::Result<std::string> silence(const Options& options, Terminal& terminal,
                                      const std::string& token_file, const std::string& cluster,
                                      const std::string& member, std::chrono::milliseconds length,

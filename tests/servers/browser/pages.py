@@ -1,6 +1,9 @@
 """Chromium with the pages of a console. Needs chromium and its driver (scripts/install-dependencies full)."""
 
+import contextlib
 import json
+import os
+import re
 import shutil
 import subprocess
 import time
@@ -27,11 +30,16 @@ class Pages:
         options.set_capability("goog:loggingPrefs", {"browser": "ALL", "performance": "ALL"})
         if not javascript:
             options.add_experimental_option("prefs", {"profile.managed_default_content_settings.javascript": 2})
-        self.url, self.pictures = url, pictures
+        self.url, self.pictures, self.headers = url, pictures, {}
         self.browser = webdriver.Chrome(service=Service(installed("chromedriver")), options=options)
 
     def open(self, path="/"):
         self.browser.get(self.url + path)
+
+    def log_in(self, token):
+        """Opens the link of the console, and uses its token for the API too."""
+        self.open(f"/?token={token}")
+        self.headers = {"Authorization": f"Bearer {token}"}
 
     def texts(self, selector):
         """Reads all texts in one script, because the page updates itself."""
@@ -66,26 +74,53 @@ class Pages:
 
     def get(self, path):
         """A document of the API."""
-        with urllib.request.urlopen(self.url + path, timeout=5) as answer:
+        with urllib.request.urlopen(urllib.request.Request(self.url + path, headers=self.headers), timeout=5) as answer:
             return json.load(answer)
 
     def post(self, path, body):
-        request = urllib.request.Request(self.url + path, json.dumps(body).encode(), {"X-Patctl": "1", "Content-Type": "application/json"})
+        request = urllib.request.Request(self.url + path, json.dumps(body).encode(), {"X-Patctl": "1", "Content-Type": "application/json"} | self.headers)
         with urllib.request.urlopen(request, timeout=30) as answer:
             return json.load(answer)
 
 
-@pytest.fixture(scope="module")
-def pages(options):
-    """A browser, and a demo console that the tests of one file share."""
-    address = f"127.0.0.1:{free_port()}"
-    demo = subprocess.Popen([parts.built("patctl-console-demo"), "--listen", address], stderr=subprocess.DEVNULL)
-    processes.adopt(demo)
+class Console:
+    """A console that can be restarted on its port. It has `folder` as its home, and for temporary files."""
+
+    def __init__(self, command, folder):
+        address = f"127.0.0.1:{free_port()}"
+        self.command, self.folder, self.url = [*command, "--listen", address], folder, f"http://{address}"
+        self.process = self.token = None
+
+    def start(self):
+        log = self.folder / "console.log"
+        with log.open("w") as output:
+            self.process = subprocess.Popen(self.command, stderr=output, env={"PATH": os.environ["PATH"], "HOME": self.folder, "TMPDIR": self.folder})
+        processes.adopt(self.process)
+        self.token = wait_until("the console's link", lambda: re.search(rf"{self.url}/(?:\?token=(\w+))?\n", log.read_text()))[1]
+
+    def stop(self):
+        processes.stop(self.process)
+
+
+@contextlib.contextmanager
+def opened_console(command, folder, pictures):
+    """Starts a console and a browser, which opens the console's link if there is one."""
+    console = Console(command, folder)
     try:
-        opened = Pages(f"http://{address}", options.save)
-        opened.server = demo
-        wait_until("the console responds", lambda: opened.get("/api/v1/events"))
-        yield opened
-        opened.browser.quit()
+        console.start()
+        opened = Pages(console.url, pictures)
+        with opened.browser:
+            opened.console, opened.server = console, console.process
+            if console.token:
+                opened.log_in(console.token)
+            yield opened
     finally:
-        processes.kill(demo)
+        if console.process:
+            processes.kill(console.process)
+
+
+@pytest.fixture(scope="module")
+def pages(options, tmp_path_factory):
+    """A browser, and a demo console that the tests of one file share."""
+    with opened_console([parts.built("patctl-console-demo")], tmp_path_factory.mktemp("demo"), options.save) as opened:
+        yield opened

@@ -121,7 +121,7 @@ def test_outages_and_silences(pages):
             assert pages.browser.execute_script("return document.documentElement.scrollWidth") <= width, path
             pages.picture(f"{name}-{view}")
     pages.browser.execute_cdp_cmd("Emulation.clearDeviceMetricsOverride", {})
-    assert "new disks" in pages.text(".log") and pages.text(".user") == "local user operator"
+    assert "new disks" in pages.text(".log") and pages.text(".user") == "owner operator"
     pages.open(views["outages"])
     assert "up to" in pages.text(".members tbody tr")
     pages.open("/silences")

@@ -30,8 +30,12 @@ def server_user():
 
 
 def start(arguments, log, environment=None, folder=None):
-    """Starts a server in its own session. Its output is written to the file `log`."""
+    """Starts a server in its own session. Its output is written to the file `log`.
+
+    Each start has a new state directory beside the log, so a console has no history unless `environment` or an option names one.
+    """
     user = server_user()
+    state = pathlib.Path(log).parent / f"state-{time.monotonic_ns()}"
     identity = {}
     if os.geteuid() == 0:
         groups = os.getgrouplist(user.pw_name, user.pw_gid)
@@ -39,7 +43,7 @@ def start(arguments, log, environment=None, folder=None):
     with open(log, "ab") as output:
         child = subprocess.Popen(
             [str(argument) for argument in arguments], stdin=subprocess.DEVNULL, stdout=output, stderr=output,
-            env={"PATH": os.environ["PATH"], "HOME": str(folder or "/"), "LANG": "C.UTF-8", **(environment or {})},
+            env={"PATH": os.environ["PATH"], "HOME": str(folder or "/"), "XDG_STATE_HOME": str(state), "LANG": "C.UTF-8", **(environment or {})},
             cwd=folder or "/", start_new_session=True, **identity)
     _children.append(child)
     return child

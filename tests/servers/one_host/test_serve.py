@@ -4,6 +4,7 @@ import collections
 import datetime
 import json
 import pathlib
+import re
 import sys
 import time
 
@@ -28,20 +29,25 @@ class Serve(LabTestCase):
         cls.etcd = cls.started(Etcd(cls.workspace))
         cls.cluster = cls.started_cluster(cluster.modern_cluster(cls.workspace, cls.etcd))
         cls.login, cls.attempts = cls.login_of_members(), []
-        cls.port, cls.history = free_port(), cls.workspace.path / "history.db"
+        cls.port, cls.token = free_port(), ""
         cls.serve()
 
     @classmethod
     def serve(cls):
         cls.process = processes.start([cls.patctl.program, "serve", "--etcd3", cls.etcd.address, "--listen", f"127.0.0.1:{cls.port}",
-                                       "--history", cls.history, "--allow", "switchover,pause,restart", *cls.login], cls.workspace.path / "serve.log",
-                                      {"PGUSER": "postgres", "PGPASSWORD": "super-pass"})
+                                       "--allow", "switchover,pause,restart", *cls.login], cls.workspace.path / "serve.log",
+                                      {"PGUSER": "postgres", "PGPASSWORD": "super-pass", "XDG_STATE_HOME": str(cls.workspace.path / "state")})
         wait_until("every cluster is known", lambda: cls.get("/readyz")[0] == 200, 30)
+        cls.token = re.findall(r"/\?token=(\w+)", (cls.workspace.path / "serve.log").read_text())[-1]
+
+    @classmethod
+    def login_header(cls):
+        return {"Authorization": f"Bearer {cls.token}"}
 
     @classmethod
     def get(cls, path, **headers):
         try:
-            return http_client.request("GET", f"http://127.0.0.1:{cls.port}{path}", headers=headers, timeout=10)
+            return http_client.request("GET", f"http://127.0.0.1:{cls.port}{path}", headers=cls.login_header() | headers, timeout=10)
         except OSError:
             return 0, ""
 
@@ -49,7 +55,7 @@ class Serve(LabTestCase):
     def post(cls, path, body, **headers):
         content_type = headers.pop("Content-Type", "application/json")
         status, text = http_client.request("POST", f"http://127.0.0.1:{cls.port}{path}", json.dumps(body), content_type=content_type,
-                                           headers={"X-Patctl": "1"} | headers, timeout=20)
+                                           headers={"X-Patctl": "1"} | cls.login_header() | headers, timeout=20)
         return status, json.loads(text) if status < 300 else text
 
     def make_plan(self, action, **further):
@@ -182,7 +188,7 @@ class Serve(LabTestCase):
         self.assertEqual(errors(done, json.loads((SCHEMAS / "plan-1.json").read_text())), [])
         changes = [one for one in self.events() if one["kind"] == "change"]
         self.assertEqual(len(changes), 1)
-        self.assertRegex(changes[0]["detail"], "^local user .*: switch over .*; done after ")
+        self.assertRegex(changes[0]["detail"], "^owner .*: switch over .*; done after ")
         self.assertEqual(self.get("/metrics")[1].count('patctl_actions_total{call="switchover",outcome="done"} 1\n'), 1)
 
     def test_4_a_diagnosis_finds_the_cause(self):
@@ -228,6 +234,8 @@ class Serve(LabTestCase):
         plan = self.make_plan("pause")
         for headers in ({"X-Patctl": ""}, {"Content-Type": "text/plain"}, {"Sec-Fetch-Site": "cross-site"}):
             self.assertEqual(self.post(f"/api/v1/plans/{plan['id']}/execute", {}, **headers)[0], 403, headers)
+        self.assertEqual(self.post(f"/api/v1/plans/{plan['id']}/execute", {}, Authorization="")[0], 403, "localhost is no login")
+        self.assertRegex(self.events()[0]["detail"], "^local user .*: pause; refused: ")
         self.assertEqual(self.post("/api/v1/plans/0/execute", {})[0], 404)
         self.assertFalse(self.seen()["status"]["clusters"][0]["paused"])
 
@@ -298,6 +306,10 @@ class Serve(LabTestCase):
 
     def test_6_silence_suppresses_alerts(self):
         server = ["--server", f"http://127.0.0.1:{self.port}"]
+        self.assertIn("not an operator", self.patctl("silence", "demo", "10min", *server).err)
+        server += ["--token-file", self.workspace.write("token", self.token)]
+        self.assertIn("has no member", self.patctl("silence", "demo", "10min", self.cluster.members[0].name, "nosuch", *server).err)
+        self.assertEqual(json.loads(self.get("/api/v1/silences")[1])["silences"], [])
         result = self.patctl("silence", "demo", "10min", *server)
         self.assert_exit(result, 0)
         self.assertIn("alerts are suppressed until", result.out)

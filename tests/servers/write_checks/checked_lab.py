@@ -38,7 +38,7 @@ class CheckedLab(Lab):
         return self.run("admin", f"curl -sf http://127.0.0.1:8010/api/v1/clusters/etcd3/{self.setup.scope}{path}").stdout
 
     def start_console(self, repair):
-        self.start("admin", "console", f"{login('monitor')} patctl serve --test-write")
+        self.start("admin", "console", f"{login('monitor')} XDG_STATE_HOME=$(mktemp -d) patctl serve --test-write")
         repair(self.stop, "admin", "console")
         wait_until("a test write", lambda: '"test_write"' in self.from_console(), 60, 0.5)
 
