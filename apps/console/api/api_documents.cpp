@@ -90,15 +90,18 @@ Value silences_document(const FleetMonitor& fleet) {
 Value events_document(const std::vector<Event>& events, const std::string& next) {
     Value list = Value::array();
     for (const Event& event : events) {
-        list.push_back(Value::object({{"id", event.id},
-                                      {"at", to_iso(event.at)},
-                                      {"ended", or_null(event.ended)},
-                                      {"store", event.store},
-                                      {"scope", or_null(event.cluster)},
-                                      {"kind", event.kind},
-                                      {"member", or_null(event.member)},
-                                      {"severity", event.is_critical ? "critical" : "warning"},
-                                      {"detail", event.text}}));
+        list.push_back(Value::object(
+            {{"id", event.id},
+             {"at", to_iso(event.at)},
+             {"ended", or_null(event.ended)},
+             {"store", event.store},
+             {"scope", or_null(event.cluster)},
+             {"kind", event.kind},
+             {"member", or_null(event.member)},
+             {"severity", event.is_critical ? "critical" : "warning"},
+             {"detail", event.text},
+             {"outage_began",
+              event.facts.outage ? Value(to_iso(event.facts.outage->began)) : Value()}}));
     }
     return Value::object(
         {{"format", "patroni.events/1"}, {"events", std::move(list)}, {"next", or_null(next)}});
@@ -116,6 +119,9 @@ std::vector<Event> read_events_document(const Value& document) {
                     .member = text_field(one, "member"),
                     .is_critical = text_field(one, "severity") == "critical"};
         event.text = text_field(one, "detail");
+        if (const auto began = patroni::codec::time_field(one, "outage_began")) {
+            event.facts.outage = {.began = *began};
+        }
         events.push_back(std::move(event));
     }
     return events;

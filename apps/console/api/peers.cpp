@@ -113,10 +113,12 @@ void Peers::add_events(std::vector<Event> own, const EventQuery& query,
                     "Events of " + console.text() + " are missing: " + to_line(response.error());
                 all->push_back(std::move(event));
             } else {  // Older versions ignore the query.
-                std::ranges::copy_if(read_events_document(*response), std::back_inserter(*all),
-                                     [&](const Event& event) {
-                                         return event.position() < before && search.matches(event);
-                                     });
+                for (Event& event : read_events_document(*response)) {
+                    if (event.position() < before && search.matches(event)) {
+                        event.peer = console.text();
+                        all->push_back(std::move(event));
+                    }
+                }
             }
         },
         [all, max = query.max, done = std::move(done)] {

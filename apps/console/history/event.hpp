@@ -4,6 +4,7 @@
 
 #include <patroni/timestamp.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <compare>
 #include <cstdint>
@@ -47,7 +48,12 @@ struct Event {
     bool is_critical = false;
     std::string text = {};  ///< Only for people.
     EventFacts facts = {};
+    std::string peer = {};  ///< The URL of the other console that has sent it. It is not stored.
 
+    /// The event of an outage has the time of its end.
+    patroni::WallTime began() const {
+        return facts.outage ? std::min(facts.outage->began, at) : at;
+    }
     EventPosition position() const {
         return {std::chrono::floor<std::chrono::milliseconds>(at.time_since_epoch()).count(), id};
     }

@@ -1,5 +1,6 @@
 #include "console/history/event_kinds.hpp"
 
+#include "console/history/event_text.hpp"
 #include "console/watch/watched_cluster.hpp"
 #include "report/problem_kinds.hpp"
 
@@ -16,11 +17,21 @@ std::vector<std::string_view> problem_kinds() {
 }
 
 std::vector<std::string_view> event_kinds() {
-    std::vector<std::string_view> kinds{k_leader,       k_change,    k_work,
-                                        k_login_failed, k_host_lost, k_console_unseen};
+    std::vector<std::string_view> kinds{k_leader, k_leader_change, k_outage,    k_change,
+                                        k_work,   k_login_failed,  k_host_lost, k_console_unseen};
     const auto problems = problem_kinds();
     kinds.insert(kinds.end(), problems.begin(), problems.end());
     return kinds;
+}
+
+bool has_kind(const Event& event, std::string_view kind) {
+    if (kind == k_outage) {
+        return event.facts.outage.has_value();
+    }
+    if (kind == k_leader_change) {
+        return event.kind == k_leader && names_two_leaders(event.text);
+    }
+    return event.kind == kind;
 }
 
 bool is_audited(const Event& event) {

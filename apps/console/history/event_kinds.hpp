@@ -9,7 +9,10 @@
 namespace console {
 
 std::vector<std::string_view> problem_kinds();
+/// The values of `kind:` in a search.
 std::vector<std::string_view> event_kinds();
+/// `kind`: one of `event_kinds`.
+bool has_kind(const Event& event, std::string_view kind);
 /// True for what users have done or tried in the console.
 bool is_audited(const Event& event);
 /// False for a running change, and for a leader change, which has no end.

@@ -1,6 +1,7 @@
 #include "console/history/event_search.hpp"
 
 #include "base/text.hpp"
+#include "base/wall_now.hpp"
 
 #include <patroni/timestamp.hpp>
 
@@ -12,61 +13,107 @@ namespace {
 
 constexpr std::array<std::string_view, 5> k_event_keys{"kind", "store", "cluster", "from", "to"};
 
-/// True for the begin of a time: "2030", "2030-01-31t14:00".
-bool is_time(std::string text) {
-    constexpr std::string_view k_first = "0000-01-01t00:00:00";
-    constexpr std::size_t k_year = 4;
-    const bool has_year = text.size() >= k_year;
-    text += k_first.substr(std::min(text.size(), k_first.size()));
-    text += text.ends_with('z') ? "" : "z";
-    return has_year && patroni::Timestamp::parse(text).has_value();
+bool is_time_limit(const SearchTerm& term) {
+    return term.key == "from" || term.key == "to";
+}
+
+/// A mere number, such as "2030", is more likely a part of a name.
+bool may_be_time(const SearchTerm& term) {
+    return is_time_limit(term) || (term.key.empty() && (term.value.contains(':') ||
+                                                        std::ranges::count(term.value, '-') == 2));
+}
+
+bool has_word(const Event& event, const std::string& word) {
+    const auto contains = [&](const std::string& text) {
+        return patroni::to_lower(text).contains(word);
+    };
+    return contains(event.store) || contains(event.cluster) || contains(event.text) ||
+           ((word == k_outage || word == "outages") && has_kind(event, k_outage));
 }
 
 }  // namespace
 
 EventSearch::EventSearch(std::string_view text, bool is_audit) : is_audit_(is_audit) {
-    for (const std::string_view word : patroni::split(text, ' ')) {
-        if (word.empty() || terms_.size() + unknown_words_.size() >= k_max_search_words) {
-            continue;
-        }
+    patroni::WallTime day = patroni::wall_now();  // Of the last time in the search.
+    for (const std::string& word : search_words(text, k_event_keys)) {
         SearchTerm term = parse_search_term(word, k_event_keys);
         if (has_unknown_value(term)) {
-            unknown_words_.emplace_back(word);  // As a term it matches nothing.
+            unknown_words_.push_back(word);  // As a term it matches nothing.
         }
-        if ((term.key == "from" || term.key == "to") && !is_time(term.value)) {
-            unknown_words_.emplace_back(word);
-        } else {
-            terms_.push_back(std::move(term));
+        auto time = may_be_time(term) ? SearchTime::parse(term.value, day) : std::nullopt;
+        if (time) {
+            day = time->begin();
         }
+        terms_.push_back({std::move(term), std::move(time)});
     }
 }
 
 bool EventSearch::matches(const Event& event) const {
-    return (!is_audit_ || is_audited(event)) &&
-           std::ranges::all_of(terms_, [&](const SearchTerm& term) {
-               return matches(term, event) != term.is_excluded;
+    return (!is_audit_ || is_audited(event)) && std::ranges::all_of(terms_, [&](const Term& term) {
+               return matches(term, event) != term.word.is_excluded;
            });
 }
 
-bool EventSearch::matches(const SearchTerm& term, const Event& event) {
-    const auto contains = [&](const std::string& text) {
-        return patroni::to_lower(text).find(term.value) != std::string::npos;
-    };
-    if (term.key == "kind") {
-        return event.kind == term.value;
+bool EventSearch::matches(const Term& term, const Event& event) {
+    const std::string& key = term.word.key;
+    const std::string& value = term.word.value;
+    if (key == "kind") {
+        return has_kind(event, value);
     }
-    if (term.key == "store") {
-        return patroni::to_lower(event.store) == term.value;
+    if (key == "store") {
+        return patroni::to_lower(event.store) == value;
     }
-    if (term.key == "cluster") {
-        return patroni::to_lower(event.cluster) == term.value;
+    if (key == "cluster") {
+        return patroni::to_lower(event.cluster) == value;
     }
-    if (term.key.empty()) {
-        return contains(event.store) || contains(event.cluster) || contains(event.text);
+    const bool is_late_enough = term.time && !term.time->begins_after(event.at);
+    if (key == "from") {
+        return is_late_enough;
     }
-    // Compared as text: "2030-01-31" is before all times of that day.
-    const std::string at = patroni::to_lower(patroni::to_iso(event.at));
-    return term.key == "from" ? at >= term.value : at.substr(0, term.value.size()) <= term.value;
+    const bool is_early_enough = term.time && !term.time->ends_before(event.began());
+    if (key == "to") {
+        return is_early_enough;
+    }
+    return (is_late_enough && is_early_enough) || has_word(event, value);
+}
+
+std::vector<std::string> EventSearch::hints() const {
+    std::vector<std::string> hints;
+    for (const Term& term : terms_) {
+        if (term.word.is_excluded || has_unknown_value(term.word)) {
+            continue;
+        }
+        std::string hint = hint_for(term);
+        if (!hint.empty() && !std::ranges::contains(hints, hint)) {
+            hints.push_back(std::move(hint));
+        }
+    }
+    return hints;
+}
+
+std::string EventSearch::hint_for(const Term& term) const {
+    const std::string& key = term.word.key;
+    const std::string& value = term.word.value;
+    if (key == "store" || key == "cluster") {
+        return "“" + key + ":” needs the whole name. Omit it to search for a part.";
+    }
+    if (key == "kind" && is_audit_ && !is_audited({.store = {}, .kind = value})) {
+        return "Audit has only the kinds change, work and login_failed. The page Events has all.";
+    }
+    if (!term.time) {
+        return key.empty() && value.contains(':')
+                   ? "“" + value +
+                         "” was searched as text. The filters are: " + std::string(k_syntax)
+                   : "";
+    }
+    if (key != "to" && term.time->begins_after(patroni::wall_now())) {
+        return "“" + value + "” is in the future. Times are in UTC, and earlier days need a date.";
+    }
+    const bool has_earlier_end = std::ranges::any_of(terms_, [&](const Term& other) {
+        return other.word.key == "to" && !other.word.is_excluded && other.time &&
+               other.time->ends_before(term.time->begin());
+    });
+    return key == "from" && has_earlier_end ? "The time of “to:” is before that of “from:”." : "";
 }
 
 std::string to_string(EventPosition position) {

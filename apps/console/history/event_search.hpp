@@ -2,6 +2,7 @@
 
 #include "console/history/events.hpp"
 #include "console/history/search_term.hpp"
+#include "console/history/search_time.hpp"
 
 #include <optional>
 #include <string>
@@ -22,12 +23,20 @@ public:
     bool matches(const Event& event) const;
     /// "from:yesterday", "kind:nonsense".
     const std::vector<std::string>& unknown_words() const noexcept { return unknown_words_; }
+    /// What the user can change if no event matches, as sentences.
+    std::vector<std::string> hints() const;
 
 private:
-    static bool matches(const SearchTerm& term, const Event& event);
+    struct Term {
+        SearchTerm word;
+        std::optional<SearchTime> time;  ///< Of `from:`, `to:`, and a word that is a time.
+    };
+
+    static bool matches(const Term& term, const Event& event);
+    std::string hint_for(const Term& term) const;
 
     bool is_audit_;
-    std::vector<SearchTerm> terms_;
+    std::vector<Term> terms_;
     std::vector<std::string> unknown_words_;
 };
 

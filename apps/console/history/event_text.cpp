@@ -9,6 +9,10 @@
 namespace console {
 namespace {
 
+constexpr std::string_view k_switchover_from = "Switchover from ";
+constexpr std::string_view k_failover_from = "Failover from ";
+constexpr std::string_view k_leader_change_from = "Leader change from ";
+
 std::string work_note(const TimedProblem& problem) {
     return problem.work.empty() ? "" : " (silenced by " + problem.work + ")";
 }
@@ -18,9 +22,9 @@ std::string work_note(const TimedProblem& problem) {
 std::string leader_text(const LeaderChange& change) {
     std::string text = change.to + " accepts writes again";
     if (change.from != change.to) {
-        text = (!change.is_planned   ? "Leader change from "
-                : *change.is_planned ? "Switchover from "
-                                     : "Failover from ") +
+        text = std::string(!change.is_planned   ? k_leader_change_from
+                           : *change.is_planned ? k_switchover_from
+                                                : k_failover_from) +
                change.from.value_or("?") + " to " + change.to;
     }
     if (const auto& outage = change.outage) {
@@ -31,6 +35,11 @@ std::string leader_text(const LeaderChange& change) {
     }
     return text + (change.is_planned ? "; the leader lock was free for " + seconds_text(change.gap)
                                      : "; patctl serve did not observe it");
+}
+
+bool names_two_leaders(std::string_view text) {
+    return text.starts_with(k_switchover_from) || text.starts_with(k_failover_from) ||
+           text.starts_with(k_leader_change_from);
 }
 
 std::string work_text(const std::string& cluster, const PlannedWork& work, patroni::WallTime now) {

@@ -4,11 +4,15 @@
 #include "console/watch/watched_cluster.hpp"
 
 #include <string>
+#include <string_view>
 
 namespace console {
 
 /// "Failover from pg1 to pg2; no writes for up to 21.3 s".
 std::string leader_text(const LeaderChange& change);
+/// True for the `leader_text` of a leader change. Only the text records one that the console did
+/// not observe, and other consoles send only the text.
+bool names_two_leaders(std::string_view text);
 /// "anna: silences pg2 until 14:00:00 UTC: new disks".
 std::string work_text(const std::string& cluster, const PlannedWork& work, patroni::WallTime now);
 std::string lost_host_text(const std::string& host);

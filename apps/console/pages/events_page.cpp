@@ -5,6 +5,7 @@
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
 
+#include <algorithm>
 #include <map>
 
 namespace console {
@@ -21,15 +22,26 @@ std::string day_text(const std::string& date) {
                                                          : date;
 }
 
-std::string kind_name(const std::string& kind) {
-    return kind == "leader"   ? "Leader changes"
-           : kind == k_change ? "Changes"
-           : kind == k_work   ? "Silences"
-                              : problem_name(kind);
+std::string kind_name(std::string_view kind) {
+    return kind == k_leader_change ? "Leader changes"
+           : kind == k_outage      ? "Outages"
+           : kind == k_change      ? "Changes"
+           : kind == k_work        ? "Silences"
+                                   : problem_name(kind);
+}
+
+/// "14:03:10", with the date unless that is the date of `day`.
+std::string time_on(patroni::WallTime day, patroni::WallTime at) {
+    const std::string time = patroni::to_iso(at).substr(11, 8);
+    return date_of(at) == date_of(day) ? time : date_of(at) + " " + time;
 }
 
 std::string end_text(const Event& event) {
-    if (event.kind == "leader" || event.kind == k_work || event.kind == k_login_failed) {
+    if (event.facts.outage) {
+        return event.began() < event.at ? "outage from about " + time_on(event.at, event.began())
+                                        : "outage";
+    }
+    if (event.kind == k_leader || event.kind == k_work || event.kind == k_login_failed) {
         return "";
     }
     if (event.kind == k_change) {
@@ -45,24 +57,63 @@ Html filter_link(const std::string& query, const Html& text) {
     return html;
 }
 
-/// A link for each kind in the list, which narrows the search.
-Html kind_filters(const std::vector<Event>& events, const std::string& query) {
-    std::map<std::string, std::size_t> counts;
-    for (const Event& event : events) {
-        ++counts[event.kind];
+/// The page of the cluster, or the other events of the DCS.
+Html subject_link(const Event& event) {
+    if (event.cluster.empty()) {
+        return event.store.empty() ? Html()
+                                   : filter_link("store:" + event.store, short_name(event.store));
     }
+    Html html;
+    html << "<a href=\""_html << event.peer << "/c/"_html
+         << cluster_path(event.store, event.cluster, std::nullopt) << "\">"_html
+         << short_name(event.cluster, k_whole_name) << " <span class=store>"_html
+         << short_name(event.store) << "</span></a>"_html;
+    return html;
+}
+
+std::map<std::string_view, std::size_t> count_by_kind(const std::vector<Event>& events) {
+    std::map<std::string_view, std::size_t> counts;
+    for (const Event& event : events) {
+        if (event.kind != k_leader) {
+            ++counts[event.kind];
+        }
+        for (const std::string_view kind : {k_leader_change, k_outage}) {
+            if (has_kind(event, kind)) {
+                ++counts[kind];
+            }
+        }
+    }
+    return counts;
+}
+
+/// A link for each kind in the list, which narrows the search. `is_whole`: there is no other page.
+Html kind_filters(const std::vector<Event>& events, const std::string& query, bool is_whole) {
+    const auto counts = count_by_kind(events);
+    const auto words = patroni::split(query, ' ');
     Html html;
     html << "<nav class=filters aria-label=Filters>"_html;
     if (!query.empty()) {
         html << "<a href=\"?\">Clear the filter</a>"_html;
     }
     for (const auto& [kind, count] : counts) {
-        if (counts.size() > 1) {
-            html << filter_link(query + (query.empty() ? "kind:" : " kind:") + kind,
-                                Html() << kind_name(kind) << " <b>"_html << count << "</b>"_html);
+        const std::string filter = "kind:" + std::string(kind);
+        if (counts.size() > 1 && !std::ranges::contains(words, filter)) {
+            html << filter_link(query + (query.empty() ? "" : " ") + filter,
+                                Html() << kind_name(kind) << " <b>"_html << count
+                                       << (is_whole ? "" : "+") << "</b>"_html);
         }
     }
     html << "</nav>"_html;
+    return html;
+}
+
+Html no_events(const EventSearch& search) {
+    Html html;
+    html << "<p class=more>No matching events."_html;
+    for (const std::string& hint : search.hints()) {
+        html << " "_html << hint;
+    }
+    html << "</p>"_html;
     return html;
 }
 
@@ -82,15 +133,9 @@ Html event_rows(const std::vector<Event>& events, bool with_cluster) {
                  << day_text(date);
         }
         html << "<tr class=\""_html << (event.is_critical && !event.ended ? "crit" : "")
-             << "\"><td class=num title=UTC>"_html << patroni::to_iso(event.at).substr(11, 8);
+             << "\"><td class=num title=UTC>"_html << time_on(event.at, event.at);
         if (with_cluster) {
-            html << "<td class=name>"_html
-                 << (event.cluster.empty()
-                         ? filter_link("store:" + event.store, short_name(event.store))
-                         : filter_link(cluster_query(event.store, event.cluster),
-                                       Html() << short_name(event.cluster)
-                                              << " <span class=store>"_html
-                                              << short_name(event.store) << "</span>"_html));
+            html << "<td class=name>"_html << subject_link(event);
         }
         html << "<td class=text>"_html << event.text << "<td>"_html << end_text(event);
     }
@@ -108,14 +153,11 @@ Page events_page(const std::vector<Event>& events, const EventQuery& wanted,
                          ? "Changes, silences and failed logins, newest first. Times are in UTC."
                          : "Newest first. Times are in UTC.")
                  << "</p>"_html;
-    const EventSearch search(query);
-    for (const std::string& word : search.unknown_words()) {
-        page.content << "<p class=warn>Unknown filter “"_html << word << "”. Use: "_html
-                     << valid_words(word, EventSearch::k_syntax) << "</p>"_html;
-    }
-    page.content << kind_filters(events, query) << "<section class=card>"_html
-                 << event_rows(events, true)
-                 << (events.empty() ? "<p class=more>No matching events.</p>"_html : ""_html)
+    const EventSearch search(query, wanted.is_audit);
+    const bool is_whole = next.empty() && wanted.before == EventQuery::k_newest;
+    page.content << unknown_filters(search.unknown_words(), EventSearch::k_syntax)
+                 << kind_filters(events, query, is_whole) << "<section class=card>"_html
+                 << event_rows(events, true) << (events.empty() ? no_events(search) : Html())
                  << "</section>"_html;
     if (!next.empty()) {
         page.content << "<p class=more><a href=\"?q="_html << patroni::percent_encode_query(query)

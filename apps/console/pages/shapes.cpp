@@ -1,6 +1,7 @@
 #include "console/pages/shapes.hpp"
 
 #include "base/text.hpp"
+#include "console/history/search_term.hpp"
 #include "patctl/render/words.hpp"
 
 #include <algorithm>
@@ -106,6 +107,15 @@ Html sparkline(const std::vector<std::optional<std::uint64_t>>& lags) {
              << k_height - 1 - lag * (k_height - 3);
     }
     html << "\"/></svg>"_html;
+    return html;
+}
+
+Html unknown_filters(const std::vector<std::string>& words, std::string_view syntax) {
+    Html html;
+    for (const std::string& word : words) {
+        html << "<p class=\"lead warn\">Unknown filter “"_html << word << "”. Use: "_html
+             << valid_words(word, syntax) << "</p>"_html;
+    }
     return html;
 }
 

@@ -16,6 +16,10 @@ inline constexpr std::string_view k_console_unseen = "console_unseen";
 /// A row of the history that is no event: a member without a key. Its text is JSON.
 inline constexpr std::string_view k_vanished = "vanished";
 
+// Only searches have these kinds. Each selects some events of the kind `k_leader`.
+inline constexpr std::string_view k_leader_change = "leader_change";
+inline constexpr std::string_view k_outage = "outage";
+
 // Kinds of problems that only the console reports, because they need time.
 inline constexpr std::string_view k_restless = "restless";
 inline constexpr std::string_view k_paused_long = "paused_long";

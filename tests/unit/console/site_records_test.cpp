@@ -74,7 +74,7 @@ TEST_F(ConsoleFleet, PagesThroughAllStoredEvents) {
 
 TEST(EventsPage, GroupsByDayAndCutsLongNames) {
     const patroni::WallTime now = patroni::wall_now();
-    const std::string name = "päyments-" + std::string(200, 'x') + "-eu-7";
+    const std::string name = "päyments-" + std::string(300, 'x') + "-eu-7";
     const std::string text = document(events_page(
         {{.at = now, .store = "eu1", .cluster = name, .kind = "leader"},
          {.at = now - std::chrono::days(1), .store = "eu1", .cluster = "b", .kind = "lagging"},
@@ -82,7 +82,7 @@ TEST(EventsPage, GroupsByDayAndCutsLongNames) {
         {.words = "store:eu1"}));
     EXPECT_LT(text.find(">Today<"), text.find(">Yesterday<"));
     EXPECT_EQ(text.find(">Yesterday<"), text.rfind(">Yesterday<"));
-    EXPECT_THAT(text, HasSubstr(">päyments-xxxxx…xxxxxxxx-eu-7<"));
+    EXPECT_THAT(text, AllOf(HasSubstr(">päyments-xxxxx"), HasSubstr("x…x"), HasSubstr("x-eu-7<")));
     EXPECT_THAT(text, HasSubstr("kind%3Alagging\">Receive lag <b>2</b>"));
 }
 

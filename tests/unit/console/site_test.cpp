@@ -475,7 +475,7 @@ TEST_F(ConsoleFleet, RefusesInvalidParameters) {
              {"/api/v1/fleet?q=problem:nonsense", "lagging, "},
              {"/api/v1/fleet?q=kind:leader", "use store:"},
              {"/api/v1/events?limit=abc", "limit: expected a whole number; got \"abc\""},
-             {"/api/v1/events?q=from:yesterday", "use kind: store: cluster: from:"},
+             {"/api/v1/events?q=from:yesterday", "use a time in UTC, such as "},
              {"/api/v1/events?q=kind:nonsense", "unknown filter \"kind:nonsense\"; use leader"},
              {"/api/v1/events?kind=nonsense", "unknown filter \"kind:nonsense\"; use leader"}}) {
         EXPECT_THAT(get(target), AllOf(HasSubstr("400 Bad Request"), HasSubstr(named))) << target;
