@@ -125,6 +125,9 @@ ClusterLine read_line(const Value& document) {
              patroni::codec::time_field(problem, "since").value_or(WallTime()),
              text_field(problem, "summary")});
     }
+    if (const Value* paused = document.find("paused"); paused != nullptr && !paused->is_null()) {
+        line.paused = flag_field(document, "paused");
+    }
     line.advice = text_field(document, "advice");
     line.writes_down_since = patroni::codec::time_field(document, "writes_down_since");
     line.as_of = patroni::codec::time_field(document, "as_of");
@@ -163,6 +166,7 @@ Value line_document(const ClusterLine& line) {
                                                          {"text", problem.text},
                                                          {"summary", problem.summary}});
                                })},
+         {"paused", or_null(line.paused)},
          {"advice", or_null(line.advice)},
          {"writes_down_since", or_null(line.writes_down_since)},
          {"as_of", or_null(line.as_of)}});

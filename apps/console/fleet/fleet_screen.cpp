@@ -59,13 +59,17 @@ std::string urgency_mark(Urgency urgency) {
     return "  ";
 }
 
-std::string line_of(const ClusterLine& line, std::size_t columns) {
-    constexpr std::size_t k_others = 3 + 24 + 1 + 1 + 15 + 9 + 8;
+std::string screen_line(const ClusterLine& line, std::size_t columns) {
+    constexpr std::size_t k_name = 24;
+    constexpr std::size_t k_others = 3 + 1 + 15 + 9 + 8;
     const ProblemLine* problem = line.problem();
-    return urgency_mark(line.urgency) + " " + cell(safe(line.name()), 24) + " " +
-           cell(problem != nullptr ? safe(problem->text) : "",
-                columns > k_others + 20 ? columns - k_others : 20) +
-           " " + cell(safe(line.leader_text()), 15) + cell(patctl::render::size_text(line.lag), 9) +
+    std::string subject = safe(line.name());
+    if (problem != nullptr) {
+        subject = cell(subject, k_name) + " " + safe(problem->text);
+    }
+    return urgency_mark(line.urgency) + " " +
+           cell(subject, std::max(columns - k_others, k_name + 21)) + " " +
+           cell(safe(line.leader_text()), 15) + cell(patctl::render::size_text(line.lag), 9) +
            (problem != nullptr ? patroni::duration_text(patroni::wall_now() - problem->since) : "");
 }
 
@@ -76,7 +80,7 @@ std::string screen(const FleetMonitor& all, const Size& size) {
     std::string text = "\x1b[H\x1b[1m" + fleet.headline() + "\x1b[0m\x1b[K\n" +
                        cell(fleet.details(), size.columns - 1) + "\x1b[K\n\x1b[K\n";
     for (const ClusterLine& line : fleet.clusters) {
-        text += line_of(line, size.columns) + "\x1b[K\n";
+        text += screen_line(line, size.columns) + "\x1b[K\n";
     }
     if (fleet.total > max) {
         text += "   and " + count_text(fleet.total - max) + " more";

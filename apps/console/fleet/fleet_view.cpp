@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "console/fleet/advice.hpp"
 #include "console/fleet/search.hpp"
+#include "console/fleet/search_hints.hpp"
 
 #include <algorithm>
 #include <array>
@@ -97,6 +98,7 @@ ClusterLine line_of(const Row& row) {
     line.member_count =
         cluster.checked_at() ? status.members.size() : cluster.published().members.size();
     line.lag = worst_lag(status);
+    line.paused = status.paused;
     line.lags = cluster.lags();
     line.writes_down_since = cluster.writes_down_since();
     line.as_of = cluster.checked_at();
@@ -137,6 +139,9 @@ FleetView::FleetView(const FleetMonitor& fleet, const std::string& query, std::s
         }
         add(row, silenced);
     }
+    if (total == 0) {
+        host_hints = console::host_hints(search, fleet);
+    }
     for (const auto& store : fleet.stores()) {
         add(*store, fleet.events(), silenced);
         for (const TimedProblem& warning : store->warnings()) {
@@ -157,11 +162,12 @@ void FleetView::add(const Row& row, Silenced silenced) {
     if (row.urgency == Urgency::critical) {
         ++first_problems[row.problem()->what.kind];
     }
+    std::set<std::string> open_kinds;
     for (const TimedProblem& problem : all) {
         if (silenced == Silenced::left_out && problem.is_silenced()) {
             continue;
         }
-        if (problem.is_open()) {
+        if (problem.is_open() && open_kinds.insert(problem.what.kind).second) {
             ++problems[problem.what.kind];
         }
         if (problem.is_critical()) {

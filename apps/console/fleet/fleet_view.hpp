@@ -45,6 +45,7 @@ struct ClusterLine {
     std::vector<std::optional<std::uint64_t>> lags;
     std::vector<ProblemLine> problems;
     std::string advice;
+    std::optional<bool> paused;
     std::optional<patroni::WallTime> writes_down_since;
     std::optional<patroni::WallTime> as_of;
 
@@ -97,9 +98,10 @@ struct FleetView {
     using Counts = std::map<std::string, std::size_t>;
     Counts verdicts;
     Counts first_problems;  ///< The worst problem of each critical cluster.
-    Counts problems;
+    Counts problems;        ///< Clusters with an open problem of each kind.
     std::set<std::string> critical;
-    std::set<std::string> warnings;  ///< About DCSs and consoles.
+    std::set<std::string> warnings;       ///< About DCSs and consoles.
+    std::vector<std::string> host_hints;  ///< See the function. Only if no cluster matches.
 
     std::size_t without_writes = 0;
     std::size_t pending_critical = 0;

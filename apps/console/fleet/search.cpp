@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "observe/published_addresses.hpp"
 #include "patctl/source/console_client.hpp"
 
 #include <patroni/version.hpp>
@@ -24,22 +25,33 @@ bool contains(std::string_view text, const std::string& part) {
     return patroni::to_lower(text).find(part) != std::string::npos;
 }
 
-bool contains(const std::optional<patroni::HostPort>& address, const std::string& part) {
-    return address && contains(address->text(), part);
-}
-
-/// Of PostgreSQL if known, otherwise of the REST API.
-std::optional<patroni::HostPort> address_of(const MemberHealth& member) {
-    return member.postgres         ? member.postgres
-           : member.discovered.api ? std::optional(member.discovered.api->address)
-                                   : std::nullopt;
-}
-
 bool has_tag(const MemberHealth& member, const std::string& word) {
     const auto* tags = member.tags.if_object();
     return tags != nullptr && std::ranges::any_of(*tags, [&](const auto& tag) {
                return contains(tag.first + "=" + patroni::settings::scalar_text(tag.second), word);
            });
+}
+
+/// True for the terms that say which member `leads` is about.
+bool names_member(const SearchTerm& term) {
+    return term.key.empty() || term.key == "host";
+}
+
+/// Requires `names_member(term)`.
+bool is_named(const MemberHealth& member, const SearchTerm& term) {
+    const auto addresses = addresses_of(member);
+    if (term.key == "host") {
+        return std::ranges::any_of(
+            addresses, [&](const auto& address) { return is_on_host(address, term.value); });
+    }
+    return contains(member.name, term.value) || has_tag(member, term.value) ||
+           std::ranges::any_of(addresses, [&](const auto& address) {
+               return contains(address.text(), term.value);
+           });
+}
+
+bool names_cluster(const SearchTerm& term, const Row& row) {
+    return term.key.empty() && contains(row.cluster->name(), term.value);
 }
 
 /// "4.0", "<4.0", ">=4.1".
@@ -89,14 +101,28 @@ bool has_mixed_versions(const patroni::ClusterStatus& status) {
     return patronis.size() > 1 || postgres.size() > 1;
 }
 
+std::vector<patroni::HostPort> addresses_of(const MemberHealth& member) {
+    std::vector<patroni::HostPort> addresses;
+    for (const auto& postgres : {member.postgres, patroni::topology::published_postgres(member)}) {
+        if (postgres) {
+            addresses.push_back(*postgres);
+        }
+    }
+    for (const auto& api : {member.discovered.api, patroni::topology::published_api(member)}) {
+        if (api) {
+            addresses.push_back(api->address);
+        }
+    }
+    return addresses;
+}
+
+bool is_on_host(const patroni::HostPort& address, const std::string& host) {
+    const std::string name = patroni::to_lower(address.host);
+    return host == name || host == "[" + name + "]" || host == patroni::to_lower(address.text());
+}
+
 Search::Search(std::string_view text) {
-    for (const std::string_view word : patroni::split(text, ' ')) {
-        if (word.empty()) {
-            continue;
-        }
-        if (terms_.size() + unknown_words_.size() >= k_max_search_words) {
-            break;
-        }
+    for (const std::string& word : search_words(text, k_keys)) {
         SearchTerm term = parse_search_term(word, k_keys);
         if (has_unknown_value(term)) {
             unknown_words_.emplace_back(word);  // As a term it matches nothing.
@@ -110,9 +136,19 @@ Search::Search(std::string_view text) {
             unknown_words_.emplace_back(word);  // Not an address, such as db:5432.
             continue;
         }
-        only_leaders_ = only_leaders_ || term.key == "leads";
+        only_leaders_ = only_leaders_ || (term.key == "leads" && !term.is_excluded);
         terms_.push_back(std::move(term));
     }
+}
+
+std::vector<std::string> Search::values_of(std::string_view key) const {
+    std::vector<std::string> values;
+    for (const SearchTerm& term : terms_) {
+        if (term.key == key && !term.is_excluded && !term.value.empty()) {
+            values.push_back(term.value);
+        }
+    }
+    return values;
 }
 
 bool Search::matches(const Row& row) const {
@@ -123,7 +159,7 @@ bool Search::matches(const Row& row) const {
 bool Search::matches(const SearchTerm& term, const Row& row) const {
     const auto& status = row.cluster->status();
     const std::string& key = term.key;
-    return key.empty()         ? contains(row.cluster->name(), term.value) || has_member(term, row)
+    return key.empty()         ? names_cluster(term, row) || has_member(term, row)
            : key == "store"    ? patroni::to_lower(row.store->name()) == term.value
            : key == "problem"  ? has_open_problem(*row.cluster, term.value)
            : key == "verdict"  ? to_string(status.verdict) == term.value
@@ -132,23 +168,29 @@ bool Search::matches(const SearchTerm& term, const Row& row) const {
            : key == "nowrites" ? accepts_no_writes(*row.cluster)
            : key == "changed"  ? has_changed_lately(*row.cluster)
            : key == "mixed"    ? has_mixed_versions(status)
-                               : key == "leads" || has_member(term, row);
+           : key == "leads"    ? is_led_by_named_member(row)
+                               : has_member(term, row);
 }
 
 bool Search::has_member(const SearchTerm& term, const Row& row) const {
     const auto& status = row.cluster->status();
     return std::ranges::any_of(status.members, [&](const MemberHealth& member) {
-        const auto address = address_of(member);
-        if (term.key.empty()) {
-            return contains(member.name, term.value) || contains(address, term.value) ||
-                   has_tag(member, term.value);
-        }
-        if (term.key == "host") {
-            return address && patroni::to_lower(address->host) == term.value &&
-                   (!only_leaders_ || status.is_led_by(member.name));
+        if (names_member(term)) {
+            return (!only_leaders_ || status.is_led_by(member.name)) && is_named(member, term);
         }
         return term.key == "patroni" ? is_version(member.patroni_version, term.value)
                                      : member.pending_restart == true;  // "restart"
+    });
+}
+
+bool Search::is_led_by_named_member(const Row& row) const {
+    const auto& status = row.cluster->status();
+    return std::ranges::any_of(status.members, [&](const MemberHealth& member) {
+        return status.is_led_by(member.name) &&
+               std::ranges::all_of(terms_, [&](const SearchTerm& term) {
+                   return term.is_excluded || !names_member(term) || names_cluster(term, row) ||
+                          is_named(member, term);
+               });
     });
 }
 

@@ -3,6 +3,7 @@
 #include "base/wall_now.hpp"
 #include "console/fleet/fleet_view.hpp"
 #include "console/fleet/search.hpp"
+#include "console/fleet/search_hints.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
@@ -53,9 +54,12 @@ Html filters(const FleetView& fleet, const std::string& query) {
 }
 
 void add_name(Html& html, const ClusterLine& line, bool has_stores) {
-    html << "<span class=name>"_html << short_name(line.name(), 24) << "</span>"_html;
+    html << "<span class=name>"_html << short_name(line.name(), k_whole_name) << "</span>"_html;
     if (has_stores) {
         html << " <span class=store>"_html << line.store << "</span>"_html;
+    }
+    if (line.paused == true) {
+        html << " <span class=\"chip w\">paused</span>"_html;
     }
 }
 
@@ -86,13 +90,18 @@ void add_urgent(Html& html, const ClusterLine& line, bool has_stores) {
 
 void add_line(Html& html, const ClusterLine& line, bool has_stores) {
     const ProblemLine* problem = line.problem();
+    const std::string summary =
+        line.urgency == Urgency::unchecked ? "Not checked yet" : summary_of(problem);
     html << "<tr data-key=\""_html << line.store << "/"_html << line.name() << "\" class=\""_html
          << (problem == nullptr ? "well" : "") << "\"><td>"_html << mark(line.urgency, line.verdict)
-         << "<td><a href=\""_html << line.url << "\">"_html;
+         << (summary.empty() ? "<td class=title colspan=2>"_html : "<td class=title>"_html)
+         << "<a href=\""_html << line.url << "\">"_html;
     add_name(html, line, has_stores);
-    html << "</a><td><span class=lines>"_html
-         << (line.urgency == Urgency::unchecked ? "Not checked yet" : summary_of(problem))
-         << "</span><td>"_html << draw(line.signs) << "<td class=dim>"_html
+    html << "</a>"_html;
+    if (!summary.empty()) {
+        html << "<td class=summary><span class=lines>"_html << summary << "</span>"_html;
+    }
+    html << "<td class=signs>"_html << draw(line.signs) << "<td class=\"dim leader\">"_html
          << short_name(line.leader_text(), 16) << "<td class=lag>"_html << sparkline(line.lags)
          << "<span>"_html << size_text(line.lag) << "</span><td class=age>"_html
          << age_text(problem);
@@ -121,27 +130,44 @@ Html cluster_list(const FleetView& fleet, std::size_t begin, std::size_t end) {
     return html;
 }
 
+Html fleet_heading(const FleetView& fleet) {
+    Html html;
+    html << "<h1>"_html << fleet.headline() << "</h1><p class=lead>"_html << fleet.details()
+         << "</p>"_html;
+    return html;
+}
+
+/// The state of the whole fleet stays on the page, because a search must not hide an alert.
+Html search_heading(const FleetView& fleet, const std::string& query) {
+    const Search search(query);
+    Html html;
+    html << "<h1>"_html << (fleet.total == 0 ? "No" : count_text(fleet.total))
+         << (fleet.total <= 1 ? " cluster matches “" : " clusters match “") << query
+         << "”</h1>"_html
+         << "<p class=\"lead"_html << (fleet.urgent_count() > 0 ? " crit" : "")
+         << "\"><a href=\"/\">All clusters: "_html << fleet.headline() << ".</a></p>"_html
+         << unknown_filters(search.unknown_words(), Search::k_syntax);
+    if (fleet.total == 0) {
+        for (const std::string& hint : search_hints(search, fleet)) {
+            html << "<p class=\"lead warn\">"_html << hint << "</p>"_html;
+        }
+    }
+    return html;
+}
+
 }  // namespace
 
 Page fleet_page(const FleetView& fleet, const std::string& query, std::size_t begin) {
     const std::size_t now = fleet.urgent_count();
     Page page{(now > 0 ? std::to_string(now) + " · " : "") + "Clusters", "Clusters", query, {}};
     Html& html = page.content;
-    html << "<div class=shell>"_html << filters(fleet, query) << "<main><h1>"_html
-         << fleet.headline() << "</h1><p class=lead>"_html << fleet.details() << "</p>"_html;
+    html << "<div class=shell>"_html << filters(fleet, query) << "<main>"_html
+         << (patroni::trim(query).empty() ? fleet_heading(fleet) : search_heading(fleet, query));
     for (const std::string& warning : fleet.warnings) {
         html << "<p class=\"lead warn\">"_html << warning << ".</p>"_html;
     }
-    const Search search(query);
-    for (const std::string& word : search.unknown_words()) {
-        html << "<p class=warn>Unknown filter “"_html << word << "”. Use: "_html << Search::k_syntax
-             << "</p>"_html;
-    }
     const std::size_t end = std::min(begin + k_page, fleet.clusters.size());
     html << cluster_list(fleet, std::min(begin, end), end);
-    if (fleet.clusters.empty() && !query.empty()) {
-        html << "<p class=more>No cluster matches.</p>"_html;
-    }
     if (end < fleet.total) {
         html << "<p class=more><a href=\"/?q="_html << patroni::percent_encode_query(query)
              << "&amp;from="_html << end << "\">The next "_html

@@ -65,7 +65,7 @@ void add_member(Html& html, const Row& row, const MemberHealth& one, bool is_ope
     const bool is_primary = sign == Sign::leader || sign == Sign::other_primary;
     html << "<tr"_html << (sign == Sign::other_primary ? " class=crit"_html : ""_html)
          << "><td><span class=pips>"_html << draw(sign, one.name) << "</span><span class=name>"_html
-         << short_name(one.name) << "</span><td class=mono>"_html
+         << short_name(one.name, k_whole_name) << "</span><td class=mono>"_html
          << (one.postgres ? one.postgres->text() : "?") << "<td>"_html << role_label(status, one)
          << "<td>"_html << state_label(one) << "<td data-label=timeline>"_html
          << (one.timeline ? std::to_string(*one.timeline) : "?");
