@@ -2,38 +2,16 @@
 
 import contextlib
 import json
-import os
 import re
-import shutil
 
 import pytest
-from hosts.cluster import programs_in
-from lab import parts, processes
 from lab.waiting import wait_until
 
-from .cluster import CONFIG_FILE, DATA, SCOPE, UNIT, Lab
+from .cluster import CONFIG_FILE, DATA, SCOPE, UNIT
 from .machines import ADDRESS, DATABASES
 from .on_call import OnCall
 
 HBA_FILE = "/etc/postgresql/15/main/pg_hba.conf"
-
-
-@pytest.fixture(scope="module")
-def lab(options):
-    """The lab that is up, or else a new one. Without --patroni it has Debian's."""
-    if os.geteuid() != 0 or not shutil.which("systemd-nspawn"):
-        pytest.skip("needs root and systemd-nspawn (scripts/install-dependencies full installs it)")
-    hosts = Lab(options.systemd_dir)
-    if (hosts.folder / "state.json").exists():
-        hosts.install(programs_in())
-        yield hosts
-        return
-    processes.at_end(hosts.down)  # These hosts would outlive the process.
-    try:
-        hosts.up(programs_in(), options.patroni and parts.venv(options.patroni))
-        yield hosts
-    finally:
-        hosts.down()
 
 
 @pytest.fixture(scope="module")
