@@ -1,3 +1,4 @@
+#include "base/text.hpp"
 #include "console/fleet/search.hpp"
 #include "unit/console/console_fleet.hpp"
 
