@@ -42,28 +42,24 @@ std::string result_text(const CommandResult& result) {
     return "";
 }
 
-/// Each of them once.
+bool is_loss_unknown(const OperationReport& step) {
+    return step.outcome && step.outcome->new_leader && !step.has_lost_data.has_value();
+}
+
+/// A known loss is one of the notices. Only the message of the outcome reports an unknown one.
 std::vector<std::string> notices_of(const CommandResult& result) {
     std::vector<std::string> notices;
-    const auto add = [&](const std::string& text) {
-        if (std::ranges::none_of(notices, [&](const auto& one) { return one.contains(text); }) &&
-            !text.empty()) {
-            notices.push_back(text);
-        }
-    };
     for (const OperationReport& step : result.steps) {
-        // The message of a leader change says whether commits may be missing.
-        if (step.outcome && step.outcome->new_leader) {
-            add(step.outcome->message);
+        if (step.outcome && is_loss_unknown(step)) {
+            notices.push_back(step.outcome->message);
         }
-        std::ranges::for_each(step.notices, add);
+        notices.append_range(step.notices);
     }
     return notices;
 }
 
 bool has_warning(const OperationReport& step) {
-    const bool is_leader_change = step.outcome && step.outcome->new_leader;
-    return !step.warnings.empty() || (is_leader_change && step.has_lost_data != false);
+    return !step.warnings.empty() || is_loss_unknown(step);
 }
 
 /// The library does not fail a change if commits were blocked before, or if its plan said so.

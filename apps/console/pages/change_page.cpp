@@ -65,7 +65,7 @@ Html member_choices(const Row& row, const ChangeKind& kind, const Change* change
     html << "<div class=choice>"_html;
     if (kind.target == Target::any_member) {
         add_choice(html, "all members", member_query(""),
-                   "one at a time: replicas, then a switchover, then the old leader",
+                   "one at a time: the replicas, then a switchover, which restarts the leader",
                    is_chosen(""));
         if (const MemberHealth* leader = status.leader()) {
             add_choice(html, leader->name, member_query(leader->name),

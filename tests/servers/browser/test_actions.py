@@ -51,14 +51,12 @@ def test_a_failover_that_needs_a_choice_is_not_called_impossible(pages):
     look_at(pages, "failover-choice")
 
 
-def test_lost_wal_is_one_warning(pages):
-    pages.open("/c/etcd3/billing/failover?member=billing-2")
-    pages.type("confirm", "billing")
-    pages.click("Fail over to billing-2")
-    pages.wait("the result", lambda: pages.text(".lead.warn").startswith("Done"), 90)
-    assert pages.text(".lead.warn").count("are lost") == 1
-    assert pages.texts(".calm") == []
-    look_at(pages, "lost-wal")
+def test_a_switchover_without_a_loss_is_green(pages):
+    pages.open("/c/etcd3/shop-02/switchover?member=shop-02-2&at=once")
+    pages.click("Switch over to shop-02-2")
+    pages.wait("the result", lambda: pages.text(".calm").startswith("Done after"), 90)
+    assert pages.texts(".alarm, .lead.warn") == []
+    look_at(pages, "done")
 
 
 @pytest.mark.usefixtures("gone_member")

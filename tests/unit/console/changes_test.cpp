@@ -51,9 +51,12 @@ protected:
     std::string event_of(const Change& change) const {
         return std::ranges::find(fleet_.events().all(), change.event, &Event::id)->text;
     }
-    /// During a pause, because Patroni would otherwise promote a2.
-    void lose_primary() {
+    /// Patroni would otherwise promote a2.
+    void lose_primary_in_pause() {
         sim_.maintenance();
+        lose_primary();
+    }
+    void lose_primary() {
         sim_.kill("a1");
         sim_.expire();
         ASSERT_TRUE(run_until([&] {
@@ -88,7 +91,7 @@ TEST_F(ChangesOfAFleet, ArePlannedThenExecutedOnce) {
 }
 
 TEST_F(ChangesOfAFleet, ReportTheWarningsOfTheResult) {
-    lose_primary();
+    lose_primary_in_pause();
     const auto change = executed(planned("a2", "failover"));
     EXPECT_EQ(change->outcome, "done") << change->result;
     EXPECT_THAT(change->result,
@@ -99,11 +102,13 @@ TEST_F(ChangesOfAFleet, ReportTheWarningsOfTheResult) {
 TEST_F(ChangesOfAFleet, AreGreenWithoutAWarning) {
     EXPECT_THAT(result_page(*executed(planned("a2", "switchover"))),
                 HasSubstr("<p class=\"calm\"><b>Done</b> after "));
+    EXPECT_THAT(fleet_.events().all(),
+                testing::Each(testing::Field(&Event::text, Not(HasSubstr("carried out")))));
 }
 
 TEST_F(ChangesOfAFleet, ReportLostWalOnceAndAsAWarning) {
     sim_.stall_replication("a2");
-    sim_.write(100'000);
+    sim_.write(4'000'000);  // Patroni does not promote a replica with that lag.
     sim_.advance(std::chrono::seconds(11));
     lose_primary();
     const auto change = executed(planned("a2", "failover"));
@@ -117,7 +122,7 @@ TEST_F(ChangesOfAFleet, AreNoSuccessIfCommitsStayBlocked) {
     sim_.put(patroni::SimulatedStore::etcd3, "/service/one/config",
              R"({"ttl":30,"loop_wait":1,"synchronous_mode":true,"synchronous_mode_strict":true})");
     sim_.advance(std::chrono::seconds(11));
-    lose_primary();
+    lose_primary_in_pause();
     const auto change = planned("a2", "failover");
     EXPECT_THAT(plan_page(*change), HasSubstr("blocks all commits"));
     executed(change);
@@ -136,7 +141,7 @@ TEST(ChangeOutcome, IsIncompleteIfAStepFailsAfterAnother) {
 }
 
 TEST_F(ChangesOfAFleet, AskForTheCandidateOfAFailover) {
-    lose_primary();
+    lose_primary_in_pause();
     EXPECT_THAT(plan_page(*planned("", "failover")),
                 AllOf(HasSubstr("?member=a2"), Not(HasSubstr("Not possible"))));
 }
