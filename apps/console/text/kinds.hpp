@@ -1,5 +1,7 @@
 #pragma once
 
+#include "report/without_keys.hpp"
+
 #include <string_view>
 
 namespace console {
@@ -23,6 +25,6 @@ inline constexpr std::string_view k_outage = "outage";
 // Kinds of problems that only the console reports, because they need time.
 inline constexpr std::string_view k_restless = "restless";
 inline constexpr std::string_view k_paused_long = "paused_long";
-inline constexpr std::string_view k_keys_lost = "keys_lost";
+using patroni::topology::k_keys_lost;
 
 }  // namespace console

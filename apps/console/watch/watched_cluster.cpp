@@ -7,6 +7,7 @@
 #include "observe/assign_responses.hpp"
 #include "observe/member_health.hpp"
 #include "report/status_report.hpp"
+#include "report/without_keys.hpp"
 #include "roster/listing.hpp"
 
 #include <algorithm>
@@ -347,24 +348,17 @@ void WatchedCluster::on_poll(patroni::Census polled,
 
 void WatchedCluster::on_status(ClusterStatus status, WallTime now, bool is_store_down,
                                const Compare& compare) {
-    const bool has_keys = has_current_keys(is_store_down);
-    is_store_down = is_store_down || is_remembered_;
     status_ = std::move(status);
     if (awaits_first_login()) {
         status_before_login_ = std::exchange(status_, {});
         return;
     }
     status_before_login_ = {};
-    remove_store_problems(status_, has_keys);
-    if (!has_keys && has_read_keys_) {  // An earlier run does not store the key `sync`.
-        apply_last_sync_key(status_, *published_);
-    }
-    if (has_lost_keys() || (is_store_down && status_.leader() == nullptr)) {
-        clear_candidates(status_);
-    }
-    if (has_lost_keys() && !is_store_down) {
-        add_lost_keys(status_);
-    }
+    // An earlier run does not store the key `sync`.
+    patroni::topology::correct_for_keys(status_,
+                                        {.is_store_down = is_store_down || is_remembered_,
+                                         .are_lost = has_lost_keys(),
+                                         .last_read = has_read_keys_ ? published_.get() : nullptr});
     if (evidence_) {
         patroni::sql::add_evidence(*evidence_, status_);
     }

@@ -5,7 +5,6 @@
 #include "console/watch/lag_history.hpp"
 #include "console/watch/leadership.hpp"
 #include "console/watch/role_history.hpp"
-#include "console/watch/without_keys.hpp"
 #include "observe/grouping.hpp"
 #include "report/problem_ages.hpp"
 #include "roster/roster.hpp"
