@@ -1,12 +1,14 @@
 #pragma once
 
 #include "codec/roster_types.hpp"
-#include "console/text/kinds.hpp"
-#include "console/watch/lag_history.hpp"
+#include "console/watch/cluster_keys.hpp"
+#include "console/watch/lag_samples.hpp"
+#include "console/watch/lasting_problems.hpp"
 #include "console/watch/leadership.hpp"
+#include "console/watch/problem_list.hpp"
 #include "console/watch/role_history.hpp"
+#include "console/watch/silence_list.hpp"
 #include "observe/grouping.hpp"
-#include "report/problem_ages.hpp"
 #include "roster/roster.hpp"
 #include "sql_check/evidence.hpp"
 
@@ -14,7 +16,6 @@
 #include <patroni/status.hpp>
 #include <patroni/timestamp.hpp>
 
-#include <array>
 #include <chrono>
 #include <cstdint>
 #include <functional>
@@ -27,43 +28,6 @@
 #include <vector>
 
 namespace console {
-
-struct TimedProblem {
-    patroni::ClusterProblem what;
-    patroni::WallTime since{};
-    patroni::WallTime seen{};
-    std::string forecast = {};  ///< "caught up in 11 min".
-    std::string work = {};      ///< The planned work that silences it: "anna, until 14:30 UTC".
-    /// The message when the problem opened. Times and sizes in `what.message` change.
-    std::string opening_message = {};
-    /// As it first opened. The same trouble can change its kind later.
-    struct {
-        std::string kind = {};
-        std::string member = {};
-    } first = {};
-
-    bool is_open() const { return seen - since >= what.hold; }
-    bool is_critical() const { return is_open() && what.severity == patroni::Severity::critical; }
-    /// Only alerts depend on it. Pages and events report silenced problems too.
-    bool is_silenced() const { return !work.empty(); }
-};
-
-/// A silence.
-struct PlannedWork {
-    std::string user;
-    std::string member;  ///< Empty: the whole cluster.
-    patroni::WallTime until{};
-    std::string reason = {};
-    /// What ends it before `until`. A silence of `drain` waits for both, one after the other.
-    enum class Awaits { nothing, shutdown, recovery };
-    Awaits awaits = Awaits::nothing;
-
-    /// False for a split brain. The silence of a member covers no critical problem.
-    bool explains(const patroni::ClusterProblem& problem) const;
-};
-
-/// Whether silenced problems count.
-enum class Silenced { included, left_out };
 
 /// What a later run of the console needs to know about a cluster.
 struct ClusterMemory {
@@ -95,17 +59,22 @@ public:
     /// The cluster is treated as one of a DCS that is down, until `on_published`.
     void restore(ClusterMemory memory);
     /// The same for members that were found while their DCS is down.
-    void start_without_keys(std::shared_ptr<const patroni::Cluster> known);
+    void start_without_keys(std::shared_ptr<const patroni::Cluster> known) {
+        keys_.restore(std::move(known));
+    }
     ClusterMemory memory(patroni::WallTime now) const;
-    bool is_remembered() const noexcept { return is_remembered_; }
+    bool is_remembered() const noexcept { return keys_.are_remembered(); }
 
     /// Replaces earlier work on the same member.
     void add_planned_work(PlannedWork work, patroni::WallTime now);
     /// The silences that have not ended.
-    std::vector<PlannedWork> planned_work(patroni::WallTime now) const;
-    /// Call it after a poll. Returns the silences that now end early, because their members have
-    /// been down and are healthy again.
-    std::vector<PlannedWork> end_finished_work(patroni::WallTime now);
+    std::vector<PlannedWork> planned_work(patroni::WallTime now) const {
+        return silences_.active(now);
+    }
+    /// Call it after a poll. See `SilenceList::end_finished`.
+    std::vector<PlannedWork> end_finished_work(patroni::WallTime now) {
+        return silences_.end_finished(status_, now);
+    }
     /// True for a member that has no member key and does not respond.
     bool can_forget(const std::string& member) const;
     /// The member is no longer expected, until it has a member key again.
@@ -115,15 +84,15 @@ public:
     bool on_published(std::shared_ptr<const patroni::Cluster> now, patroni::WallTime at);
     /// The same for the result of a status, which has already updated the roster.
     bool on_listed(std::shared_ptr<const patroni::Cluster> now, patroni::WallTime at);
-    /// `is_store_reset`: the DCS has lost its data, so the cluster is kept for a day.
-    void on_keys_lost(patroni::WallTime at, bool is_store_reset = false);
-    bool has_lost_keys() const noexcept { return keys_lost_at_.has_value(); }
+    void on_keys_lost(patroni::WallTime at, bool is_store_reset = false) {
+        keys_.on_lost(at, is_store_reset);
+    }
+    bool has_lost_keys() const noexcept { return keys_.are_lost(); }
     /// For a cluster without keys.
     bool is_running(const patroni::Census& polled,
                     const std::vector<patroni::topology::Observation>& responses,
                     patroni::WallTime now);
-    /// True without keys and running members, or after a day without keys.
-    bool is_removed(patroni::WallTime now) const;
+    bool is_removed(patroni::WallTime now) const { return keys_.is_cluster_removed(now); }
     /// Also those whose keys have expired within a day.
     std::vector<patroni::RosterEntry> members() const;
     /// The members to poll. Without current keys, they are those that a status would query.
@@ -148,25 +117,30 @@ public:
         return checked_at_ ? status_ : status_before_login_;
     }
 
-    const patroni::Cluster& published() const { return *published_; }
+    const patroni::Cluster& published() const { return *keys_.last(); }
     /// Only valid after the first poll.
     const patroni::ClusterStatus& status() const noexcept { return status_; }
     std::optional<patroni::WallTime> checked_at() const noexcept { return checked_at_; }
-    /// The worst first. Open warnings stay for ten seconds after their end, so that rows do not
-    /// jump.
-    const std::vector<TimedProblem>& problems() const noexcept { return problems_; }
+    /// See `ProblemList::all`.
+    const std::vector<TimedProblem>& problems() const noexcept { return problems_.all(); }
     bool is_resolved(const TimedProblem& problem) const { return problem.seen < checked_at_; }
-    bool has_critical(Silenced silenced = Silenced::included) const;
-    bool has_open(Silenced silenced = Silenced::included) const;
-    bool has_pending_critical(Silenced silenced = Silenced::included) const;
+    bool has_critical(Silenced silenced = Silenced::included) const {
+        return problems_.has_critical(silenced);
+    }
+    bool has_open(Silenced silenced = Silenced::included) const {
+        return problems_.has_open(silenced);
+    }
+    bool has_pending_critical(Silenced silenced = Silenced::included) const {
+        return problems_.has_pending_critical(silenced);
+    }
     /// nullopt if the cluster accepts writes, if that is unknown, and for a standby cluster.
     std::optional<patroni::WallTime> writes_down_since() const { return writes_down_since_; }
     /// Commits were arriving when the primary was last seen to accept writes.
     bool is_busy() const noexcept { return is_busy_; }
 
     /// The highest lag, once a minute in the last hour; nullopt: unknown.
-    const std::vector<std::optional<std::uint64_t>>& lags() const noexcept { return lags_; }
-    const LagHistory* lag_history(const std::string& member) const;
+    const std::vector<std::optional<std::uint64_t>>& lags() const noexcept { return lags_.worst(); }
+    const LagHistory* lag_history(const std::string& member) const { return lags_.of(member); }
     std::optional<patroni::WallTime> lost_since(const std::string& member) const;
     /// The members whose keys have expired within a day, and the forgotten ones.
     std::vector<patroni::RosterEntry> vanished() const { return roster_->missing(name()); }
@@ -176,30 +150,19 @@ public:
     Leadership& leadership() noexcept { return leadership_; }
 
 private:
-    bool has_current_keys(bool is_store_down) const;
+    bool is_standby_cluster() const;
     patroni::ClusterStatus status_of(patroni::Census polled,
                                      const std::vector<patroni::topology::Observation>& responses,
                                      bool has_keys) const;
     bool awaits_first_login() const;
     void add_write_sample(patroni::WallTime now);
-    void add_lasting_problems(patroni::WallTime now);
     void update_lost_members(patroni::WallTime now);
-    void add_lag_sample(patroni::WallTime now);
-    void update_problems(patroni::WallTime now);
     void update_write_outage(patroni::WallTime now);
-    std::string planned_work_for(const patroni::ClusterProblem& problem) const;
-    template <class Matches>
-    bool has_problem(Silenced silenced, Matches matches) const;
-    void keep_opening(TimedProblem& problem) const;
 
     std::string scope_;
     std::optional<int> group_;
-    std::shared_ptr<const patroni::Cluster> published_;
+    ClusterKeys keys_;
     bool is_busy_ = false;
-    bool is_remembered_ = false;  ///< `published_` is not from the DCS in this run.
-    bool has_read_keys_ = false;  ///< In this run.
-    std::optional<patroni::WallTime> keys_lost_at_;
-    patroni::WallTime running_until_{};
     /// Members whose keys have expired. PostgreSQL may still run there if Patroni is hung.
     std::shared_ptr<patroni::roster::Roster> roster_;
     patroni::ClusterStatus status_;
@@ -207,26 +170,14 @@ private:
     bool expects_evidence_ = false;
     std::optional<patroni::sql::Evidence> evidence_;  ///< The latest.
     std::optional<patroni::WallTime> checked_at_;
-    std::vector<TimedProblem> problems_;
-    std::vector<PlannedWork> planned_work_;
-    patroni::topology::ProblemAges ages_;
-    std::vector<std::optional<std::uint64_t>> lags_;
-    std::map<std::string, LagHistory> lag_histories_;
+    ProblemList problems_;
+    LastingProblems lasting_;
+    SilenceList silences_;
+    LagSamples lags_;
     std::map<std::string, patroni::WallTime> lost_;
-    patroni::WallTime sampled_at_{};
     Leadership leadership_;
     RoleHistory roles_;
     std::optional<patroni::WallTime> writes_down_since_;
-    std::optional<patroni::WallTime> paused_since_;
 };
-
-inline constexpr std::array k_lasting_problems{k_restless, k_paused_long, k_keys_lost};
-
-/// True if another server than the leader may accept writes.
-bool is_split_brain(const patroni::ClusterProblem& problem);
-/// The lag of a standby cluster behind its partner; nullopt: unknown.
-std::optional<std::uint64_t> upstream_lag(const patroni::ClusterStatus& status);
-/// The highest lag of a running standby; nullopt: unknown.
-std::optional<std::uint64_t> worst_lag(const patroni::ClusterStatus& status);
 
 }  // namespace console

@@ -1,0 +1,68 @@
+#include "console/watch/write_sample.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <tuple>
+
+namespace console {
+namespace {
+
+using patroni::ClusterStatus;
+using patroni::advice::Writes;
+
+/// A primary is busy if a standby has replayed a commit that is newer than this.
+constexpr std::chrono::milliseconds k_fresh_commit{1500};
+
+auto urgent_part(const patroni::sql::Evidence& evidence) {
+    return std::tuple(evidence.member, evidence.login, evidence.test, evidence.is_read_only,
+                      evidence.statistics.commit_wait.is_blocked(),
+                      evidence.statistics.connections.is_exhausted());
+}
+
+}  // namespace
+
+Writes writes_in(const patroni::sql::Evidence& evidence) {
+    using patroni::sql::LoginResult;
+    using patroni::sql::TestResult;
+    if (evidence.login == LoginResult::server_down || evidence.login == LoginResult::not_ready ||
+        evidence.is_read_only == true || evidence.test == TestResult::waited ||
+        evidence.test == TestResult::failed) {
+        return Writes::refused;
+    }
+    return evidence.test == TestResult::committed ? Writes::accepted : Writes::unknown;
+}
+
+Writes write_sample(const ClusterStatus& status,
+                    const std::optional<patroni::sql::Evidence>& evidence,
+                    bool is_standby_cluster) {
+    const Writes writes = patroni::advice::writes_of(status);
+    if (writes == Writes::accepted && evidence && evidence->member == status.primary &&
+        writes_in(*evidence) == Writes::refused) {
+        return Writes::unknown;  // Only the next login can end that outage.
+    }
+    return writes == Writes::refused && is_standby_cluster ? Writes::unknown : writes;
+}
+
+bool is_untestable(const patroni::sql::Evidence& evidence) {
+    const bool is_only_login = evidence.error.empty() && writes_in(evidence) == Writes::unknown;
+    return evidence.is_role_unusable || is_only_login;
+}
+
+bool differs_urgently(const patroni::sql::Evidence& before, const patroni::sql::Evidence& now) {
+    return urgent_part(before) != urgent_part(now);
+}
+
+/// The times of commits are from the primary's clock.
+bool has_fresh_commit(const ClusterStatus& status) {
+    const patroni::MemberHealth* primary = status.leader();
+    if (primary == nullptr) {
+        return false;
+    }
+    const auto clock_lag = primary->clock_lag.value_or(std::chrono::seconds(0));
+    return std::ranges::any_of(status.members, [&](const patroni::MemberHealth& member) {
+        return member.observed_at && member.replayed_at &&
+               member.replayed_at->time > *member.observed_at - clock_lag - k_fresh_commit;
+    });
+}
+
+}  // namespace console

@@ -1,0 +1,25 @@
+// What a status and a login show about writes.
+#pragma once
+
+#include "advice/cluster_state.hpp"
+#include "sql_check/evidence.hpp"
+
+#include <patroni/status.hpp>
+
+#include <optional>
+
+namespace console {
+
+patroni::advice::Writes writes_in(const patroni::sql::Evidence& evidence);
+/// `evidence`: that of the last login. A standby cluster is not meant to accept writes.
+patroni::advice::Writes write_sample(const patroni::ClusterStatus& status,
+                                     const std::optional<patroni::sql::Evidence>& evidence,
+                                     bool is_standby_cluster);
+/// The role is unusable, or the options ask only for a login.
+bool is_untestable(const patroni::sql::Evidence& evidence);
+/// Compares the parts that can be critical.
+bool differs_urgently(const patroni::sql::Evidence& before, const patroni::sql::Evidence& now);
+/// True if a standby has just replayed a commit.
+bool has_fresh_commit(const patroni::ClusterStatus& status);
+
+}  // namespace console
