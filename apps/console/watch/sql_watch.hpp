@@ -17,7 +17,7 @@ namespace console {
 /// checks are independent of the polls, so they send no request to Patroni.
 class SqlWatch {
 public:
-    using Name = std::pair<std::string, std::optional<int>>;
+    using Name = ClusterId;
     using Found = std::function<void(const Name&, const patroni::sql::Evidence&)>;
 
     /// `loop` must outlive this object, and must not run after it.

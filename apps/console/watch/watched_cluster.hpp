@@ -29,6 +29,9 @@
 
 namespace console {
 
+/// The scope and the Citus group.
+using ClusterId = std::pair<std::string, std::optional<int>>;
+
 /// What a later run of the console needs to know about a cluster.
 struct ClusterMemory {
     /// Only the addresses of the members, and the timing. It is used if the DCS is down.
