@@ -20,7 +20,6 @@ using patroni::Cluster;
 using patroni::ClusterStatus;
 using patroni::PublishedMember;
 using patroni::WallTime;
-using patroni::advice::stops_writes;
 using patroni::advice::Writes;
 
 void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<WallTime> failures) {
@@ -171,7 +170,8 @@ void WatchedCluster::on_status(ClusterStatus status, WallTime now, bool is_store
         return;
     }
     status_before_login_ = {};
-    patroni::topology::correct_for_keys(status_, keys_.facts(is_store_down));
+    const auto keys = keys_.facts(is_store_down);
+    patroni::topology::correct_for_keys(status_, keys);
     if (evidence_) {
         patroni::sql::add_evidence(*evidence_, status_);
     }
@@ -185,7 +185,11 @@ void WatchedCluster::on_status(ClusterStatus status, WallTime now, bool is_store
     lags_.add(status_, now);
     silences_.remove_ended(now);
     problems_.update(status_, lags_, silences_, now);
-    update_write_outage(now);
+    if (is_standby_cluster()) {
+        write_stop_.on_standby_cluster();
+    } else {
+        write_stop_.update(status_, problems(), keys.are_current(), now);
+    }
     checked_at_ = now;
 }
 
@@ -217,19 +221,6 @@ void WatchedCluster::add_write_sample(WallTime now) {
                    has_fresh_commit(status_);
     }
     leadership_.on_poll(status_, writes, now);
-}
-
-void WatchedCluster::update_write_outage(WallTime now) {
-    const auto problem = std::ranges::find_if(
-        problems(), [&](const TimedProblem& one) { return stops_writes(status_, one.what); });
-    if (problem == problems().end() || is_standby_cluster()) {
-        writes_down_since_.reset();
-    } else if (!writes_down_since_) {
-        // A leader that was unreachable for longer than its ttl has renewed its lock, so it was
-        // running. The first poll continues the problem of an earlier run.
-        writes_down_since_ =
-            checked_at_ ? std::max(problem->since, now - status_.ttl) : problem->since;
-    }
 }
 
 void WatchedCluster::update_lost_members(WallTime now) {

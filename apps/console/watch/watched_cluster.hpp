@@ -8,6 +8,7 @@
 #include "console/watch/problem_list.hpp"
 #include "console/watch/role_history.hpp"
 #include "console/watch/silence_list.hpp"
+#include "console/watch/write_stop.hpp"
 #include "observe/grouping.hpp"
 #include "roster/roster.hpp"
 #include "sql_check/evidence.hpp"
@@ -137,7 +138,7 @@ public:
         return problems_.has_pending_critical(silenced);
     }
     /// nullopt if the cluster accepts writes, if that is unknown, and for a standby cluster.
-    std::optional<patroni::WallTime> writes_down_since() const { return writes_down_since_; }
+    std::optional<patroni::WallTime> writes_down_since() const { return write_stop_.since(); }
     /// Commits were arriving when the primary was last seen to accept writes.
     bool is_busy() const noexcept { return is_busy_; }
 
@@ -160,7 +161,6 @@ private:
     bool awaits_first_login() const;
     void add_write_sample(patroni::WallTime now);
     void update_lost_members(patroni::WallTime now);
-    void update_write_outage(patroni::WallTime now);
 
     std::string scope_;
     std::optional<int> group_;
@@ -180,7 +180,7 @@ private:
     std::map<std::string, patroni::WallTime> lost_;
     Leadership leadership_;
     RoleHistory roles_;
-    std::optional<patroni::WallTime> writes_down_since_;
+    WriteStop write_stop_;
 };
 
 }  // namespace console

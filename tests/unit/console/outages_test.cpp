@@ -35,6 +35,21 @@ protected:
             script.advance(std::chrono::seconds(1));
         }
     }
+    /// Returns since when writes are down.
+    patroni::WallTime kill_paused_primary() {
+        script.key("config", R"({"pause":true,"ttl":20})");
+        script.stop_streaming();
+        script.respond("pg1", "stopped");
+        poll_each_second(20);
+        script.remove("leader");
+        script.remove("members/pg1");
+        poll_each_second(30);
+        return script.cluster.writes_down_since().value();
+    }
+    void respond_as_replicas(const std::string& role) {
+        script.respond("pg2", role);
+        script.respond("pg3", role);
+    }
     Outage only_outage() {
         const auto all = changes();
         EXPECT_EQ(all.size(), 1U);
@@ -297,6 +312,28 @@ TEST_F(Outages, ARestartOfTheConsoleDoesNotRestartAnAlertDelay) {
     restart_console();
     script.advance(seconds(11));
     EXPECT_THAT(script.open(), testing::ElementsAre("no_answer"));
+}
+
+TEST_F(Outages, KeepTheirBeginWhenTheReplicasDieToo) {
+    const patroni::WallTime since = kill_paused_primary();
+    for (const char* role : {"without Patroni", "stopped", ""}) {
+        respond_as_replicas(role);
+        poll_each_second(3);
+        EXPECT_EQ(script.cluster.writes_down_since(), since) << role;
+    }
+    fail_over("pg1", "pg2");
+    poll_each_second(1);
+    EXPECT_EQ(script.cluster.writes_down_since(), std::nullopt);
+}
+
+TEST_F(Outages, AreInDoubtWhileAReplicaRunsWithoutPatroni) {
+    const patroni::WallTime since = kill_paused_primary();
+    respond_as_replicas("without Patroni");
+    poll_each_second(30);
+    EXPECT_EQ(script.cluster.writes_down_since(), std::nullopt);
+    respond_as_replicas("stopped");
+    poll_each_second(1);
+    EXPECT_EQ(script.cluster.writes_down_since(), since);
 }
 
 TEST_F(Outages, TheMemoryHasNoPassword) {
