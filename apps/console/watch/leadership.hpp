@@ -78,6 +78,8 @@ public:
     std::optional<std::string> replaced_leader() const {
         return is_changing_ ? changes_.back().from : std::nullopt;
     }
+    /// The holder of the leader lock, or the last one.
+    const std::optional<std::string>& last_leader() const noexcept { return last_leader_; }
     /// From Patroni's history.
     std::optional<patroni::WallTime> leader_since() const noexcept { return leader_since_; }
     /// Now, soon, or at a scheduled time. Frequent polls then measure the outage.

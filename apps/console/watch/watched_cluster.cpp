@@ -7,6 +7,7 @@
 #include "console/watch/write_sample.hpp"
 #include "observe/assign_responses.hpp"
 #include "observe/member_health.hpp"
+#include "report/last_leader.hpp"
 #include "report/status_report.hpp"
 #include "report/without_keys.hpp"
 #include "roster/listing.hpp"
@@ -46,7 +47,9 @@ void WatchedCluster::restore_vanished(const std::vector<patroni::RosterEntry>& m
 
 void WatchedCluster::restore(ClusterMemory memory) {
     keys_.restore(std::move(memory.published));
-    roster_->on_cluster(published(), memory.watched_until);
+    Cluster with_leader = published();
+    with_leader.leader = memory.leadership.leader;
+    roster_->on_cluster(with_leader, memory.watched_until);
     leadership_.restore(std::move(memory.leadership), memory.watched_until);
     roles_ = RoleHistory(std::move(memory.roles));
     for (const TimedProblem& problem : memory.problems) {
@@ -137,8 +140,13 @@ ClusterStatus WatchedCluster::status_of(
     polled.is_remembered = !has_keys;
     if (has_keys) {
         Cluster cluster = published();
+        const auto& last_leader = leadership_.last_leader();
         for (const patroni::RosterEntry& member : vanished()) {
-            patroni::codec::add_vanished(cluster.gone, member, cluster.leader);
+            patroni::codec::add_vanished(cluster.gone, member,
+                                         cluster.leader ? cluster.leader : last_leader);
+        }
+        if (last_leader) {
+            patroni::topology::mark_last_leader(cluster, *last_leader, polled, responses);
         }
         polled.clusters.emplace(name(), std::move(cluster));
     }

@@ -50,6 +50,17 @@ protected:
         script.respond("pg2", role);
         script.respond("pg3", role);
     }
+    /// The key `status` still names them, as it does since Patroni 4.
+    void expire_members() {
+        script.key("status", R"({"optime":1,"retain_slots":["pg1","pg2","pg3"]})");
+        script.remove("leader");
+        for (const std::string name : {"pg1", "pg2", "pg3"}) {
+            script.respond(name, "stopped");
+            script.remove("members/" + name);
+        }
+        script.advance(seconds(30));
+    }
+    std::string first_problem() const { return script.cluster.problems().at(0).what.message; }
     Outage only_outage() {
         const auto all = changes();
         EXPECT_EQ(all.size(), 1U);
@@ -334,6 +345,30 @@ TEST_F(Outages, AreInDoubtWhileAReplicaRunsWithoutPatroni) {
     respond_as_replicas("stopped");
     poll_each_second(1);
     EXPECT_EQ(script.cluster.writes_down_since(), since);
+}
+
+TEST_F(Outages, OfAllMembersNameTheLastLeaderAfterTheKeysHaveExpired) {
+    expire_members();
+    EXPECT_THAT(first_problem(), testing::HasSubstr("start Patroni on pg1 first"));
+}
+
+TEST_F(Outages, OfAllMembersNameTheLastOfTwoLeaders) {
+    fail_over("pg1", "pg2");
+    script.remove("members/pg1");
+    script.respond("pg1", "");
+    script.advance();
+    expire_members();
+    EXPECT_THAT(first_problem(), testing::HasSubstr("start Patroni on pg2 first"));
+}
+
+TEST_F(Outages, OfAllMembersNameTheLastLeaderAfterARestartOfTheConsole) {
+    restart_console();
+    expire_members();
+    EXPECT_THAT(first_problem(), testing::HasSubstr("start Patroni on pg1 first"));
+    ASSERT_EQ(script.cluster.vanished().size(), 3U);
+    for (const patroni::RosterEntry& member : script.cluster.vanished()) {
+        EXPECT_EQ(member.memory.led_by, "pg1");
+    }
 }
 
 TEST_F(Outages, TheMemoryHasNoPassword) {
