@@ -209,8 +209,12 @@ void Leadership::on_poll(const ClusterStatus& status, Writes writes, WallTime no
     }
     const bool is_running_standby =
         status.standby_leader == leader->name && leader->observed_at && leader->state == "running";
-    if (is_running_standby) {  // It never accepts writes.
-        writes_ = {};
+    if (is_running_standby) {
+        if (auto move = writes_.on_standby_leader(status, now)) {
+            const std::string& site = writable_partner(status)->scope;
+            finished_changes_.push_back(
+                {.at = now, .from = site, .to = site, .outage = std::move(move)});
+        }
     } else if (writes != Writes::accepted) {
         return;
     }

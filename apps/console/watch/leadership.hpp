@@ -15,7 +15,8 @@
 
 namespace console {
 
-/// `from` and `to` are equal if writes were interrupted without a leader change.
+/// `from` and `to` are equal if writes were interrupted without a leader change. After a move to
+/// another site, both name that cluster.
 struct LeaderChange {
     patroni::WallTime at{};
     std::optional<std::string> from;

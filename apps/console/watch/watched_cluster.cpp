@@ -183,11 +183,11 @@ void WatchedCluster::on_status(ClusterStatus status, WallTime now, bool is_store
     if (evidence_) {
         patroni::sql::add_evidence(*evidence_, status_);
     }
-    add_write_sample(now);
     roles_.add(status_, now);
     if (compare) {
         compare(status_);
     }
+    add_write_sample(now);
     lasting_.add_to(status_, leadership_.recent_failures(now), now);
     update_lost_members(now);
     lags_.add(status_, now);

@@ -46,6 +46,12 @@ WriteMeter::Memory accepted_sample(const ClusterStatus& status, const MemberHeal
 
 }  // namespace
 
+const patroni::PartnerStatus* writable_partner(const ClusterStatus& status) {
+    const auto found = std::ranges::find_if(
+        status.partners, [](const auto& partner) { return partner.has_primary == true; });
+    return found == status.partners.end() ? nullptr : &*found;
+}
+
 milliseconds WriteMeter::Span::length() const {
     return std::max(std::chrono::floor<milliseconds>(until - from), milliseconds(0));
 }
@@ -250,6 +256,21 @@ std::string WriteMeter::cause_on_running_primary() const {
         return "commits_blocked";
     }
     return state_.down_since ? "writes_refused" : "standby_replaced";
+}
+
+std::optional<Outage> WriteMeter::on_standby_leader(const ClusterStatus& status, WallTime now) {
+    const bool is_moving = state_.down_since && !status.partners.empty();
+    std::optional<Outage> outage;
+    if (is_moving) {
+        state_.is_planned = true;
+        if (writable_partner(status) == nullptr) {
+            return std::nullopt;
+        }
+        outage = ended_outage({}, now);
+        outage->observed_cause = "cluster_demoted";
+    }
+    *this = {};  // It is not meant to accept writes.
+    return outage;
 }
 
 void WriteMeter::on_absence(WallTime since) {

@@ -14,6 +14,9 @@
 
 namespace console {
 
+/// nullptr: no partner is known to have a primary.
+const patroni::PartnerStatus* writable_partner(const patroni::ClusterStatus& status);
+
 /// Measures the outages of one cluster. Each poll gives one sample. The upper limit of an outage
 /// is the time between two accepted samples, and the lower limit is the longest run of refused
 /// ones. An unknown sample only widens the limits.
@@ -63,6 +66,10 @@ public:
     void on_clock_set_back(patroni::WallTime now);
     /// The history shows that this member was promoted at that time.
     void skip_to(const std::string& primary, patroni::WallTime at);
+    /// Call it after `add`, while the cluster has a running standby leader. Returns the outage of
+    /// a move to another site, once that site has a primary.
+    std::optional<Outage> on_standby_leader(const patroni::ClusterStatus& status,
+                                            patroni::WallTime now);
     void on_restart_request() { state_.is_planned = true; }
     /// The lock was released or has moved. The first call of an outage decides if it is planned.
     void on_lock_lost(std::optional<bool> is_planned);

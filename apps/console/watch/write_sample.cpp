@@ -40,6 +40,9 @@ Writes write_sample(const ClusterStatus& status,
         writes_in(*evidence) == Writes::refused) {
         return Writes::unknown;  // Only the next login can end that outage.
     }
+    if (status.has_problem(patroni::problem_kind::no_writable_site)) {
+        return Writes::refused;
+    }
     return writes == Writes::refused && is_standby_cluster ? Writes::unknown : writes;
 }
 

@@ -11,7 +11,8 @@
 namespace console {
 
 patroni::advice::Writes writes_in(const patroni::sql::Evidence& evidence);
-/// `evidence`: that of the last login. A standby cluster is not meant to accept writes.
+/// `evidence`: that of the last login. A standby cluster refuses writes only if its partner does
+/// too.
 patroni::advice::Writes write_sample(const patroni::ClusterStatus& status,
                                      const std::optional<patroni::sql::Evidence>& evidence,
                                      bool is_standby_cluster);

@@ -81,7 +81,7 @@ public:
             }
         }
         if (!cluster.has_lost_keys() || cluster.is_running(polled, responses, now_)) {
-            cluster.on_poll(std::move(polled), responses, now_, is_store_down);
+            cluster.on_poll(std::move(polled), responses, now_, is_store_down, compare);
         }
         is_removed = cluster.is_removed(now_);
         return is_relevant;
@@ -100,6 +100,7 @@ public:
     }
 
     WatchedCluster cluster;
+    WatchedCluster::Compare compare;
     bool is_store_down = false;
     bool is_removed = false;
 

@@ -61,6 +61,18 @@ protected:
         script.advance(seconds(30));
     }
     std::string first_problem() const { return script.cluster.problems().at(0).what.message; }
+    void demote_cluster() {
+        script.key("config", R"({"standby_cluster":{"host":"west1"}})");
+        script.member("pg1", "standby_leader");
+    }
+    void set_partner(bool has_primary) {
+        script.compare = [has_primary](patroni::ClusterStatus& status) {
+            status.partners = {{.scope = "west", .has_primary = has_primary}};
+            if (!has_primary) {
+                status.problems.push_back({patroni::problem_kind::no_writable_site, "", "none"});
+            }
+        };
+    }
     Outage only_outage() {
         const auto all = changes();
         EXPECT_EQ(all.size(), 1U);
@@ -369,6 +381,48 @@ TEST_F(Outages, OfAllMembersNameTheLastLeaderAfterARestartOfTheConsole) {
     for (const patroni::RosterEntry& member : script.cluster.vanished()) {
         EXPECT_EQ(member.memory.led_by, "pg1");
     }
+}
+
+TEST_F(Outages, LastFromADemotionUntilTheOtherSiteHasAPrimary) {
+    demote_cluster();
+    set_partner(false);
+    poll_each_second(25);
+    restart_console();
+    poll_each_second(20);
+    EXPECT_THAT(changes(), testing::IsEmpty());
+    set_partner(true);
+    poll_each_second(5);
+    const auto all = changes();
+    ASSERT_EQ(all.size(), 1U);
+    EXPECT_EQ(all[0].to, "west");
+    const Outage outage = all[0].outage.value();
+    EXPECT_EQ(outage.limits, (OutageLimits{seconds(24), seconds(46)}));
+    EXPECT_EQ(outage.old_leader, "pg1");
+    EXPECT_EQ(outage.is_planned, true);
+    EXPECT_EQ(outage.observed_cause, "cluster_demoted");
+}
+
+TEST_F(Outages, LastFromADemotionUntilItIsUndone) {
+    demote_cluster();
+    set_partner(false);
+    poll_each_second(45);
+    script.compare = nullptr;
+    script.key("config", "{}");
+    script.member("pg1", "primary");
+    poll_each_second(1);
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, seconds(46));
+    EXPECT_FALSE(outage.is_crash);
+}
+
+TEST_F(Outages, DoNotIncludeTheLifeOfAStandbyCluster) {
+    demote_cluster();
+    set_partner(true);
+    poll_each_second(45);
+    script.key("config", "{}");
+    script.member("pg1", "primary");
+    poll_each_second(1);
+    EXPECT_THAT(changes(), testing::IsEmpty());
 }
 
 TEST_F(Outages, TheMemoryHasNoPassword) {
