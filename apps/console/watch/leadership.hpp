@@ -58,6 +58,7 @@ public:
     bool on_test(const std::string& member, patroni::advice::Writes writes, WriteMeter::Span test) {
         return writes_.add_test(member, writes, test);
     }
+    void on_store_down(const patroni::ClusterStatus& status) { writes_.on_store_down(status); }
     void on_test_impossible() { writes_.on_test_impossible(); }
     /// Finishes a change without a known outage if no new primary was seen within a minute.
     void expire_change(const patroni::ClusterStatus& status, patroni::WallTime now);

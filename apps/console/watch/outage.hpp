@@ -26,8 +26,8 @@ struct Outage {
     bool is_crash = false;     ///< PostgreSQL has stopped, and its member has kept the leader lock.
     bool is_estimate = false;  ///< It may have begun earlier. Only older releases estimated.
     OutageLimits limits = {};
-    /// Set if the same PostgreSQL ran as the leader in each poll. Logs explain no such outage.
-    /// It is stored as the cause of the event.
+    /// Set if the polls have shown the cause, so that no log is needed. It is stored as the cause
+    /// of the event.
     std::string observed_cause = {};
     /// No test write has committed, but the network of the console may be the cause.
     bool is_unconfirmed = false;

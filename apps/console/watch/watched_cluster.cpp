@@ -187,6 +187,9 @@ void WatchedCluster::on_status(ClusterStatus status, WallTime now, bool is_store
     if (compare) {
         compare(status_);
     }
+    if (is_store_down) {
+        leadership_.on_store_down(status_);
+    }
     add_write_sample(now);
     lasting_.add_to(status_, leadership_.recent_failures(now), now);
     update_lost_members(now);

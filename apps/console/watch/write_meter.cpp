@@ -238,6 +238,10 @@ Outage WriteMeter::ended_outage(const Memory& next, WallTime end) const {
         outage.length = std::chrono::ceil<milliseconds>(end - outage.began);
         outage.limits.at_most = outage.length;
     }
+    if (signs_.has_lost_store) {
+        outage.observed_cause = "dcs_down";
+        return outage;
+    }
     if (next.primary != state_.primary || signs_.has_lost_lock) {
         return outage;
     }
@@ -271,6 +275,18 @@ std::optional<Outage> WriteMeter::on_standby_leader(const ClusterStatus& status,
     }
     *this = {};  // It is not meant to accept writes.
     return outage;
+}
+
+/// Only the logs explain an outage in which the old primary has failed too.
+void WriteMeter::on_store_down(const ClusterStatus& status) {
+    const bool have_all_responded = std::ranges::all_of(status.members, [&](const auto& member) {
+        return member.observed_at ||
+               (member.role == patroni::Role::gone && member.name != state_.primary);
+    });
+    if (have_all_responded && status.primaries_seen.empty() && state_.is_planned != true &&
+        status.has_problem(patroni::problem_kind::store_unseen)) {
+        signs_.has_lost_store = true;
+    }
 }
 
 void WriteMeter::on_absence(WallTime since) {

@@ -70,6 +70,8 @@ public:
     /// a move to another site, once that site has a primary.
     std::optional<Outage> on_standby_leader(const patroni::ClusterStatus& status,
                                             patroni::WallTime now);
+    /// Call it for a poll during which the console could not read the DCS.
+    void on_store_down(const patroni::ClusterStatus& status);
     void on_restart_request() { state_.is_planned = true; }
     /// The lock was released or has moved. The first call of an outage decides if it is planned.
     void on_lock_lost(std::optional<bool> is_planned);
@@ -81,7 +83,8 @@ private:
         bool has_lost_lock = false;
         bool has_stopped = false;
         bool has_blocked_commits = false;
-        bool was_unseen = false;          ///< A poll has not shown it running.
+        bool has_lost_store = false;  ///< Neither the members nor the console could reach the DCS.
+        bool was_unseen = false;      ///< A poll has not shown it running.
         bool has_failed_clients = false;  ///< The server itself has shown a fault.
         /// Patroni has reported no fault although the tests had long been failing.
         bool has_seemed_healthy = false;

@@ -46,6 +46,12 @@ public:
     void start_primary() {
         started_ = R"(,"postmaster_start_time":")" + patroni::to_iso(now_) + '"';
     }
+    /// The members report that they have last reached the DCS now.
+    void stop_store_contact() {
+        const auto time = std::chrono::floor<std::chrono::seconds>(now_.time_since_epoch());
+        store_contact_ = R"(,"dcs_last_seen":)" + std::to_string(time.count());
+    }
+    void resume_store_contact() { store_contact_.clear(); }
     /// Without the version of PostgreSQL, a missing replication state would mean nothing.
     void stop_streaming() { replication_ = R"(,"server_version":150000)"; }
     void write(std::uint64_t bytes) { written_ += bytes; }
@@ -149,7 +155,7 @@ private:
                                     std::to_string(written_ - lags_[name]) + commit_ + "}";
         return patroni::codec::decode_member_status(
             R"({"state":"running","role":")" + role + R"(","timeline":1,"xlog":)" + xlog +
-            started_ + replication + R"(,"database_system_identifier":"7",)" +
+            started_ + store_contact_ + replication + R"(,"database_system_identifier":"7",)" +
             R"("patroni":{"version":"4.1.4","scope":")" + scope_ + R"(","name":")" + name +
             R"("}})");
     }
@@ -159,6 +165,7 @@ private:
     std::string scope_;
     std::string commit_;
     std::string started_;
+    std::string store_contact_;
     std::string replication_ = R"(,"replication_state":"streaming")";
     std::map<std::string, std::uint64_t> lags_;
     std::map<std::string, std::chrono::seconds> delays_;

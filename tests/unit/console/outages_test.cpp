@@ -73,6 +73,18 @@ protected:
             }
         };
     }
+    /// The console cannot read the DCS for a minute, in which pg1 responds in this role.
+    Outage outage_without_store(const std::string& role) {
+        script.is_store_down = true;
+        script.stop_streaming();
+        script.respond("pg1", role);
+        poll_each_second(60);
+        script.is_store_down = false;
+        script.resume_store_contact();
+        fail_over("pg1", "pg2");
+        poll_each_second(1);
+        return only_outage();
+    }
     Outage only_outage() {
         const auto all = changes();
         EXPECT_EQ(all.size(), 1U);
@@ -423,6 +435,20 @@ TEST_F(Outages, DoNotIncludeTheLifeOfAStandbyCluster) {
     script.member("pg1", "primary");
     poll_each_second(1);
     EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
+TEST_F(Outages, HaveTheDcsAsCauseIfTheMembersCannotReachItEither) {
+    script.stop_store_contact();
+    EXPECT_EQ(outage_without_store("demoted").observed_cause, "dcs_down");
+}
+
+TEST_F(Outages, HaveNoCauseIfOnlyTheConsoleCannotReachTheDcs) {
+    EXPECT_EQ(outage_without_store("demoted").observed_cause, "");
+}
+
+TEST_F(Outages, HaveNoCauseIfThePrimaryIsLostTogetherWithTheDcs) {
+    script.stop_store_contact();
+    EXPECT_EQ(outage_without_store("").observed_cause, "");
 }
 
 TEST_F(Outages, TheMemoryHasNoPassword) {
