@@ -1,5 +1,7 @@
 #include "console/history/outage_text.hpp"
 
+#include "console/text/words.hpp"
+
 namespace console {
 namespace {
 
@@ -30,6 +32,16 @@ std::string length_text(const Outage& outage) {
         return "at least " + rounded_down(outage.limits.at_least) + " s";
     }
     return "an unknown time";
+}
+
+std::string begin_text(const Outage& outage, patroni::WallTime recorded_at) {
+    const std::string began = time_text(outage.began);
+    if (outage.length) {
+        return (outage.is_estimate ? "about " : "") + began;
+    }
+    // Patroni's history has only the time of the promotion.
+    return outage.began < recorded_at ? "between " + began + " and " + time_text(recorded_at)
+                                      : "before " + began;
 }
 
 }  // namespace console

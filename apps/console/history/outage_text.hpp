@@ -1,4 +1,4 @@
-// The lengths of outages, for people.
+// The begins and lengths of outages, for people.
 #pragma once
 
 #include "console/watch/outage.hpp"
@@ -14,5 +14,8 @@ std::string seconds_text(std::chrono::milliseconds time);
 std::string length_text(std::chrono::milliseconds length, bool is_estimate);
 /// The same, or "at least 3.6 s" or "an unknown time" for an outage without a length.
 std::string length_text(const Outage& outage);
+/// "14:02:10", or "between 14:02:10 and 14:04:34" if the console has not watched all of it.
+/// `recorded_at`: the time of its event, which is that of the leader change or of its end.
+std::string begin_text(const Outage& outage, patroni::WallTime recorded_at);
 
 }  // namespace console

@@ -42,7 +42,7 @@ void add_cause(Html& html, const Event& event, bool is_operator) {
 
 void add_outage(Html& html, const Event& event, bool is_operator) {
     const Outage& outage = *event.facts.outage;
-    html << "<tr><td class=num>"_html << time_text(outage.began) << "<td class=r>"_html
+    html << "<tr><td class=num>"_html << begin_text(outage, event.at) << "<td class=r>"_html
          << (outage.is_unconfirmed ? "<span class=chip>unconfirmed</span> "_html : ""_html)
          << length_text(outage) << "<td>"_html << short_name(outage.old_leader);
     if (outage.old_leader != event.member) {

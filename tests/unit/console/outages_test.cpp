@@ -1,5 +1,7 @@
 #include "cluster_script.hpp"
 #include "console/fleet/memory_codec.hpp"
+#include "console/history/outage_text.hpp"
+#include "console/text/words.hpp"
 
 #include <gmock/gmock.h>
 
@@ -449,6 +451,20 @@ TEST_F(Outages, HaveNoCauseIfOnlyTheConsoleCannotReachTheDcs) {
 TEST_F(Outages, HaveNoCauseIfThePrimaryIsLostTogetherWithTheDcs) {
     script.stop_store_contact();
     EXPECT_EQ(outage_without_store("").observed_cause, "");
+}
+
+TEST_F(Outages, DuringAStopOfTheConsoleHaveAnUncertainBegin) {
+    const patroni::WallTime stop = script.now();
+    restart_console();
+    fail_over("pg1", "pg2");
+    script.advance(seconds(144));
+    const LeaderChange change = changes().at(0);
+    const Outage outage = change.outage.value();
+    EXPECT_EQ(begin_text(outage, change.at),
+              "between " + time_text(outage.began) + " and " + time_text(script.now()));
+    EXPECT_LE(outage.began, stop);
+    EXPECT_EQ(begin_text({.began = stop}, stop), "before " + time_text(stop));
+    EXPECT_EQ(begin_text({.began = stop, .length = seconds(3)}, script.now()), time_text(stop));
 }
 
 TEST_F(Outages, TheMemoryHasNoPassword) {
