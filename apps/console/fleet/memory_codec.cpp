@@ -29,6 +29,11 @@ WallTime time_in(const Value& object, std::string_view field) {
     return patroni::codec::time_field(object, field).value_or(WallTime());
 }
 
+std::chrono::milliseconds duration_in(const Value& object, std::string_view field) {
+    return std::chrono::milliseconds(
+        std::max<std::int64_t>(patroni::codec::int_field(object, field).value_or(0), 0));
+}
+
 std::optional<int> group_in(const Value& object) {
     const auto group = patroni::codec::natural_field(object, "group");
     return group ? std::optional(static_cast<int>(*group)) : std::nullopt;
@@ -119,8 +124,7 @@ Leadership::Memory leadership_of(const Value& row) {
                    .longest_refusal = {time_in(row, "proven_from"), time_in(row, "proven_until")},
                    .is_planned = patroni::codec::bool_field(row, "planned"),
                    .unseen_since = patroni::codec::time_field(row, "unseen_since"),
-                   .unseen = std::chrono::milliseconds(std::max<std::int64_t>(
-                       patroni::codec::int_field(row, "unseen_ms").value_or(0), 0)),
+                   .unseen = duration_in(row, "unseen_ms"),
                    .lacks_commits = patroni::codec::flag_field(row, "lacks_commits")}};
 }
 
@@ -145,6 +149,8 @@ std::string encode(const ClusterMemory& memory) {
     };
     return patroni::codec::to_json(
         Value::object({{"until", to_iso(memory.watched_until)},
+                       {"since", or_null(memory.watched.since)},
+                       {"missed_ms", std::int64_t{memory.watched.missed.count()}},
                        {"problems", array_of(memory.problems, problem_row)},
                        {"published", published_row(*memory.published)},
                        {"leadership", leadership_row(memory.leadership)},
@@ -157,7 +163,9 @@ ClusterMemory decode_cluster_memory(std::string_view json) {
         .published = std::make_shared<const Cluster>(published_of(object_field(row, "published"))),
         .leadership = leadership_of(object_field(row, "leadership")),
         .roles = {},
-        .watched_until = time_in(row, "until")};
+        .watched_until = time_in(row, "until"),
+        .watched = {.since = patroni::codec::time_field(row, "since"),
+                    .missed = duration_in(row, "missed_ms")}};
     for (const Value& problem : list_field(row, "problems")) {
         memory.problems.push_back({{text_field(problem, "kind"), text_field(problem, "member"), ""},
                                    time_in(problem, "since")});

@@ -22,6 +22,29 @@ std::string total_text(const MonthTotal& total) {
                 : "");
 }
 
+std::string watched_text(const WatchedTime::Memory& watched) {
+    if (!watched.since) {
+        return "This console has not checked the cluster yet.";
+    }
+    const auto kept_since = OutageLog::kept_since(patroni::wall_now());
+    const auto missed = std::chrono::ceil<std::chrono::seconds>(watched.missed);
+    return "This list covers the time since " + time_text(std::max(*watched.since, kept_since)) +
+           " UTC" +
+           (missed.count() > 0 ? ", except for up to " + patroni::duration_text(missed) +
+                                     " in which this console was not watching."
+                               : ".");
+}
+
+std::string lead_text(const WatchedTime::Memory& watched, std::span<const Event> outages) {
+    if (outages.empty()) {
+        return "No outage was recorded. " + watched_text(watched);
+    }
+    return watched_text(watched) +
+           (outages.front().at < watched.since ? " Before that time, it may have gaps." : "") +
+           " An outage is listed when writes have resumed. “Unconfirmed” means that no test write "
+           "committed, but the network of this console may be the cause.";
+}
+
 /// The explanation names the cause again, so it opens only on request.
 void add_cause(Html& html, const Event& event, bool is_operator) {
     if (event.facts.cause.empty()) {
@@ -87,8 +110,9 @@ Html outages_card(const Row& row, std::span<const Event> outages, bool is_operat
         const auto months = month_totals(outages, patroni::wall_now());
         html << "<section class=card><h2>Outages <a href=\"/c/"_html << row.path()
              << "/outages\">this month: "_html
-             << (months.empty() ? "none" : total_text(months.back())) << " · all</a></h2>"_html
-             << outage_table(outages, k_on_card, is_operator) << "</section>"_html;
+             << (months.empty() ? "none recorded" : total_text(months.back()))
+             << " · all</a></h2>"_html << outage_table(outages, k_on_card, is_operator)
+             << "</section>"_html;
     }
     return html;
 }
@@ -100,11 +124,7 @@ Page outages_page(const Row& row, std::span<const Event> outages, bool is_operat
     html << "<main class=wide data-cluster=\""_html << row.path() << "\">"_html
          << crumb(row.path(), row.store->name(), name) << "<h1>Outages of "_html
          << short_name(name, 60) << "</h1><p class=lead>"_html
-         << (outages.empty()
-                 ? "No outage was recorded in the last twelve months."
-                 : "An outage is listed when writes have resumed. “Unconfirmed” means that no test "
-                   "write committed, but the network of this console may be the cause.")
-         << "</p>"_html;
+         << lead_text(row.cluster->watched(), outages) << "</p>"_html;
     if (!outages.empty()) {
         html << "<section class=card>"_html << month_table(outages)
              << "</section><section class=card>"_html

@@ -19,6 +19,7 @@ constexpr std::size_t k_max_polls = 150;
 auto visible_state(const WatchedCluster& cluster) {
     std::string text(to_string(cluster.status().verdict));
     text += cluster.leadership().down_since() ? " down" : "";
+    text += std::to_string(cluster.watched().missed.count());
     for (const TimedProblem& problem : cluster.problems()) {
         text +=
             " " + problem.what.kind + "/" + problem.what.member + (problem.is_open() ? "!" : "");

@@ -51,6 +51,7 @@ void WatchedCluster::restore(ClusterMemory memory) {
     with_leader.leader = memory.leadership.leader;
     roster_->on_cluster(with_leader, memory.watched_until);
     leadership_.restore(std::move(memory.leadership), memory.watched_until);
+    watched_.restore(memory.watched, memory.watched_until);
     roles_ = RoleHistory(std::move(memory.roles));
     for (const TimedProblem& problem : memory.problems) {
         problems_.restore_begin(problem.what, problem.since);
@@ -58,7 +59,7 @@ void WatchedCluster::restore(ClusterMemory memory) {
 }
 
 ClusterMemory WatchedCluster::memory(WallTime now) const {
-    return {keys_.last(), leadership_.memory(), roles_.spans(), now, problems()};
+    return {keys_.last(), leadership_.memory(), roles_.spans(), now, problems(), watched()};
 }
 
 void WatchedCluster::add_planned_work(PlannedWork work, WallTime now) {
@@ -201,6 +202,7 @@ void WatchedCluster::on_status(ClusterStatus status, WallTime now, bool is_store
     } else {
         write_stop_.update(status_, problems(), keys.are_current(), now);
     }
+    watched_.on_poll(now);
     checked_at_ = now;
 }
 

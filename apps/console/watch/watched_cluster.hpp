@@ -8,6 +8,7 @@
 #include "console/watch/problem_list.hpp"
 #include "console/watch/role_history.hpp"
 #include "console/watch/silence_list.hpp"
+#include "console/watch/watched_time.hpp"
 #include "console/watch/write_stop.hpp"
 #include "observe/grouping.hpp"
 #include "roster/roster.hpp"
@@ -42,6 +43,7 @@ struct ClusterMemory {
     patroni::WallTime watched_until{};
     /// Only their kinds, members and begins. Those within their delays have no event yet.
     std::vector<TimedProblem> problems = {};
+    WatchedTime::Memory watched = {};
 };
 
 /// The state of one cluster, derived from its keys in the DCS and from polls of its members. It has
@@ -149,6 +151,7 @@ public:
     /// The members whose keys have expired within a day, and the forgotten ones.
     std::vector<patroni::RosterEntry> vanished() const { return roster_->missing(name()); }
     patroni::RosterState known() const { return roster_->known_cluster(name()); }
+    const WatchedTime::Memory& watched() const noexcept { return watched_.memory(); }
     const RoleHistory& roles() const noexcept { return roles_; }
     const Leadership& leadership() const noexcept { return leadership_; }
     Leadership& leadership() noexcept { return leadership_; }
@@ -180,6 +183,7 @@ private:
     std::map<std::string, patroni::WallTime> lost_;
     Leadership leadership_;
     RoleHistory roles_;
+    WatchedTime watched_;
     WriteStop write_stop_;
 };
 

@@ -1,5 +1,6 @@
 #include "console/fleet/memory.hpp"
 
+#include "console/text/words.hpp"
 #include "support/own_file.hpp"
 #include "unit/console/console_fleet.hpp"
 
@@ -7,6 +8,15 @@
 
 namespace console {
 namespace {
+
+TEST_F(ConsoleFleet, TheOutagesPageClaimsOnlyTheWatchedTime) {
+    sim_.add_cluster({.scope = "one", .members = {"a1"}});
+    watch();
+    const auto since = fleet_.find("eu1", "one").value().cluster->watched().since;
+    EXPECT_THAT(get("/c/eu1/one/outages"),
+                testing::HasSubstr("No outage was recorded. This list covers the time since " +
+                                   time_text(since.value()) + " UTC."));
+}
 
 TEST_F(ConsoleFleet, KeepsTheProvenPartOfAnOutageIfItIsKilled) {
     sim_.add_cluster({.scope = "one", .members = {"a1"}});

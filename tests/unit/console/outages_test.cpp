@@ -467,6 +467,28 @@ TEST_F(Outages, DuringAStopOfTheConsoleHaveAnUncertainBegin) {
     EXPECT_EQ(begin_text({.began = stop, .length = seconds(3)}, script.now()), time_text(stop));
 }
 
+TEST_F(Outages, AreOnlyRuledOutForTheTimeThatWasWatched) {
+    const patroni::WallTime first_poll = script.now();
+    script.advance(seconds(35));
+    EXPECT_EQ(script.cluster.watched().missed, seconds(0));
+    restart_console();
+    script.advance(seconds(20));
+    script.advance(seconds(100));
+    restart_console();
+    EXPECT_EQ(script.cluster.watched().since, first_poll);
+    EXPECT_EQ(script.cluster.watched().missed, seconds(120));
+}
+
+TEST_F(Outages, AreNotRuledOutByAMemoryWithoutTheWatchedTime) {
+    script.cluster = WatchedCluster("demo", std::nullopt);
+    script.cluster.restore(decode_cluster_memory(
+        R"({"until":"2015-08-19T16:00:00.000Z","published":{"scope":"demo"},"leadership":{"leader":"pg1"}})"));
+    EXPECT_EQ(script.cluster.leadership().last_leader(), "pg1");
+    script.advance();
+    EXPECT_EQ(script.cluster.watched().since, script.now());
+    EXPECT_EQ(script.cluster.watched().missed, seconds(0));
+}
+
 TEST_F(Outages, TheMemoryHasNoPassword) {
     script.key("config", R"({"ttl":20,"postgresql":{"pgpass":"secret"}})");
     script.advance();
