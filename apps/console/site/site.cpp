@@ -73,12 +73,10 @@ std::string route_name(std::string_view path) {
                                           : std::string(second.substr(1));
 }
 
-/// True if an open page has sent a token. It reports a refusal itself, instead of the browser's
-/// prompt for a password.
-bool is_update_with_token(const Request& request) {
-    using patroni::protocol::find_header;
-    return find_header(request.headers, "Authorization") &&
-           (wants_part(request) || find_header(request.headers, "Accept") == "text/event-stream");
+/// An open page reports a refusal itself, instead of the browser's prompt for a password.
+bool is_from_open_page(const Request& request) {
+    return wants_part(request) ||
+           patroni::protocol::find_header(request.headers, "Accept") == "text/event-stream";
 }
 
 Response access_refusal(const Request& request, int status) {
@@ -87,7 +85,7 @@ Response access_refusal(const Request& request, int status) {
                 : status == 401
                     ? "a token is required, as the password or as a bearer token\n"
                     : "connect through the proxy of --trust-proxy, which must pass a user name\n");
-    if (status == 401 && !is_update_with_token(request)) {
+    if (status == 401 && !is_from_open_page(request)) {
         response.headers.emplace_back("WWW-Authenticate", "Basic realm=\"patctl\"");
     }
     return response;

@@ -97,8 +97,8 @@ def test_a_removed_token_ends_the_updates(serve, tmp_path, options):
         pages.wait("the notice", lambda: "Your access has ended" in pages.text("#away:not([hidden])"), 30)
         assert pages.text("#live") == "no access"
         check_widths(pages, "no-access")
-        write_tokens("anna", "ben")
-        pages.wait("updates again", lambda: pages.text("#live") == "live", 30)
+        pages.browser.execute_async_script("renew().then(arguments[0])")
+        assert pages.text("#live") == "no access", "also after the browser has dropped the token"
 
 
 def test_a_removed_cluster_is_reported(serve, etcd, tmp_path, options):

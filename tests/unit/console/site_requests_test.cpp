@@ -34,7 +34,7 @@ TEST_F(SiteRequests, OnlyTheLinkMakesAnOperator) {
     EXPECT_THAT(get(site, "/"), AllOf(HasSubstr(">viewer<"), Not(HasSubstr("was restarted"))));
     EXPECT_THAT(role("Cookie: patctl-=old"),
                 AllOf(HasSubstr(">viewer<"), HasSubstr("was restarted")));
-    EXPECT_THAT(get(site, "/?token="), AllOf(HasSubstr(" 403 "), Not(HasSubstr("Set-Cookie"))));
+    EXPECT_THAT(get(site, "/?token=old"), AllOf(HasSubstr(" 403 "), Not(HasSubstr("Set-Cookie"))));
     EXPECT_THAT(get(site, "/metrics"), HasSubstr(" 200 "));
     EXPECT_THAT(
         post(site, "/api/v1/plans", "", R"({"store":"eu1","scope":"one","action":"pause"})"),
