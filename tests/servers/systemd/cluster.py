@@ -87,7 +87,8 @@ class Lab(Machines):
                 shutil.copy(program, self.file(host, "/usr/bin"))
             for library in needed:
                 if self.run(host, f"test -e {library}").returncode != 0:
-                    shutil.copy(library, self.file(host, "/usr/lib"))
+                    shutil.copy(library, self.file(host, "/usr/local/lib"))  # It takes precedence over Debian's older libstdc++.
+            self.run(host, "ldconfig", check=True)
 
     # ---- the truth, without the product
 

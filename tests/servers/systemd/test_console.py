@@ -18,7 +18,7 @@ URL = "http://127.0.0.1:8010"
 def console(lab):
     lab.write("admin", "/etc/systemd/system/patctl-serve.service", (parts.REPOSITORY / "apps/console/patctl-serve.service").read_text())
     lab.write("admin", "/etc/default/patctl-serve", f"PATCTL_SERVE_OPTIONS={SOURCE} --tokens /etc/patctl.tokens --allow restart\n")
-    shown = lab.run("admin", "patctl serve --new-token ben 2>&1 >/etc/patctl.tokens; sed -i s/viewer/operator/ /etc/patctl.tokens", check=True).stdout
+    shown = lab.run("admin", "patctl serve --new-token ben 2>&1 >/etc/patctl.tokens && sed -i s/viewer/operator/ /etc/patctl.tokens", check=True).stdout
     token = max(shown.split(), key=len)
 
     def call(path, body=None):
@@ -26,7 +26,7 @@ def console(lab):
         words += [] if body is None else ["--json", json.dumps(body)]
         return json.loads(lab.run("admin", shlex.join(words), check=True).stdout)
 
-    lab.run("admin", "systemctl daemon-reload; systemctl start patctl-serve", check=True)
+    lab.run("admin", "systemctl daemon-reload; systemctl start patctl-serve || { journalctl -u patctl-serve; exit 1; }", check=True)
     try:
         wait_until("the console is ready", lambda: lab.run("admin", f"curl -sf {URL}/readyz").returncode == 0, 60, 0.5)
         yield Console(call, "etcd3", SCOPE)
