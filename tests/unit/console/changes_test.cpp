@@ -107,6 +107,10 @@ TEST_F(ChangesOfAFleet, AreGreenWithoutAWarning) {
 }
 
 TEST_F(ChangesOfAFleet, ReportLostWalOnceAndAsAWarning) {
+    for (const char* member : {"a2", "a1"}) {
+        sim_.promote(member);  // Without a history, the timeline of a lost primary is unknown.
+        sim_.advance(std::chrono::seconds(21));
+    }
     sim_.stall_replication("a2");
     sim_.write(4'000'000);  // Patroni does not promote a replica with that lag.
     sim_.advance(std::chrono::seconds(11));
