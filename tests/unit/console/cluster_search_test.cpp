@@ -25,12 +25,14 @@ TEST_F(ClusterSearch, CountsAClusterOnceForEachKindOfProblem) {
     sim_.lag("crm-2", 1U << 28U);
     sim_.lag("crm-3", 1U << 28U);
     watch();
-    ASSERT_TRUE(run_until([&] {
+    const auto are_both_open = [&] {
         return std::ranges::count_if(fleet_.find("eu1", "crm").value().cluster->problems(),
                                      [](const TimedProblem& one) {
                                          return one.is_open() && one.what.kind == "lagging";
                                      }) == 2;
-    }));
+    };
+    runtime_.run_for(std::chrono::minutes(1));  // The alert delay.
+    ASSERT_TRUE(run_until(are_both_open));
     EXPECT_EQ(FleetView(fleet_, "", k_page).problems.at("lagging"), 1U);
     EXPECT_EQ(found("problem:lagging"), "crm");
 }

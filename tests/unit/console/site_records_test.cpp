@@ -76,7 +76,7 @@ TEST(EventsPage, GroupsByDayAndCutsLongNames) {
     const patroni::WallTime now = patroni::wall_now();
     const std::string name = "päyments-" + std::string(300, 'x') + "-eu-7";
     const std::string text = document(events_page(
-        {{.at = now, .store = "eu1", .cluster = name, .kind = "leader"},
+        {{.at = now, .store = "eu1", .cluster = name, .kind = "change"},
          {.at = now - std::chrono::days(1), .store = "eu1", .cluster = "b", .kind = "lagging"},
          {.at = now - std::chrono::days(1), .store = "eu1", .cluster = "b", .kind = "lagging"}},
         {.words = "store:eu1"}));
