@@ -102,7 +102,8 @@ bool has_unknown_value(const SearchTerm& term) {
 }
 
 std::string valid_words(std::string_view unknown_word, std::string_view syntax) {
-    const std::string key = parse_search_term(unknown_word, k_all_keys).key;
+    const SearchTerm term = parse_search_term(unknown_word, k_all_keys);
+    const std::string& key = term.key;
     if (key.empty() || !syntax.contains(key + ":")) {
         return std::string(syntax);
     }
@@ -112,7 +113,9 @@ std::string valid_words(std::string_view unknown_word, std::string_view syntax) 
     if (key == "patroni") {
         return "a version, such as 4.1, <4.0 or >=3.3.2";
     }
-    const auto values = values_of(key);
+    auto values = values_of(key);
+    std::ranges::stable_partition(
+        values, [&](std::string_view value) { return value.contains(term.value); });
     return values.empty() ? "the name of a " + (key == "store" ? "DCS" : key) + " after the colon"
                           : patroni::joined(values);
 }

@@ -25,7 +25,8 @@ std::vector<std::string> search_words(std::string_view text,
 SearchTerm parse_search_term(std::string_view word, std::span<const std::string_view> keys);
 /// True for a value that its key can never have: "kind:nonsense", "from:yesterday", "host:".
 bool has_unknown_value(const SearchTerm& term);
-/// For a message about an unknown word: the values of its key, or else `syntax`.
+/// For a message about an unknown word: the values of its key, similar ones first, or else
+/// `syntax`.
 std::string valid_words(std::string_view unknown_word, std::string_view syntax);
 
 }  // namespace console

@@ -147,6 +147,10 @@ Html search_heading(const FleetView& fleet, const std::string& query) {
          << "<p class=\"lead"_html << (fleet.urgent_count() > 0 ? " crit" : "")
          << "\"><a href=\"/\">All clusters: "_html << fleet.headline() << ".</a></p>"_html
          << unknown_filters(search.unknown_words(), Search::k_syntax);
+    if (fleet.unreachable_stores() > 0 || !fleet.knows_all_clusters()) {
+        html << "<p class=\"lead warn\">Matches may be missing. "_html << fleet.details()
+             << "</p>"_html;
+    }
     if (fleet.total == 0) {
         for (const std::string& hint : search_hints(search, fleet)) {
             html << "<p class=\"lead warn\">"_html << hint << "</p>"_html;

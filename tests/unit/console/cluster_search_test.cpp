@@ -70,7 +70,7 @@ TEST_F(ClusterSearch, NamesTheValidValues) {
     add_crm_and_shop();
     watch();
     for (const auto& [query, hint] :
-         std::map<std::string, std::string>{{"problem:lag", "lagging, "},
+         std::map<std::string, std::string>{{"problem:lag", "Use: lagging, replay_lag, "},
                                             {"verdict:healthy", "Use: ok, degraded"},
                                             {"patroni:abc", "Use: a version, such as"},
                                             {"patroni:", "Use: a version, such as"},
@@ -102,6 +102,13 @@ TEST_F(ClusterSearch, ShowsLongNamesThatDifferInTheMiddle) {
     watch();
     EXPECT_THAT(page(), testing::AllOf(testing::HasSubstr(">" + blue + "<"),
                                        testing::HasSubstr(">" + cyan + "<")));
+}
+
+TEST(FleetPage, SaysThatASearchLacksAnUnreachableDcs) {
+    FleetView fleet;
+    fleet.stores.emplace_back().outage = "eu1 is unreachable";
+    EXPECT_THAT(document(fleet_page(fleet, "crm", 0)),
+                testing::HasSubstr("Matches may be missing. eu1 is unreachable."));
 }
 
 }  // namespace
