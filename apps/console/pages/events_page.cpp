@@ -1,6 +1,7 @@
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
+#include "console/history/outage_text.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
@@ -30,16 +31,9 @@ std::string kind_name(std::string_view kind) {
                                    : problem_name(kind);
 }
 
-/// "14:03:10", with the date unless that is the date of `day`.
-std::string time_on(patroni::WallTime day, patroni::WallTime at) {
-    const std::string time = patroni::to_iso(at).substr(11, 8);
-    return date_of(at) == date_of(day) ? time : date_of(at) + " " + time;
-}
-
 std::string end_text(const Event& event) {
     if (event.facts.outage) {
-        return event.began() < event.at ? "outage from about " + time_on(event.at, event.began())
-                                        : "outage";
+        return "began " + begin_text(*event.facts.outage, event.at);
     }
     if (event.kind == k_leader || event.kind == k_work || event.kind == k_login_failed) {
         return "";
@@ -133,7 +127,7 @@ Html event_rows(const std::vector<Event>& events, bool with_cluster) {
                  << day_text(date);
         }
         html << "<tr class=\""_html << (event.is_critical && !event.ended ? "crit" : "")
-             << "\"><td class=num title=UTC>"_html << time_on(event.at, event.at);
+             << "\"><td class=num title=UTC>"_html << patroni::to_iso(event.at).substr(11, 8);
         if (with_cluster) {
             html << "<td class=name>"_html << subject_link(event);
         }

@@ -171,7 +171,7 @@ TEST(EventsPage, LinksToTheClusterAndShowsTheStartOfAnOutage) {
     EXPECT_THAT(document(events_page(events, {})),
                 AllOf(HasSubstr("href=\"/c/eu1/pay\""),
                       HasSubstr("href=\"http://127.0.0.1:8011/c/eu1/pay%2F1\""),
-                      HasSubstr("outage from about 09:03:40")));
+                      HasSubstr("began 2020-01-31 09:03:40")));
 }
 
 }  // namespace
