@@ -106,11 +106,12 @@ def test_a_phone_has_room_for_results_and_hints(phone):
 
 
 def test_long_names_are_not_cut_by_their_cells(pages):
-    """The demo has short names, so a script writes long ones into the first and the last row."""
+    """The demo has short names, so a script writes long ones into rows with and without a problem."""
     search(pages, "/", "-now")
     overflows = pages.browser.execute_script("""
+        window.fetch = () => new Promise(() => {});  // An update would restore the names.
         const names = [...document.querySelectorAll('.list .name')];
-        return [names[0], names.at(-1)].map((name) => {
+        return [names[0], names[5]].map((name) => {
             name.textContent = 'payments_production_blue_europe_west_primary';
             return name.closest('td').scrollWidth - name.closest('td').clientWidth })""")
     assert overflows == [0, 0]
