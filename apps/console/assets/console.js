@@ -35,6 +35,8 @@ function match(old, now) {
 // A plan must not change while a user reads it.
 const showsPlan = () => Boolean(document.querySelector("#page [data-post$='/execute']"));
 
+const otherRole = () => document.querySelector(".user .chip").textContent === "viewer" ? "operator" : "viewer";
+
 // The selected row is found again by its key.
 function show(part) {
   const marked = document.querySelector("[data-key].on")?.dataset.key;
@@ -55,6 +57,7 @@ async function refresh() {
   const part = new DOMParser().parseFromString(await answer.text(), "text/html").querySelector("#page[data-title]");
   if (!part) return failures.other(answer.status);
   show(part);
+  if (answer.headers.get("X-Role") === otherRole()) location.reload();  // The user is not in the part.
   return null;
 }
 

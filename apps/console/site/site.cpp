@@ -263,6 +263,7 @@ void Site::finish(const Request& request, const Visitor& visitor, Response respo
     if (response.header("Content-Type") == k_html) {
         add_user(response.body, visitor.name, visitor.may_change);
         add_notices(response.body, visitor);
+        response.headers.emplace_back("X-Role", visitor.may_change ? "operator" : "viewer");
         if (!path_.empty()) {
             response.body = with_base_path(path_, response.body);
         }

@@ -169,6 +169,7 @@ def test_a_restart_loses_the_operation_and_the_link(pages):
     pages.wait("no updates", lambda: pages.text("#live") == "waiting for patctl", 20)
     pages.console.start()
     pages.wait("what has happened", lambda: pages.text("h1") == "This operation is no longer known", 30)
+    pages.wait("the new role", lambda: pages.text(".user") == "local user viewer" and pages.texts("h1"))
     assert "only a viewer" in pages.text(".notice")
     check_widths(pages, "lost-operation")
 
