@@ -24,13 +24,18 @@ def console(lab):
     def call(path, body=None):
         words = ["curl", "-sS", "--fail-with-body", "-H", f"Authorization: Bearer {token}", "-H", "X-Patctl: 1", URL + path]
         words += [] if body is None else ["--json", json.dumps(body)]
-        return json.loads(lab.run("admin", shlex.join(words), check=True).stdout)
+        ended = lab.run("admin", shlex.join(words))
+        if ended.returncode != 0:
+            raise OSError(f"{path}: {ended.stdout}")
+        return json.loads(ended.stdout)
 
     lab.run("admin", "systemctl daemon-reload; systemctl start patctl-serve || { journalctl -u patctl-serve; exit 1; }", check=True)
     try:
-        wait_until("the console is ready", lambda: lab.run("admin", f"curl -sf {URL}/readyz").returncode == 0, 60, 0.5)
-        yield Console(call, "etcd3", SCOPE)
+        started = Console(call, "etcd3", SCOPE)
+        wait_until("three members", lambda: len(started.roles()) == 3, 30, 0.5)
+        yield started
     finally:
+        print(lab.run("admin", "journalctl -u patctl-serve").stdout)
         lab.run("admin", "systemctl stop patctl-serve; systemctl clean --what=state patctl-serve")
 
 
