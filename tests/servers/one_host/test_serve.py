@@ -264,7 +264,7 @@ class Serve(LabTestCase):
         self.assertEqual(self.process.wait(10), 0)
         self.serve()
         change = next(one for one in self.events() if one["kind"] == "change")
-        self.assertRegex(change["detail"], "; (failed|unknown) ")
+        self.assertRegex(change["detail"], "; (failed|unknown): ")
         self.cluster.wait_until_healthy()
 
     def test_5_events_survive_a_crash(self):
