@@ -37,8 +37,8 @@ class CheckedLab(Lab):
     def from_console(self, path=""):
         return self.run("admin", f"curl -sf http://127.0.0.1:8010/api/v1/clusters/etcd3/{self.setup.scope}{path}").stdout
 
-    def start_console(self, repair):
-        self.start("admin", "console", f"{login('monitor')} XDG_STATE_HOME=$(mktemp -d) patctl serve --test-write")
+    def start_console(self, repair, options=""):
+        self.start("admin", "console", f"{login('monitor')} XDG_STATE_HOME=$(mktemp -d) patctl serve --test-write {options}")
         repair(self.stop, "admin", "console")
         wait_until("a test write", lambda: '"test_write"' in self.from_console(), 60, 0.5)
 
