@@ -443,7 +443,7 @@ TEST_F(MaintainedCluster, BeginsNoStepAfterAStop) {
     };
     const auto report = maintenance_.run(
         RollingRestart{}, {.stop = stop.get_token(), .on_progress = stop_after_a_step});
-    EXPECT_EQ(report.outcome, OutcomeKind::rejected);
+    EXPECT_EQ(report.outcome, OutcomeKind::incomplete);
     EXPECT_TRUE(report.steps.at(0).succeeded());
     EXPECT_THAT(report.remaining, ElementsAre("pg3", "pg1"));
     EXPECT_THAT(report.problems, Not(Contains(Field(&Finding::kind, Finding::Kind::unhealthy))));

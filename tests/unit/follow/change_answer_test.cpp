@@ -41,7 +41,7 @@ TEST(ChangeAnswer, IsRejectedOnlyIfNothingHasChanged) {
     EXPECT_EQ(failure_kind({1, {needless, rejected}}), "rejected answered");
     EXPECT_EQ(failure_kind({1, {done, rejected}}), "incomplete answered");
     EXPECT_EQ(failure_kind({1, {done}}), "incomplete answered") << "WAL was lost";
-    Step partly = rejected;
+    Step partly = step_with(OutcomeKind::incomplete);
     partly.steps.push_back({"pg2", *done.outcome});
     EXPECT_EQ(failure_kind({1, {partly}}), "incomplete answered")
         << "one of two members has restarted";
