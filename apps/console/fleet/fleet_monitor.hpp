@@ -24,7 +24,7 @@ enum class Urgency {
     critical,
     unknown,
     degraded,    ///< Later: it works, but with less redundancy.
-    recovering,  ///< Patroni usually recovers from its problems within seconds.
+    recovering,  ///< Its worst problems are within their alert delays.
     healthy,
     unchecked,
 };

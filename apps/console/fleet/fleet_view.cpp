@@ -345,7 +345,7 @@ std::string FleetView::details() const {
     };
     add(count(Urgency::degraded), "degraded");
     add(count(Urgency::unknown), "in an unknown state");
-    add(count(Urgency::recovering), "with a problem that may resolve on its own");
+    add(count(Urgency::recovering), "with a new problem");
     add(count(Urgency::unchecked), "not checked yet");
     add(count(Urgency::healthy), "healthy");
     if (size() == 0) {

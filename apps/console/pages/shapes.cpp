@@ -34,7 +34,7 @@ std::pair<std::string_view, Markup> mark_of(Urgency urgency, std::optional<Verdi
         case Urgency::degraded:
             return {"degraded", k_degraded};
         case Urgency::recovering:
-            return {"may resolve on its own", k_recovering};
+            return {"new problem", k_recovering};
         case Urgency::unchecked:
             return {"not checked yet", k_unknown};
         case Urgency::healthy:
