@@ -371,11 +371,10 @@ void Changes::end(Change& change, const CommandResult& result) {
     change.result = std::move(outcome.text);
     change.has_warning = outcome.has_warning;
     ++counts_[{std::string(change.kind->command), change.outcome}];
-    // Viewers read the events. An error in the configuration names a file.
-    const bool may_name_file = result.exit_code == patctl::exit_usage;
+    // Viewers read the events.
     fleet_.events().end_change(change.event, *change.ended,
                                change.outcome + std::string(separator_after(change.outcome)) +
-                                   (may_name_file ? without_paths(change.result) : change.result));
+                                   without_paths(change.result));
     write_audit(change, "end", change.user, change.result);
     on_progress_(change);
 }
