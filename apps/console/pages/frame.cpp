@@ -15,7 +15,7 @@ struct Place {
 };
 constexpr std::array k_places{
     Place{"Clusters", "/", "Cluster, member, address or tag"},
-    Place{"Events", "/events", "Words, kind:leader, cluster:NAME, from:2030-01-31"},
+    Place{"Events", "/events", "Words, kind:outage, cluster:NAME, from:2030-01-31"},
     Place{"Silences", "/silences", ""},
     Place{"Audit", "/audit", "Words, cluster:NAME, from:2030-01-31"}};
 

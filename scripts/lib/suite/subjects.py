@@ -34,7 +34,7 @@ SUBJECTS = {
     "systemd/*": DIAGNOSTICS + PATCTL,
     "browser/*": CONSOLE,
     "day": CONSOLE + SIMULATOR,
-    "hosts": (),
+    "hosts": CONSOLE,
     "sweeps": LIBRARIES,
     "headers/*": (),
     "fuzz": CLIENT + DIAGNOSTICS + PATCTL + DROP_INS + ROUTER,
