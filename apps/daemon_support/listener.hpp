@@ -2,8 +2,8 @@
 
 #include "base/descriptor.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
 
 #include <boost/asio/generic/stream_protocol.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/result.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <boost/asio/ssl/context.hpp>
 

@@ -2,7 +2,7 @@
 
 #include "patctl/commands/background_command.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 namespace follow {
 

@@ -2,9 +2,9 @@
 
 #include "patctl/options/credentials.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/topology.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/topology.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstddef>

@@ -6,8 +6,8 @@
 #include "patctl/commands/background_command.hpp"
 #include "transport/loop_timer.hpp"
 
-#include <patroni/operation.hpp>
 #include <patroni/pool_guard.hpp>
+#include <patroni/types/operation.hpp>
 
 #include <chrono>
 #include <functional>

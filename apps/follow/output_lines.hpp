@@ -1,10 +1,10 @@
 #pragma once
 
 #include <patroni/pool_guard.hpp>
-#include <patroni/result.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/topology.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/topology.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstdint>

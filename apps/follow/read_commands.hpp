@@ -3,7 +3,7 @@
 #include "follow/client_request.hpp"
 #include "patctl/commands/background_command.hpp"
 
-#include <patroni/operation.hpp>
+#include <patroni/types/operation.hpp>
 
 #include <cstdint>
 #include <functional>

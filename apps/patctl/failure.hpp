@@ -4,10 +4,10 @@
 #include "base/refused.hpp"
 #include "patctl/terminal.hpp"
 
-#include <patroni/cluster.hpp>
 #include <patroni/error.hpp>
 #include <patroni/outcome.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <string>
 

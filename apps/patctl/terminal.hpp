@@ -3,7 +3,7 @@
 #include "client_config/environment.hpp"
 #include "codec/documents.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <functional>
 #include <optional>

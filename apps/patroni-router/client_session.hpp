@@ -8,8 +8,8 @@
 #include "patroni-router/relay.hpp"
 #include "transport/loop_timer.hpp"
 
-#include <patroni/operation.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <cstdint>

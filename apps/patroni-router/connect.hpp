@@ -5,9 +5,9 @@
 #include "patroni-router/router_settings.hpp"
 #include "transport/resolver.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/result.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <memory>

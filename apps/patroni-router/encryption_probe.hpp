@@ -3,7 +3,7 @@
 #include "patroni-router/port_route.hpp"
 #include "patroni-router/port_servers.hpp"
 
-#include <patroni/callback.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <chrono>
 #include <map>

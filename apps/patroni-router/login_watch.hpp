@@ -4,7 +4,7 @@
 #include "patroni-router/relay.hpp"
 #include "transport/loop_timer.hpp"
 
-#include <patroni/callback.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <chrono>
 #include <optional>

@@ -4,7 +4,7 @@
 #include "patroni-router/router_settings.hpp"
 
 #include <patroni/monitor.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <functional>
 #include <map>

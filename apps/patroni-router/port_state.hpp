@@ -2,7 +2,7 @@
 
 #include "patroni-router/router_settings.hpp"
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <string>
 #include <string_view>

@@ -3,7 +3,7 @@
 #include "http_protocol/http_message.hpp"
 #include "patroni-router/port.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <memory>
 #include <string>

@@ -4,9 +4,9 @@
 
 #include <patroni/monitor.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/topology.hpp>
-#include <patroni/url.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/topology.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstddef>

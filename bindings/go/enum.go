@@ -85,7 +85,7 @@ const (
 
 func (k ClusterKind) Value() ClusterKind { return k }
 
-// EventKind is the kind of an Event. include/patroni/topology.hpp explains the events.
+// EventKind is the kind of an Event. include/patroni/types/topology.hpp explains the events.
 type EventKind string
 
 const (

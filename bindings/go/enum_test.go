@@ -172,7 +172,7 @@ func TestConstantsCoverTheHeaders(t *testing.T) {
 		{"error.hpp", "Delivery", "Delivery"},
 		{"outcome.hpp", "OutcomeKind", "OutcomeKind"},
 		{"outcome.hpp", "Reason", "Reason"},
-		{"member_status.hpp", "Role", "MemberRole"},
+		{"types/member_status.hpp", "Role", "MemberRole"},
 		{"status.hpp", "Verdict", "Verdict"},
 		{"status.hpp", "Severity", "Severity"},
 	} {

@@ -58,9 +58,9 @@
 /// - libpatroni has a private copy of Boost, and no Boost type crosses its ABI. So the program may
 ///   use any Boost version and any BOOST_ASIO_ macros, with the static and the shared library.
 
-#include <patroni/asio_detail.hpp>
 #include <patroni/asio_pool.hpp>
 #include <patroni/client.hpp>
+#include <patroni/detail/asio.hpp>
 #include <patroni/maintenance.hpp>
 #include <patroni/member.hpp>
 #include <patroni/monitor.hpp>

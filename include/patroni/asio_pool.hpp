@@ -4,10 +4,10 @@
 /// A Pool for programs with Boost.Asio. patroni/asio.hpp includes this header, and describes the
 /// completion of an operation.
 
-#include <patroni/asio_detail.hpp>
-#include <patroni/asio_pool_detail.hpp>
+#include <patroni/detail/asio.hpp>
+#include <patroni/detail/asio_pool.hpp>
+#include <patroni/detail/pool_workers.hpp>
 #include <patroni/pool.hpp>
-#include <patroni/pool_workers.hpp>
 
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/async_result.hpp>

@@ -1,15 +1,15 @@
 #pragma once
 
-#include <patroni/callback.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/log.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/sql_options.hpp>
 #include <patroni/status.hpp>
-#include <patroni/tls_settings.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/sql_options.hpp>
+#include <patroni/types/tls_settings.hpp>
 #include <patroni/writable_primary.hpp>
 
 #include <chrono>

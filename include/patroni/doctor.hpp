@@ -1,9 +1,9 @@
 #pragma once
 
 #include <patroni/client.hpp>
-#include <patroni/doctor_report.hpp>
-#include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/doctor_report.hpp>
+#include <patroni/types/secret.hpp>
 
 #include <chrono>
 #include <functional>

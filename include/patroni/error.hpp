@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/printing.hpp>
-#include <patroni/untrusted_text.hpp>
+#include <patroni/detail/printing.hpp>
+#include <patroni/types/untrusted_text.hpp>
 
 #include <stdexcept>
 #include <string>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include <patroni/cluster.hpp>
 #include <patroni/outcome.hpp>
-#include <patroni/store_write.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/store_write.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/url.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <patroni/error.hpp>
-#include <patroni/untrusted_text.hpp>
+#include <patroni/types/untrusted_text.hpp>
 
 #include <chrono>
 #include <functional>

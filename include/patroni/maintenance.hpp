@@ -1,15 +1,15 @@
 #pragma once
 
-#include <patroni/callback.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/maintenance_tasks.hpp>
 #include <patroni/member.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
-#include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/sql_options.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/sql_options.hpp>
 
 #include <chrono>
 #include <functional>

@@ -3,11 +3,11 @@
 #pragma once
 
 #include <patroni/error.hpp>
-#include <patroni/finding.hpp>
 #include <patroni/operation_plan.hpp>
 #include <patroni/outcome.hpp>
 #include <patroni/seeds.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/finding.hpp>
 
 #include <chrono>
 #include <cstddef>

@@ -1,17 +1,17 @@
 #pragma once
 
-#include <patroni/callback.hpp>
 #include <patroni/log.hpp>
-#include <patroni/member_commands.hpp>
-#include <patroni/member_queries.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/reply.hpp>
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
-#include <patroni/secret.hpp>
-#include <patroni/tls_settings.hpp>
-#include <patroni/url.hpp>
-#include <patroni/version.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/member_commands.hpp>
+#include <patroni/types/member_queries.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/reply.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/tls_settings.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/version.hpp>
 
 #include <chrono>
 #include <functional>

@@ -1,13 +1,13 @@
 #pragma once
 
-#include <patroni/callback.hpp>
 #include <patroni/member.hpp>
-#include <patroni/member_queries.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/reply.hpp>
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/member_queries.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/reply.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <memory>

@@ -1,11 +1,11 @@
 #pragma once
 
-#include <patroni/finding.hpp>
 #include <patroni/leader_change.hpp>
-#include <patroni/member_commands.hpp>
-#include <patroni/member_status.hpp>
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/finding.hpp>
+#include <patroni/types/member_commands.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/result.hpp>
 
 #include <cstdint>
 #include <functional>

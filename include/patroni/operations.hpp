@@ -1,12 +1,12 @@
 #pragma once
 
-#include <patroni/callback.hpp>
 #include <patroni/member.hpp>
-#include <patroni/operation.hpp>
 #include <patroni/operation_plan.hpp>
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <patroni/error.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 #include <string>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include <patroni/discovery.hpp>
 #include <patroni/member.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/sql_options.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/sql_options.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,12 +1,12 @@
 #pragma once
 
-#include <patroni/commit_position.hpp>
+#include <patroni/detail/pool_core.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/pool_core.hpp>
-#include <patroni/pool_driver.hpp>
-#include <patroni/pool_options.hpp>
-#include <patroni/pool_statistics.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/commit_position.hpp>
+#include <patroni/types/pool_driver.hpp>
+#include <patroni/types/pool_options.hpp>
+#include <patroni/types/pool_statistics.hpp>
+#include <patroni/types/url.hpp>
 
 #include <concepts>
 #include <exception>

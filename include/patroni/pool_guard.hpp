@@ -1,9 +1,9 @@
 #pragma once
 
-#include <patroni/callback.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/topology.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/topology.hpp>
+#include <patroni/types/url.hpp>
 
 #include <cstdint>
 #include <memory>

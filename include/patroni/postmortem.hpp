@@ -2,7 +2,7 @@
 
 #include <patroni/doctor.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <cstdint>

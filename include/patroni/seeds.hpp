@@ -1,9 +1,9 @@
 #pragma once
 
-#include <patroni/result.hpp>
-#include <patroni/secret.hpp>
-#include <patroni/tls_settings.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/tls_settings.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <map>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include <patroni/timestamp.hpp>
-#include <patroni/url.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstddef>

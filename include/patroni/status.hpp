@@ -1,11 +1,11 @@
 #pragma once
 
-#include <patroni/cluster.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/error.hpp>
-#include <patroni/lsn.hpp>
-#include <patroni/member_status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/lsn.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <cstdint>

@@ -1,15 +1,15 @@
 #pragma once
 
-#include <patroni/callback.hpp>
-#include <patroni/cluster.hpp>
-#include <patroni/fleet.hpp>
 #include <patroni/log.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/store_watch.hpp>
-#include <patroni/store_write.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/fleet.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/store_watch.hpp>
+#include <patroni/types/store_write.hpp>
 
 #include <chrono>
 #include <functional>

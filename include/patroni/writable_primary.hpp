@@ -1,8 +1,8 @@
 #pragma once
 
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/url.hpp>
 
 #include <cstdint>
 #include <optional>

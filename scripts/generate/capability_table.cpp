@@ -1,8 +1,8 @@
 // Prints the table of Patroni's REST calls as JSON, for scripts/generate/rest_api.
 #include "codec/json.hpp"
 
-#include <patroni/capability.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/capability.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdio>
 

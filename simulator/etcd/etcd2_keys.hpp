@@ -3,8 +3,8 @@
 #include "simulator/etcd/etcd2_form.hpp"
 #include "simulator/etcd/etcd_store.hpp"
 
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

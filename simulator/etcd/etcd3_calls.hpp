@@ -5,7 +5,7 @@
 #include "simulator/etcd/etcd_leases.hpp"
 #include "simulator/etcd/etcd_store.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -5,7 +5,7 @@
 #include "simulator/etcd/etcd_http.hpp"
 #include "simulator/etcd/etcd_quorum.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <functional>
 

@@ -4,7 +4,7 @@
 #include "simulator/http/http_responder.hpp"
 
 #include <patroni/simulator.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <cstddef>
 #include <functional>

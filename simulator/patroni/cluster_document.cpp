@@ -1,6 +1,6 @@
 #include "simulator/patroni/status_document.hpp"
 
-#include <patroni/lsn.hpp>
+#include <patroni/types/lsn.hpp>
 
 #include <algorithm>
 #include <string>

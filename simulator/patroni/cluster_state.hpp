@@ -4,8 +4,8 @@
 #include "simulator/patroni/simulated_versions.hpp"
 
 #include <patroni/simulator.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstdint>

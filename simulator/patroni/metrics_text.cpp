@@ -1,7 +1,7 @@
 #include "simulator/patroni/rest_api.hpp"
 #include "simulator/time_text.hpp"
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <cstdint>
 #include <cstdio>

@@ -2,8 +2,8 @@
 
 #include "simulator/http/http_request.hpp"
 
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

@@ -3,7 +3,7 @@
 #include "simulator/http/http_responder.hpp"
 #include "simulator/patroni/ha_loop.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <string>
 

@@ -4,7 +4,7 @@
 #include "simulator/patroni/ha_loop.hpp"
 #include "simulator/patroni/python_replies.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 #include <string>

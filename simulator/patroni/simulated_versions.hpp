@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <string>
 #include <string_view>

@@ -2,8 +2,8 @@
 
 #include "simulator/patroni/cluster_state.hpp"
 
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 namespace patroni::simulation {
 

@@ -40,7 +40,7 @@ def in_schema(name, definition):
 def check_problems():
     of_clusters = in_schema("status-1", "problem_kinds")
     report.same("problem", in_code(STATUS, REASON, PROBLEM), of_clusters | in_schema("status-1", "source_problem_kinds"))
-    report.same("constant", in_code(["include/patroni/problem_kind.hpp"], r'(\w+) = "\1";'), of_clusters)
+    report.same("constant", in_code(["include/patroni/types/problem_kind.hpp"], r'(\w+) = "\1";'), of_clusters)
     for line in in_code(STATUS, HIDDEN):
         report.errors.append(f"this check cannot find the kind in `{line}`. Use its constant in push_back")
 
@@ -62,7 +62,7 @@ def check_findings():
 def check_written_tables():
     status, errors = read("docs/reference/status.md"), read("docs/reference/errors.md")
     for header, name, text in (("status.hpp", "Verdict", section(status, "What does the verdict mean?")),
-                               ("member_status.hpp", "Role", section(status, "What do the roles mean?")),
+                               ("types/member_status.hpp", "Role", section(status, "What do the roles mean?")),
                                ("error.hpp", "Delivery", section(errors, "Can I repeat a failed request?"))):
         report.same(name, enumerators(header, name), rows(text))
         report.filled(name, rows(text))

@@ -76,7 +76,7 @@ if errors(sample, SCHEMAS["status"]):
 member = SCHEMAS["status"]["$defs"]["member"]["properties"]
 cluster = SCHEMAS["status"]["$defs"]["cluster"]["properties"]
 for what, header, enumeration, values in (
-        ("role", "member_status.hpp", "Role", member["role"]["enum"]),
+        ("role", "types/member_status.hpp", "Role", member["role"]["enum"]),
         ("verdict", "status.hpp", "Verdict", cluster["verdict"]["enum"]),
         ("delivery", "error.hpp", "Delivery", member["error"]["properties"]["delivery"]["enum"])):
     report.same(what, enumerators(header, enumeration), values)

@@ -1,8 +1,8 @@
 #include "check.hpp"
 
-#include <patroni/lsn.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/version.hpp>
+#include <patroni/types/lsn.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/version.hpp>
 
 using namespace patroni;
 

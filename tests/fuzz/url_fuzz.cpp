@@ -1,6 +1,6 @@
 #include "check.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 using namespace patroni;
 

@@ -4,7 +4,7 @@
 #include "simulation/servers.hpp"
 #include "simulation/virtual_threads.hpp"
 
-#include <patroni/pool_driver.hpp>
+#include <patroni/types/pool_driver.hpp>
 
 #include <cstdint>
 #include <memory>

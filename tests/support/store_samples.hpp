@@ -2,7 +2,7 @@
 
 #include "http_protocol/http_message.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

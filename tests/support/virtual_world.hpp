@@ -5,7 +5,7 @@
 #include "transport/virtual_io.hpp"
 
 #include <patroni/runtime.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <cstdint>

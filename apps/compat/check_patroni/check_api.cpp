@@ -7,7 +7,7 @@
 #include "http_protocol/http_message.hpp"
 #include "rest/member_api.hpp"
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <algorithm>
 #include <utility>

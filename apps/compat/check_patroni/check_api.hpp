@@ -3,7 +3,7 @@
 #include "observe/cluster_request.hpp"
 
 #include <patroni/member.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <optional>

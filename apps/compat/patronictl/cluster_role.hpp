@@ -2,7 +2,7 @@
 
 #include "patronictl/session.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 

@@ -2,7 +2,7 @@
 
 #include "python/python_value.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string_view>
 

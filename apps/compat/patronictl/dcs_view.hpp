@@ -2,8 +2,8 @@
 
 #include "codec/dcs_values.hpp"
 
-#include <patroni/store_write.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/store_write.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstdint>

@@ -2,7 +2,7 @@
 
 #include "patronictl/streams.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string>
 #include <string_view>

@@ -2,7 +2,7 @@
 
 #include "patronictl/dcs_view.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <optional>

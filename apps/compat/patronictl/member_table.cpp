@@ -8,7 +8,7 @@
 #include "python/difflib.hpp"
 #include "python/python_text.hpp"
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <algorithm>
 #include <array>

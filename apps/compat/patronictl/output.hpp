@@ -4,7 +4,7 @@
 #include "python/pretty_table.hpp"
 #include "python/python_value.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

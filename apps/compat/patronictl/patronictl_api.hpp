@@ -4,7 +4,7 @@
 #include "patronictl/session.hpp"
 
 #include <patroni/operations.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <optional>
 #include <string>

@@ -4,7 +4,7 @@
 #include "patronictl/patronictl_failure.hpp"
 #include "patronictl/schedule.hpp"
 
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 #include <chrono>

@@ -3,7 +3,7 @@
 
 #include "python/python_value.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <functional>
 #include <string_view>

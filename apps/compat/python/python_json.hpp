@@ -5,7 +5,7 @@
 #include "codec/json.hpp"
 #include "python/python_value.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string>
 

@@ -4,7 +4,7 @@
 
 #include "python/python_value.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <optional>

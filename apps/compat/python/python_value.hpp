@@ -3,7 +3,7 @@
 // these. text.hpp, json.hpp and yaml.hpp write such values.
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <memory>

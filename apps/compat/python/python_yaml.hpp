@@ -4,7 +4,7 @@
 
 #include "python/python_value.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <cstddef>
 #include <string>

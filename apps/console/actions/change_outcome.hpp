@@ -3,7 +3,7 @@
 
 #include "patctl/commands/background_command.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <string>
 #include <string_view>

@@ -3,10 +3,10 @@
 #include "console/fleet/fleet_monitor.hpp"
 #include "patctl/commands/background_command.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstdint>

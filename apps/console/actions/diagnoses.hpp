@@ -5,8 +5,8 @@
 #include "daemon_support/patctl_process.hpp"
 
 #include <patroni/runtime.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <functional>

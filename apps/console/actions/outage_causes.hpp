@@ -5,7 +5,7 @@
 #include "transport/loop_timer.hpp"
 
 #include <patroni/runtime.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <memory>
 

@@ -4,7 +4,7 @@
 #include "console/fleet/fleet_view.hpp"
 #include "daemon_support/metrics_page.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstddef>
 #include <cstdint>

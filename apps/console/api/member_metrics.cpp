@@ -3,8 +3,8 @@
 #include "daemon_support/metrics_page.hpp"
 #include "observe/member_kind.hpp"
 
-#include <patroni/metrics.hpp>
-#include <patroni/version.hpp>
+#include <patroni/types/metrics.hpp>
+#include <patroni/types/version.hpp>
 
 #include <algorithm>
 #include <array>

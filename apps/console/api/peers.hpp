@@ -5,11 +5,11 @@
 #include "console/history/events.hpp"
 #include "entry_points/call_loop.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/secret.hpp>
-#include <patroni/tls_settings.hpp>
-#include <patroni/url.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/tls_settings.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/value.hpp>
 
 #include <functional>
 #include <memory>

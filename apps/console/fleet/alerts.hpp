@@ -3,7 +3,7 @@
 #include "console/watch/watched_cluster.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <map>
 #include <optional>

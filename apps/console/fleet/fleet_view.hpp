@@ -4,7 +4,7 @@
 #include "console/text/words.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <array>
 #include <cstddef>

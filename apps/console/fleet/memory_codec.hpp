@@ -4,7 +4,7 @@
 #include "console/fleet/alerts.hpp"
 #include "console/watch/watched_cluster.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <map>
 #include <string>

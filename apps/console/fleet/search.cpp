@@ -6,7 +6,7 @@
 #include "observe/published_addresses.hpp"
 #include "patctl/source/console_client.hpp"
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <algorithm>
 #include <array>

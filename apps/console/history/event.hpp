@@ -2,7 +2,7 @@
 
 #include "console/watch/outage.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <algorithm>
 #include <chrono>

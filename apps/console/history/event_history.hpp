@@ -2,8 +2,8 @@
 
 #include "console/history/event.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <cstddef>
 #include <cstdint>

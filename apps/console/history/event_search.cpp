@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 
 #include "base/descriptor.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <functional>
 #include <memory>

@@ -2,7 +2,7 @@
 
 #include "http_protocol/http_message.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <filesystem>
 #include <map>

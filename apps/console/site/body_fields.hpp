@@ -1,7 +1,7 @@
 // The fields in the body of a POST.
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <initializer_list>
 #include <string>

@@ -3,7 +3,7 @@
 #include "console/pages/html_pages.hpp"
 #include "http_protocol/http_message.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <optional>

@@ -2,8 +2,8 @@
 
 #include "report/without_keys.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <memory>
 #include <variant>

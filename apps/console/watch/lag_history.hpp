@@ -1,7 +1,7 @@
 #pragma once
 
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <cstdint>
 #include <optional>

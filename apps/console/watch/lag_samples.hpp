@@ -3,7 +3,7 @@
 #include "console/watch/lag_history.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <cstdint>
 #include <map>

@@ -2,9 +2,9 @@
 
 #include "console/watch/write_meter.hpp"
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <cstddef>

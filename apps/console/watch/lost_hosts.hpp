@@ -2,7 +2,7 @@
 
 #include "console/watch/watched_store.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <cstddef>
 #include <optional>

@@ -5,7 +5,7 @@
 #include "report/problem_ages.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <string>
 #include <vector>

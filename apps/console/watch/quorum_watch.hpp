@@ -4,7 +4,7 @@
 #include "dcs_checks/quorum_rules.hpp"
 
 #include <patroni/seeds.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <future>

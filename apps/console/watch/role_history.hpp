@@ -3,7 +3,7 @@
 #include "console/watch/sign.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <string>
 #include <utility>

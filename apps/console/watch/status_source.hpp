@@ -4,8 +4,8 @@
 #include "entry_points/source_adviser.hpp"
 #include "status/status_round.hpp"
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <memory>
 #include <optional>

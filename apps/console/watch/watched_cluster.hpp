@@ -14,9 +14,9 @@
 #include "roster/roster.hpp"
 #include "sql_check/evidence.hpp"
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <cstdint>

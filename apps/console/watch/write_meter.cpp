@@ -1,6 +1,6 @@
 #include "console/watch/write_meter.hpp"
 
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 #include <utility>

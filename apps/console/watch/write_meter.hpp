@@ -5,7 +5,7 @@
 #include "console/watch/outage.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <optional>

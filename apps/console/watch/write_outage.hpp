@@ -2,7 +2,7 @@
 
 #include "console/watch/watched_cluster.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <optional>
 #include <string>

@@ -3,7 +3,7 @@
 #include "console/watch/problem_list.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <optional>
 #include <vector>

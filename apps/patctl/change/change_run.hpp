@@ -6,7 +6,7 @@
 #include "postgres/server_login.hpp"
 
 #include <patroni/operation_plan.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <functional>
 #include <string>

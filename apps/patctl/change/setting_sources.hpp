@@ -4,7 +4,7 @@
 #include "server_files/server_settings.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 #include <string>

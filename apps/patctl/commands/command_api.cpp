@@ -11,9 +11,9 @@
 #include "patctl/stop_signals.hpp"
 #include "rest/member_trust.hpp"
 
-#include <patroni/capability.hpp>
 #include <patroni/member.hpp>
 #include <patroni/member_group.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <algorithm>
 #include <array>

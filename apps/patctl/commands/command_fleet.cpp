@@ -6,8 +6,8 @@
 #include "patctl/reporter.hpp"
 #include "patctl/source/source.hpp"
 
-#include <patroni/problem_kind.hpp>
 #include <patroni/store.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 

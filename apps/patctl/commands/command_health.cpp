@@ -11,8 +11,8 @@
 #include "patctl/source/source.hpp"
 #include "rest/failure_page.hpp"
 
-#include <patroni/health_explanation.hpp>
 #include <patroni/member.hpp>
+#include <patroni/types/health_explanation.hpp>
 
 #include <algorithm>
 #include <chrono>

@@ -2,8 +2,8 @@
 
 #include "patctl/source/source.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <string>

@@ -7,7 +7,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/options/option_values.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <algorithm>
 #include <array>

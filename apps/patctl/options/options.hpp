@@ -3,10 +3,10 @@
 #include "patctl/options/credentials.hpp"
 #include "patctl/options/grammar.hpp"
 
-#include <patroni/discovery.hpp>
 #include <patroni/operation_plan.hpp>
-#include <patroni/result.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <functional>

@@ -4,10 +4,10 @@
 #include "codec/documents.hpp"
 #include "patctl/options/options.hpp"
 
-#include <patroni/discovery.hpp>
-#include <patroni/fleet.hpp>
 #include <patroni/postmortem.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/fleet.hpp>
 
 #include <string>
 #include <vector>

@@ -5,7 +5,7 @@
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"
 
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 

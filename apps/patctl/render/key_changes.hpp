@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/store_watch.hpp>
+#include <patroni/types/store_watch.hpp>
 
 #include <string>
 

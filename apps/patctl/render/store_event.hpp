@@ -2,8 +2,8 @@
 
 #include "patctl/options/options.hpp"
 
-#include <patroni/store_watch.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/store_watch.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <map>
 #include <string>

@@ -3,7 +3,7 @@
 #include "patctl/options/options.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstdint>

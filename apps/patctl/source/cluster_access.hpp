@@ -9,8 +9,8 @@
 #include <patroni/client.hpp>
 #include <patroni/maintenance.hpp>
 #include <patroni/member.hpp>
-#include <patroni/result.hpp>
 #include <patroni/store.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <functional>

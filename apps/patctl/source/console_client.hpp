@@ -3,9 +3,9 @@
 #include "patctl/options/options.hpp"
 #include "patctl/terminal.hpp"
 
-#include <patroni/member_queries.hpp>
-#include <patroni/result.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/member_queries.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/value.hpp>
 
 #include <array>
 #include <chrono>

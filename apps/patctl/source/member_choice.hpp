@@ -6,7 +6,7 @@
 #include "patctl/terminal.hpp"
 
 #include <patroni/member.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 namespace patctl {
 

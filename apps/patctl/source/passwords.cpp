@@ -4,7 +4,7 @@
 #include "client_config/credential_origin.hpp"
 #include "patctl/failure.hpp"
 
-#include <patroni/diagnosis.hpp>
+#include <patroni/types/diagnosis.hpp>
 
 #include <utility>
 

@@ -3,9 +3,9 @@
 #include "patctl/options/options.hpp"
 #include "patctl/terminal.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
 
 #include <optional>
 #include <string>

@@ -17,7 +17,7 @@
 #include "patctl/source/passwords.hpp"
 #include "roster/merge.hpp"
 
-#include <patroni/diagnosis.hpp>
+#include <patroni/types/diagnosis.hpp>
 
 #include <algorithm>
 #include <array>

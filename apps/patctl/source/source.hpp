@@ -6,7 +6,7 @@
 #include "patctl/terminal.hpp"
 
 #include <patroni/client.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <optional>
 #include <string>

@@ -36,7 +36,7 @@ SynchronousModeSetting = Literal["off", "on", "quorum"]
 SourceKind = Literal[
     "registrator", "etcd2", "etcd3", "consul", "zookeeper", "kubernetes", "api", "members", "postgres",
 ]
-#: What has happened in a cluster. include/patroni/topology.hpp explains the events.
+#: What has happened in a cluster. include/patroni/types/topology.hpp explains the events.
 EventKind = Literal[
     "current", "lock_moved", "lock_lost", "split", "cut", "not_writable", "writable", "member_joined",
     "member_left", "role", "state", "tags", "timeline", "paused", "resumed", "failsafe", "switchover_scheduled",

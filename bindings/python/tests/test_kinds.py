@@ -38,7 +38,7 @@ def source_problems() -> set[str]:
 
 VALUES = [
     ("MemberRole", in_schema("status", "$defs/member/role")),
-    ("MemberRole", in_header("member_status", "Role")),
+    ("MemberRole", in_header("types/member_status", "Role")),
     ("Verdict", in_schema("status", "$defs/cluster/verdict")),
     ("WriteEvidence", in_schema("status", "$defs/cluster/write_evidence")),
     ("ClusterKind", in_schema("follow", "cluster/kind")),
@@ -47,7 +47,7 @@ VALUES = [
     ("OutcomeReason", in_header("outcome", "Reason")),
     ("ErrorKind", in_header("error", "ErrorKind")),
     ("Delivery", in_header("error", "Delivery")),
-    ("ProblemKind", set(re.findall(r'= "(\w+)";', header("problem_kind")))),
+    ("ProblemKind", set(re.findall(r'= "(\w+)";', header("types/problem_kind")))),
     ("SourceProblemKind", source_problems()),
     ("Severity", in_schema("status", "$defs/cluster/problems/items/severity")),
     ("FactSource", in_schema("status", "$defs/member/role_source")),

@@ -3,7 +3,7 @@
 /// @file
 /// The driver of a Pool for libpq. Link your program with libpq.
 
-#include <patroni/drivers/libpq_detail.hpp>
+#include <patroni/detail/libpq.hpp>
 #include <patroni/drivers/libpq_parameters.hpp>
 #include <patroni/pool.hpp>
 

@@ -3,7 +3,7 @@
 /// @file
 /// The parameters of a statement for the driver Libpq.
 
-#include <patroni/language_detail.hpp>
+#include <patroni/detail/language.hpp>
 
 #include <array>
 #include <charconv>

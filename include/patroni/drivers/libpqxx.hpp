@@ -3,7 +3,7 @@
 /// @file
 /// The driver of a Pool for libpqxx 6.4, 7 and 8. Link your program with libpqxx and libpq.
 
-#include <patroni/drivers/libpq_detail.hpp>
+#include <patroni/detail/libpq.hpp>
 #include <patroni/pool.hpp>
 
 #include <exception>

@@ -1,8 +1,8 @@
 // The rules for a switchover that loses no data.
 #pragma once
 
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/result.hpp>
 
 #include <functional>
 #include <string>

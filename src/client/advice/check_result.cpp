@@ -4,7 +4,7 @@
 #include "report/analysis/partner_problems.hpp"
 #include "report/container_problems.hpp"
 
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
 
 namespace patroni::advice {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <patroni/status.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 namespace patroni::advice {
 

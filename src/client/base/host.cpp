@@ -3,7 +3,7 @@
 #include "base/redirect.hpp"
 #include "base/text.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <cstdint>
 #include <optional>
@@ -10,7 +10,7 @@
 namespace patroni {
 
 /// The parts of `host`, `host:port`, `[v6]` or `[v6]:port`. The host is not checked;
-/// `parse_host_port` of patroni/url.hpp does that too.
+/// `parse_host_port` of patroni/types/url.hpp does that too.
 struct HostParts {
     std::string host;  ///< Without brackets.
     bool bracketed = false;

@@ -1,6 +1,6 @@
 #include "base/text.hpp"
 
-#include <patroni/lsn.hpp>
+#include <patroni/types/lsn.hpp>
 
 #include <cinttypes>
 #include <cstdio>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/operation.hpp>
+#include <patroni/types/operation.hpp>
 
 #include <memory>
 

@@ -2,7 +2,7 @@
 
 #include "base/proxy.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <optional>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "base/system.hpp"
 
-#include <patroni/secret.hpp>
+#include <patroni/types/secret.hpp>
 
 namespace patroni {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string>
 #include <sys/types.h>

@@ -1,6 +1,6 @@
 #include "base/text.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <cstdint>
 #include <cstdio>

@@ -1,6 +1,6 @@
 #include "base/text.hpp"
 
-#include <patroni/untrusted_text.hpp>
+#include <patroni/types/untrusted_text.hpp>
 
 #include <ostream>
 

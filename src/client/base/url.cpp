@@ -1,7 +1,7 @@
 #include "base/host.hpp"
 #include "base/text.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <algorithm>
 

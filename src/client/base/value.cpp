@@ -1,6 +1,6 @@
 #include "base/read_double.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <algorithm>
 #include <charconv>

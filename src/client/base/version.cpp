@@ -1,6 +1,6 @@
 #include "base/text.hpp"
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <array>
 

@@ -3,7 +3,7 @@
 
 #include "client_config/environment.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <filesystem>
 #include <optional>

@@ -2,7 +2,7 @@
 
 #include "client_config/environment.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <optional>
 #include <string>

@@ -2,7 +2,7 @@
 
 #include "client_config/settings.hpp"
 
-#include <patroni/sql_options.hpp>
+#include <patroni/types/sql_options.hpp>
 
 #include <string>
 

@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <algorithm>
 #include <array>

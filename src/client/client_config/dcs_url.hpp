@@ -3,7 +3,7 @@
 
 #include "client_config/configuration.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string>
 

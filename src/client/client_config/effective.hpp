@@ -2,7 +2,7 @@
 
 #include "client_config/configuration.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 namespace patroni::config {
 

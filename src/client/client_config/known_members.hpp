@@ -2,9 +2,9 @@
 
 #include "client_config/environment.hpp"
 
-#include <patroni/discovery.hpp>
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/result.hpp>
 
 namespace patroni::config {
 

@@ -3,8 +3,8 @@
 #include "client_config/configuration.hpp"
 #include "client_config/environment.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/result.hpp>
 
 #include <optional>
 #include <string>

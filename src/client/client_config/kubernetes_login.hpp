@@ -2,8 +2,8 @@
 
 #include "client_config/environment.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string>
 #include <string_view>

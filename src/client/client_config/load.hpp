@@ -4,7 +4,7 @@
 #include "client_config/settings.hpp"
 #include "codec/yaml.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <optional>
 #include <string>

@@ -2,7 +2,7 @@
 
 #include "client_config/configuration.hpp"
 
-#include <patroni/discovery.hpp>
+#include <patroni/types/discovery.hpp>
 
 #include <optional>
 

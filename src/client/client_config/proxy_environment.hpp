@@ -2,7 +2,7 @@
 
 #include "client_config/environment.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <memory>
 #include <string>

@@ -3,8 +3,8 @@
 #include "client_config/configuration.hpp"
 
 #include <patroni/error.hpp>
-#include <patroni/secret.hpp>
-#include <patroni/tls_settings.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/tls_settings.hpp>
 
 #include <cstdint>
 #include <optional>

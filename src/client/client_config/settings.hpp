@@ -3,11 +3,11 @@
 #include "client_config/configuration.hpp"
 #include "client_config/environment.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/sql_options.hpp>
-#include <patroni/tls_settings.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/sql_options.hpp>
+#include <patroni/types/tls_settings.hpp>
 
 #include <optional>
 #include <string>

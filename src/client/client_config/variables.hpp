@@ -4,7 +4,7 @@
 #include "client_config/configuration.hpp"
 #include "client_config/environment.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 namespace patroni::config {
 

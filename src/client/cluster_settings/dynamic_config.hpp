@@ -2,7 +2,7 @@
 // effect, or an unexpected one.
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstdint>

@@ -1,7 +1,7 @@
 // The versions of Patroni whose behaviour the rules of this library describe.
 #pragma once
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <string_view>
 

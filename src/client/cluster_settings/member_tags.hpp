@@ -1,7 +1,7 @@
 // What the tags of a member mean to Patroni.
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 // Why PostgreSQL does not start although each parameter has a valid value.
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <map>

@@ -5,7 +5,7 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/quantity.hpp"
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 // setting on. Never compare the values directly.
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -4,7 +4,7 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/setting_value.hpp"
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <algorithm>
 #include <span>

@@ -1,8 +1,8 @@
 // The server from which a standby cluster replicates.
 #pragma once
 
-#include <patroni/url.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,4 +1,4 @@
-#include <patroni/capability.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <algorithm>
 #include <array>

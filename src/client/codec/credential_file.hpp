@@ -1,8 +1,8 @@
 #pragma once
 
-#include <patroni/result.hpp>
-#include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
 
 #include <atomic>
 #include <functional>

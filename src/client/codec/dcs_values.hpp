@@ -2,12 +2,12 @@
 // value.
 #pragma once
 
-#include <patroni/cluster.hpp>
-#include <patroni/history.hpp>
-#include <patroni/lsn.hpp>
-#include <patroni/result.hpp>
-#include <patroni/url.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/history.hpp>
+#include <patroni/types/lsn.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <map>

@@ -1,13 +1,13 @@
 // Helpers for codec/documents.hpp. The documents have every field, with null for a missing value.
 #pragma once
 
-#include <patroni/discovery.hpp>
 #include <patroni/error.hpp>
-#include <patroni/lsn.hpp>
 #include <patroni/outcome.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/url.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/lsn.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 #include <string>

@@ -2,18 +2,18 @@
 // They are public: fields can be added but never changed.
 #pragma once
 
-#include <patroni/discovery.hpp>
-#include <patroni/doctor_report.hpp>
-#include <patroni/fleet.hpp>
-#include <patroni/health_explanation.hpp>
-#include <patroni/history.hpp>
 #include <patroni/maintenance_tasks.hpp>
-#include <patroni/member_queries.hpp>
-#include <patroni/reply.hpp>
 #include <patroni/status.hpp>
-#include <patroni/store_watch.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/doctor_report.hpp>
+#include <patroni/types/fleet.hpp>
+#include <patroni/types/health_explanation.hpp>
+#include <patroni/types/history.hpp>
+#include <patroni/types/member_queries.hpp>
+#include <patroni/types/reply.hpp>
+#include <patroni/types/store_watch.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <map>

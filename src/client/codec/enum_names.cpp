@@ -1,18 +1,18 @@
 // These names are part of JSON documents, columns and options. Never change them.
-#include <patroni/capability.hpp>
-#include <patroni/diagnosis.hpp>
-#include <patroni/finding.hpp>
 #include <patroni/leader_change.hpp>
 #include <patroni/maintenance_tasks.hpp>
-#include <patroni/member_commands.hpp>
-#include <patroni/member_queries.hpp>
-#include <patroni/member_status.hpp>
 #include <patroni/outcome.hpp>
 #include <patroni/seeds.hpp>
 #include <patroni/status.hpp>
-#include <patroni/store_watch.hpp>
-#include <patroni/store_write.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/capability.hpp>
+#include <patroni/types/diagnosis.hpp>
+#include <patroni/types/finding.hpp>
+#include <patroni/types/member_commands.hpp>
+#include <patroni/types/member_queries.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/store_watch.hpp>
+#include <patroni/types/store_write.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <array>
 #include <utility>

@@ -2,10 +2,10 @@
 // missing field or another type is nullopt or empty, never an error.
 #pragma once
 
-#include <patroni/lsn.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/url.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/lsn.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -4,8 +4,8 @@
 
 #include "codec/roster_types.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/history.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/history.hpp>
 
 #include <map>
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/result.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

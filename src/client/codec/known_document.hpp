@@ -4,7 +4,7 @@
 
 #include "codec/roster_types.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 namespace patroni::codec {
 

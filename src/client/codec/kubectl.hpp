@@ -1,9 +1,9 @@
 // Command lines of kubectl for the pod of a member.
 #pragma once
 
-#include <patroni/cluster.hpp>
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,9 +1,9 @@
 // Decodes the reports of members in all versions of Patroni.
 #pragma once
 
-#include <patroni/cluster.hpp>
-#include <patroni/member_status.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/result.hpp>
 
 #include <cstddef>
 #include <string>

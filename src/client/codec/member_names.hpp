@@ -4,10 +4,10 @@
 
 #include "codec/roster_types.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <string>
 #include <string_view>

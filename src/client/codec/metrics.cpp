@@ -1,6 +1,6 @@
 #include "base/text.hpp"
 
-#include <patroni/metrics.hpp>
+#include <patroni/types/metrics.hpp>
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 
 #include <patroni/error.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <algorithm>
 #include <limits>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/metrics.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/metrics.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string_view>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <patroni/status.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // Words for a pod with a `fault`.
 #pragma once
 
-#include <patroni/cluster.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <algorithm>
 #include <optional>

@@ -4,7 +4,7 @@
 
 #include "codec/roster_types.hpp"
 
-#include <patroni/discovery.hpp>
+#include <patroni/types/discovery.hpp>
 
 #include <vector>
 

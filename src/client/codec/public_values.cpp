@@ -5,13 +5,13 @@
 #include "codec/member_names.hpp"
 #include "codec/pod_text.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/discovery.hpp>
-#include <patroni/finding.hpp>
-#include <patroni/health_explanation.hpp>
 #include <patroni/outcome.hpp>
 #include <patroni/status.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/finding.hpp>
+#include <patroni/types/health_explanation.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <algorithm>
 #include <chrono>

@@ -3,7 +3,7 @@
 
 #include "codec/store_alarm.hpp"
 
-#include <patroni/discovery.hpp>
+#include <patroni/types/discovery.hpp>
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string_view>
 

@@ -2,8 +2,8 @@
 // for dates and keys of any type.
 #pragma once
 
-#include <patroni/result.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstddef>
 #include <functional>

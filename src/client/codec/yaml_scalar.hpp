@@ -2,7 +2,7 @@
 // `off` a boolean, pg1 a string.
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string_view>
 

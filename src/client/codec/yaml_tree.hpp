@@ -4,7 +4,7 @@
 
 #include "codec/yaml_scalar.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <cstddef>
 #include <memory>

@@ -3,12 +3,12 @@
 #include "dcs/watch_event.hpp"
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/discovery.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/store_write.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/store_write.hpp>
 
 #include <cstdint>
 #include <memory>

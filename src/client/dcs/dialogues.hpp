@@ -4,10 +4,10 @@
 #include "dcs/watch_event.hpp"
 #include "http_protocol/http_message.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/store_write.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/store_write.hpp>
 
 #include <chrono>
 #include <memory>

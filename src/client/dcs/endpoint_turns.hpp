@@ -6,7 +6,7 @@
 #include "transport/http_client.hpp"
 
 #include <patroni/seeds.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <cstddef>

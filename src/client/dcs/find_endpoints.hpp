@@ -2,10 +2,10 @@
 
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <memory>
 #include <string>

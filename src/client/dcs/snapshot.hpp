@@ -3,8 +3,8 @@
 #include "codec/cluster_decoder.hpp"
 #include "codec/store_alarm.hpp"
 
-#include <patroni/timestamp.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/url.hpp>
 
 #include <cstdint>
 #include <map>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <cstdint>
 #include <map>

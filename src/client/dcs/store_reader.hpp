@@ -2,8 +2,8 @@
 
 #include "dcs/endpoint_turns.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
 
 #include <memory>
 #include <variant>

@@ -4,8 +4,8 @@
 #include "transport/http_client.hpp"
 #include "transport/loop_timer.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
 
 #include <chrono>
 #include <cstdint>

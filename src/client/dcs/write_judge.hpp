@@ -2,7 +2,7 @@
 
 #include "dcs/snapshot.hpp"
 
-#include <patroni/store_write.hpp>
+#include <patroni/types/store_write.hpp>
 
 #include <optional>
 #include <string>

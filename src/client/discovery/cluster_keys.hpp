@@ -3,7 +3,7 @@
 #include "base/cluster_name.hpp"
 #include "codec/cluster_decoder.hpp"
 
-#include <patroni/cluster.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <optional>
 #include <string>

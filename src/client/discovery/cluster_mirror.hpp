@@ -3,7 +3,7 @@
 #include "dcs/watch_event.hpp"
 #include "discovery/cluster_keys.hpp"
 
-#include <patroni/store_watch.hpp>
+#include <patroni/types/store_watch.hpp>
 
 #include <chrono>
 #include <cstddef>

@@ -3,9 +3,9 @@
 #include "dcs/snapshot.hpp"
 #include "discovery/cluster_keys.hpp"
 
-#include <patroni/discovery.hpp>
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string>
 #include <vector>

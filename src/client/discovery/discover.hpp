@@ -4,11 +4,11 @@
 #include "roster/roster.hpp"
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/discovery.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <memory>
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/discovery.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/discovery.hpp>
 
 #include <string>
 

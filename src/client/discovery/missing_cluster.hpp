@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/discovery.hpp>
+#include <patroni/types/discovery.hpp>
 
 #include <string>
 

@@ -2,8 +2,8 @@
 
 #include "discovery/port_identity.hpp"
 
-#include <patroni/discovery.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/discovery.hpp>
 
 #include <set>
 #include <string>

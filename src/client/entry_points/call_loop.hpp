@@ -4,11 +4,11 @@
 #include "entry_points/user_callback.hpp"
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
 #include <patroni/error.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <condition_variable>

@@ -2,9 +2,9 @@
 
 #include "base/random_engine.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>

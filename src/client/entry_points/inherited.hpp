@@ -7,7 +7,7 @@
 #include "base/owning_process.hpp"
 
 #include <patroni/error.hpp>
-#include <patroni/operation.hpp>
+#include <patroni/types/operation.hpp>
 
 #include <memory>
 #include <utility>

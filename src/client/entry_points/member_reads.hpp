@@ -3,8 +3,8 @@
 #include "requests/dispatcher.hpp"
 
 #include <patroni/client.hpp>
-#include <patroni/history.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/history.hpp>
 
 #include <chrono>
 

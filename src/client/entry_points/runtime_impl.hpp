@@ -2,8 +2,8 @@
 
 #include "base/owning_process.hpp"
 
-#include <patroni/callback.hpp>
 #include <patroni/runtime.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <boost/asio/io_context.hpp>
 

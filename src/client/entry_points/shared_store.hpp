@@ -3,8 +3,8 @@
 #include "dcs/backend.hpp"
 #include "entry_points/call_loop.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/result.hpp>
 
 #include <memory>
 

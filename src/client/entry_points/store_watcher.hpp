@@ -4,10 +4,10 @@
 #include "discovery/cluster_mirror.hpp"
 #include "transport/loop_timer.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/store_watch.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/store_watch.hpp>
 
 #include <chrono>
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/cluster.hpp>
-#include <patroni/store_watch.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/store_watch.hpp>
 
 #include <map>
 #include <string>

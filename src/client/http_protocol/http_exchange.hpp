@@ -3,7 +3,7 @@
 #include "http_protocol/http_message.hpp"
 #include "http_protocol/response_parser.hpp"
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <cstddef>
 #include <string>

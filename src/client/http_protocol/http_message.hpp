@@ -3,8 +3,8 @@
 #include "http_protocol/sent_secrets.hpp"
 
 #include <patroni/error.hpp>
-#include <patroni/secret.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <cstddef>
 #include <optional>

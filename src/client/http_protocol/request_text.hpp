@@ -2,8 +2,8 @@
 
 #include "http_protocol/http_message.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/secret.hpp>
+#include <patroni/types/secret.hpp>
 
 #include <cstddef>
 #include <string>

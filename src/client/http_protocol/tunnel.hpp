@@ -3,8 +3,8 @@
 #include "http_protocol/http_message.hpp"
 #include "http_protocol/response_parser.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
 
 #include <cstddef>
 #include <optional>

@@ -3,8 +3,8 @@
 #include "codec/roster_types.hpp"
 #include "roster/placement.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/result.hpp>
 
 #include <set>
 #include <string>

@@ -3,7 +3,7 @@
 #include "observe/contacts.hpp"
 #include "requests/need.hpp"
 
-#include <patroni/cluster.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <optional>
 #include <set>

@@ -5,7 +5,7 @@
 #include "observe/cluster_choice.hpp"
 #include "report/container_problems.hpp"
 
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 #include <set>

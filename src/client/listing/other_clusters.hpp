@@ -3,8 +3,8 @@
 #include "codec/roster_types.hpp"
 #include "roster/merge.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/result.hpp>
 
 #include <functional>
 #include <string>

@@ -6,7 +6,7 @@
 #include "roster/placement.hpp"
 #include "roster/roster.hpp"
 
-#include <patroni/cluster.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <chrono>
 #include <cstddef>

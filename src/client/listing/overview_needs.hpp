@@ -5,8 +5,8 @@
 #include "observe/overview_facts.hpp"
 #include "requests/need.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/result.hpp>
 
 #include <cstdint>
 #include <optional>

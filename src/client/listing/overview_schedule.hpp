@@ -2,10 +2,10 @@
 
 #include "observe/cluster_request.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/history.hpp>
-#include <patroni/member_status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/history.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <cstddef>

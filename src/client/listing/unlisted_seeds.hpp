@@ -3,7 +3,7 @@
 #include "codec/roster_types.hpp"
 #include "observe/grouping.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <cstddef>
 #include <map>

@@ -3,7 +3,7 @@
 #include "observe/contacts.hpp"
 #include "roster/merge.hpp"
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <vector>
 

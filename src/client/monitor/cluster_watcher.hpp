@@ -13,7 +13,7 @@
 #include "requests/dispatcher.hpp"
 
 #include <patroni/seeds.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <map>

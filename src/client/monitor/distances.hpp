@@ -2,7 +2,7 @@
 
 #include "observe/contacts.hpp"
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <deque>

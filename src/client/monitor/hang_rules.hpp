@@ -3,7 +3,7 @@
 #include "requests/port_response.hpp"
 #include "routing/pod_evidence.hpp"
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <cstddef>

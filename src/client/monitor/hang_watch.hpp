@@ -6,7 +6,7 @@
 #include "monitor/read_servers.hpp"
 #include "transport/loop_timer.hpp"
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <map>
 #include <memory>

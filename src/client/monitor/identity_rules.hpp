@@ -3,7 +3,7 @@
 #include "observe/contacts.hpp"
 #include "requests/need.hpp"
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <map>
 #include <optional>

@@ -3,9 +3,9 @@
 #include "client_config/environment.hpp"
 
 #include <patroni/monitor.hpp>
-#include <patroni/operation.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/operation.hpp>
 
 namespace patroni {
 

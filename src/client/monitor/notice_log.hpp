@@ -3,7 +3,7 @@
 #include "base/warning_causes.hpp"
 
 #include <patroni/log.hpp>
-#include <patroni/untrusted_text.hpp>
+#include <patroni/types/untrusted_text.hpp>
 
 #include <atomic>
 #include <cstddef>

@@ -2,7 +2,7 @@
 
 #include "monitor/distances.hpp"
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <functional>

@@ -2,7 +2,7 @@
 
 #include "monitor/read_choice.hpp"
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <cstdint>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include <patroni/history.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/store.hpp>
+#include <patroni/types/history.hpp>
 
 #include <optional>
 #include <stop_token>

@@ -3,7 +3,7 @@
 #include "requests/need.hpp"
 #include "routing/live_cluster.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <optional>

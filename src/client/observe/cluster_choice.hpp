@@ -2,8 +2,8 @@
 
 #include "observe/observed_cluster.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/result.hpp>
 
 #include <map>
 #include <optional>

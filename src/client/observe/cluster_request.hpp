@@ -4,12 +4,12 @@
 #include "observe/dcs_contact.hpp"
 
 #include <patroni/error.hpp>
-#include <patroni/member_status.hpp>
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/url.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstddef>

@@ -4,8 +4,8 @@
 #include "observe/life_sign.hpp"
 #include "observe/member_kind.hpp"
 
-#include <patroni/member_status.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <compare>

@@ -2,8 +2,8 @@
 
 #include "cluster_settings/dynamic_config.hpp"
 
-#include <patroni/capability.hpp>
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/capability.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 #include <string>

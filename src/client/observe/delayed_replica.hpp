@@ -2,10 +2,10 @@
 // switchover or a restart, a replica with `recovery_min_apply_delay` has no stream for that time.
 #pragma once
 
-#include <patroni/cluster.hpp>
-#include <patroni/history.hpp>
-#include <patroni/lsn.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/history.hpp>
+#include <patroni/types/lsn.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -3,9 +3,9 @@
 #include "codec/roster_types.hpp"
 #include "observe/member_notes.hpp"
 
-#include <patroni/member_status.hpp>
-#include <patroni/result.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <cstddef>

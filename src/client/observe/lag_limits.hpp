@@ -2,7 +2,7 @@
 
 #include "base/earlier.hpp"
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <cmath>
 #include <cstdint>

@@ -3,8 +3,8 @@
 #include "observe/contacts.hpp"
 #include "observe/wal_movement.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/history.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/history.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -7,9 +7,9 @@
 #include "observe/replica_judgement.hpp"
 #include "observe/replica_sampler.hpp"
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <cstdint>

@@ -4,9 +4,9 @@
 
 #include "observe/observed_cluster.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/member_status.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/member_status.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -7,7 +7,7 @@
 #include "observe/observed_cluster.hpp"
 #include "observe/published_view.hpp"
 
-#include <patroni/history.hpp>
+#include <patroni/types/history.hpp>
 
 #include <cstddef>
 #include <map>

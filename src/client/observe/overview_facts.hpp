@@ -2,8 +2,8 @@
 
 #include "observe/contacts.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 

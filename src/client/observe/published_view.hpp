@@ -3,8 +3,8 @@
 #include "codec/roster_types.hpp"
 #include "observe/grouping.hpp"
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <map>
 #include <optional>

@@ -6,8 +6,8 @@
 #include "observe/member_kind.hpp"
 #include "observe/wal_movement.hpp"
 
-#include <patroni/topology.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/topology.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <optional>

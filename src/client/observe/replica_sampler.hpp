@@ -4,8 +4,8 @@
 #include "observe/replica_age.hpp"
 #include "observe/wal_movement.hpp"
 
-#include <patroni/lsn.hpp>
-#include <patroni/member_status.hpp>
+#include <patroni/types/lsn.hpp>
+#include <patroni/types/member_status.hpp>
 
 #include <chrono>
 #include <cstdint>

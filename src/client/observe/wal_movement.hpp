@@ -2,7 +2,7 @@
 // a moving thing, and both ends of a dead connection report `streaming` for a minute.
 #pragma once
 
-#include <patroni/lsn.hpp>
+#include <patroni/types/lsn.hpp>
 
 #include <chrono>
 #include <cstdint>

@@ -2,8 +2,8 @@
 // `streaming` until their timeouts have passed.
 #pragma once
 
-#include <patroni/lsn.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/lsn.hpp>
 
 #include <algorithm>
 #include <cstdint>

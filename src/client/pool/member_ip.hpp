@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/topology.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/topology.hpp>
+#include <patroni/types/url.hpp>
 
 namespace patroni {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <patroni/error.hpp>
-#include <patroni/pool_options.hpp>
+#include <patroni/types/pool_options.hpp>
 
 #include <chrono>
 #include <exception>

@@ -5,7 +5,7 @@
 #include "pool/pool_sessions.hpp"
 #include "pool/pool_timer.hpp"
 
-#include <patroni/pool_core.hpp>
+#include <patroni/detail/pool_core.hpp>
 #include <patroni/pool_guard.hpp>
 
 #include <chrono>

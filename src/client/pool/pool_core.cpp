@@ -7,7 +7,7 @@
 #include "pool/pool_supply.hpp"
 #include "pool/pool_transaction.hpp"
 
-#include <patroni/pool_core.hpp>
+#include <patroni/detail/pool_core.hpp>
 
 #include <algorithm>
 #include <stop_token>

@@ -5,8 +5,8 @@
 #include "monitor/notice_log.hpp"
 #include "pool/pool_queue.hpp"
 
-#include <patroni/lsn.hpp>
-#include <patroni/pool_core.hpp>
+#include <patroni/detail/pool_core.hpp>
+#include <patroni/types/lsn.hpp>
 
 #include <atomic>
 #include <chrono>

@@ -2,9 +2,9 @@
 
 #include "pool/pool_call.hpp"
 
-#include <patroni/history.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/history.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <cstdint>
 #include <memory>

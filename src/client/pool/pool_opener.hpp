@@ -7,7 +7,7 @@
 #include "pool/pool_sessions.hpp"
 #include "requests/port_response.hpp"
 
-#include <patroni/pool_core.hpp>
+#include <patroni/detail/pool_core.hpp>
 #include <patroni/pool_guard.hpp>
 
 #include <condition_variable>

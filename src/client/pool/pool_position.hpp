@@ -3,8 +3,8 @@
 // The statements and the rules for a CommitPosition, without I/O. Every user may run these
 // statements. Each returns one value.
 
-#include <patroni/commit_position.hpp>
-#include <patroni/history.hpp>
+#include <patroni/types/commit_position.hpp>
+#include <patroni/types/history.hpp>
 
 #include <cstdint>
 #include <optional>

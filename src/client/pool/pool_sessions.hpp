@@ -2,7 +2,7 @@
 
 #include "pool/pool_entry.hpp"
 
-#include <patroni/pool_core.hpp>
+#include <patroni/detail/pool_core.hpp>
 #include <patroni/pool_guard.hpp>
 
 #include <exception>

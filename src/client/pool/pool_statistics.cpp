@@ -1,6 +1,6 @@
 #include "base/text.hpp"
 
-#include <patroni/pool_statistics.hpp>
+#include <patroni/types/pool_statistics.hpp>
 
 #include <utility>
 #include <vector>

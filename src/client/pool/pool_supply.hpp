@@ -6,7 +6,7 @@
 #include "pool/pool_queue.hpp"
 #include "pool/pool_sessions.hpp"
 
-#include <patroni/pool_core.hpp>
+#include <patroni/detail/pool_core.hpp>
 #include <patroni/pool_guard.hpp>
 
 #include <atomic>

@@ -4,7 +4,7 @@
 #include "pool/pool_supply.hpp"
 #include "pool/pool_use.hpp"
 
-#include <patroni/pool_core.hpp>
+#include <patroni/detail/pool_core.hpp>
 
 #include <exception>
 

@@ -5,7 +5,7 @@
 #include "pool/pool_call.hpp"
 #include "pool/pool_timer.hpp"
 
-#include <patroni/pool_workers.hpp>
+#include <patroni/detail/pool_workers.hpp>
 
 #include <atomic>
 #include <chrono>

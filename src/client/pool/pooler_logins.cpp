@@ -1,4 +1,4 @@
-#include <patroni/pool_driver.hpp>
+#include <patroni/types/pool_driver.hpp>
 
 #include <fnmatch.h>
 

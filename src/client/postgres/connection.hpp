@@ -3,8 +3,8 @@
 #include "postgres/libpq.hpp"
 #include "postgres/login_error.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <cstdint>

@@ -4,7 +4,7 @@
 #include "client_config/environment.hpp"
 #include "postgres/connection.hpp"
 
-#include <patroni/sql_options.hpp>
+#include <patroni/types/sql_options.hpp>
 
 #include <chrono>
 #include <optional>

@@ -2,8 +2,8 @@
 
 #include "observe/published_view.hpp"
 
-#include <patroni/member_status.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/member_status.hpp>
 
 #include <vector>
 

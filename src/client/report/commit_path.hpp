@@ -2,9 +2,9 @@
 
 #include "cluster_settings/standby_names.hpp"
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstddef>
 #include <functional>

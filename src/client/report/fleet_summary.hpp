@@ -2,7 +2,7 @@
 
 #include "codec/store_alarm.hpp"
 
-#include <patroni/fleet.hpp>
+#include <patroni/types/fleet.hpp>
 
 namespace patroni::topology {
 

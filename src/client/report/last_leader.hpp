@@ -4,7 +4,7 @@
 #include "codec/roster_types.hpp"
 #include "observe/grouping.hpp"
 
-#include <patroni/cluster.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <string>
 #include <vector>

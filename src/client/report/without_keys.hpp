@@ -1,8 +1,8 @@
 // Corrects the status of a watched cluster whose keys cannot be read, or are lost.
 #pragma once
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <string_view>
 

@@ -11,9 +11,9 @@
 #include "transport/raw_connection.hpp"
 #include "transport/spent_connection.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/discovery.hpp>
-#include <patroni/history.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/history.hpp>
 
 #include <functional>
 #include <map>

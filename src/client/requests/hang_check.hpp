@@ -2,10 +2,10 @@
 
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 

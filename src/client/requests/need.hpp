@@ -3,8 +3,8 @@
 #include "observe/lag_limits.hpp"
 
 #include <patroni/seeds.hpp>
-#include <patroni/topology.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/topology.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <map>

@@ -5,9 +5,9 @@
 #include "rest/member_access.hpp"
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <optional>

@@ -2,8 +2,8 @@
 
 #include "transport/http_client.hpp"
 
-#include <patroni/operation.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/url.hpp>
 
 namespace patroni {
 

@@ -3,8 +3,8 @@
 
 #include "codec/roster_types.hpp"
 
-#include <patroni/cluster.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <memory>
 #include <string>

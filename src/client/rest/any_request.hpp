@@ -3,9 +3,9 @@
 #include "rest/decode_queries.hpp"
 #include "rest/encode.hpp"
 
-#include <patroni/callback.hpp>
 #include <patroni/outcome.hpp>
-#include <patroni/reply.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/reply.hpp>
 
 #include <chrono>
 #include <concepts>

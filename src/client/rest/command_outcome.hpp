@@ -2,8 +2,8 @@
 
 #include "http_protocol/http_message.hpp"
 
-#include <patroni/capability.hpp>
 #include <patroni/outcome.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <optional>
 #include <string>

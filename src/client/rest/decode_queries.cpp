@@ -6,7 +6,7 @@
 #include "codec/metrics_decoder.hpp"
 #include "rest/failure_page.hpp"
 
-#include <patroni/capability.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <optional>
 #include <string>

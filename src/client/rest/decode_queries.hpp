@@ -2,8 +2,8 @@
 
 #include "http_protocol/http_message.hpp"
 
-#include <patroni/member_queries.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/member_queries.hpp>
+#include <patroni/types/result.hpp>
 
 namespace patroni::rest {
 

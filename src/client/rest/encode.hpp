@@ -2,10 +2,10 @@
 
 #include "http_protocol/http_message.hpp"
 
-#include <patroni/capability.hpp>
-#include <patroni/member_commands.hpp>
-#include <patroni/member_queries.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/capability.hpp>
+#include <patroni/types/member_commands.hpp>
+#include <patroni/types/member_queries.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/health_explanation.hpp>
-#include <patroni/version.hpp>
+#include <patroni/types/health_explanation.hpp>
+#include <patroni/types/version.hpp>
 
 #include <optional>
 #include <string>

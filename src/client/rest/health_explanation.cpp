@@ -3,7 +3,7 @@
 #include "rest/health_conditions.hpp"
 #include "rest/health_route.hpp"
 
-#include <patroni/health_explanation.hpp>
+#include <patroni/types/health_explanation.hpp>
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 
-#include <patroni/capability.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <algorithm>
 

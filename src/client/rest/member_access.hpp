@@ -2,8 +2,8 @@
 
 #include "transport/http_client.hpp"
 
-#include <patroni/secret.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <memory>

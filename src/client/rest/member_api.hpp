@@ -3,11 +3,11 @@
 #include "rest/member_access.hpp"
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/cluster.hpp>
-#include <patroni/member_status.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <optional>

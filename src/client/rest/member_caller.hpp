@@ -4,8 +4,8 @@
 #include "rest/member_access.hpp"
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
 
 #include <memory>
 #include <utility>

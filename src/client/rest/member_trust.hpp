@@ -1,9 +1,9 @@
 // Which members may get the password of the REST API.
 #pragma once
 
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
 
 #include <string>
 

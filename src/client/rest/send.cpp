@@ -5,7 +5,7 @@
 #include "base/operation_of.hpp"
 #include "base/random_engine.hpp"
 
-#include <patroni/capability.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <algorithm>
 #include <utility>

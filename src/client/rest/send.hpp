@@ -3,9 +3,9 @@
 #include "http_protocol/http_message.hpp"
 #include "rest/member_access.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 namespace patroni::rest {
 

@@ -6,7 +6,7 @@
 #include "observe/grouping.hpp"
 #include "roster/merge.hpp"
 
-#include <patroni/cluster.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <string>
 #include <string_view>

@@ -4,8 +4,8 @@
 #include "observe/observed_cluster.hpp"
 #include "roster/merge.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/result.hpp>
 
 #include <map>
 #include <mutex>

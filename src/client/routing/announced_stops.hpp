@@ -2,7 +2,7 @@
 
 #include "routing/route_rules.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <compare>

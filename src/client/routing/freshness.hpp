@@ -1,7 +1,7 @@
 // Which standbys have data that is fresh enough for a selector.
 #pragma once
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <string>
 

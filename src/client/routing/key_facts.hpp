@@ -3,8 +3,8 @@
 
 #include "routing/route_rules.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/topology.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <map>

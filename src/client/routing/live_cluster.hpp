@@ -8,10 +8,10 @@
 #include "routing/reported_lock.hpp"
 #include "routing/route_rules.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/member_status.hpp>
-#include <patroni/result.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <chrono>
 #include <map>

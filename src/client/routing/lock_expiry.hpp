@@ -3,8 +3,8 @@
 #include "observe/contacts.hpp"
 #include "routing/possible_successor.hpp"
 
-#include <patroni/member_status.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/member_status.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <chrono>
 #include <optional>

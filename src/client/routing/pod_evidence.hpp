@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/cluster.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <cstdint>
 #include <map>

@@ -2,8 +2,8 @@
 
 #include "observe/contacts.hpp"
 
-#include <patroni/topology.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/topology.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 #include <string>

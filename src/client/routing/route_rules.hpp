@@ -4,7 +4,7 @@
 #include "routing/probe.hpp"
 
 #include <patroni/error.hpp>
-#include <patroni/member_status.hpp>
+#include <patroni/types/member_status.hpp>
 
 #include <chrono>
 #include <cstdint>

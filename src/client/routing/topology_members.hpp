@@ -1,9 +1,9 @@
 // The members of a Topology, from the keys of the DCS or from the rows of a status.
 #pragma once
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
-#include <patroni/topology.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/topology.hpp>
 
 #include <optional>
 #include <string>

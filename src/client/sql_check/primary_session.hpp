@@ -4,7 +4,7 @@
 #include "sql_check/evidence.hpp"
 #include "sql_check/stalls.hpp"
 
-#include <patroni/sql_options.hpp>
+#include <patroni/types/sql_options.hpp>
 
 #include <atomic>
 #include <chrono>

@@ -9,7 +9,7 @@
 #include "rest/member_access.hpp"
 #include "status/progress_questions.hpp"
 
-#include <patroni/callback.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <chrono>
 #include <cstddef>

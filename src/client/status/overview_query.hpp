@@ -4,11 +4,11 @@
 #include "requests/dispatcher.hpp"
 #include "rest/member_access.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/cluster.hpp>
-#include <patroni/history.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/history.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <cstddef>

@@ -6,8 +6,8 @@
 #include "rest/member_access.hpp"
 #include "status/progress_questions.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/operation.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
 
 #include <vector>
 

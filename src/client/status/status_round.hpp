@@ -9,9 +9,9 @@
 #include "status/member_poll.hpp"
 #include "status/overview_query.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <map>

@@ -3,7 +3,7 @@
 #include "base/by_address.hpp"
 
 #include <patroni/error.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <cstddef>

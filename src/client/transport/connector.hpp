@@ -7,7 +7,7 @@
 #include "transport/tls_context.hpp"
 #include "transport/virtual_io.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <boost/asio/io_context.hpp>
 

@@ -4,7 +4,7 @@
 #include "transport/deadline.hpp"
 #include "transport/stream.hpp"
 
-#include <patroni/callback.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <boost/asio/io_context.hpp>
 

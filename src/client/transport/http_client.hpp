@@ -4,12 +4,12 @@
 #include "http_protocol/http_message.hpp"
 #include "transport/budget.hpp"
 
-#include <patroni/callback.hpp>
 #include <patroni/log.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
-#include <patroni/tls_settings.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/tls_settings.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <cstddef>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/callback.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <chrono>
 #include <memory>

@@ -2,9 +2,9 @@
 
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
 #include <patroni/error.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/url.hpp>
 
 #include <chrono>
 #include <memory>

@@ -5,7 +5,7 @@
 #include "transport/tls_context_cache.hpp"
 #include "transport/unanswered_calls.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <boost/asio/io_context.hpp>
 

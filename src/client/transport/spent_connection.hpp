@@ -2,7 +2,7 @@
 
 #include "transport/http_client.hpp"
 
-#include <patroni/callback.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <system_error>
 #include <utility>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include <patroni/callback.hpp>
 #include <patroni/error.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <boost/asio/ip/tcp.hpp>
 

@@ -2,8 +2,8 @@
 
 #include "transport/no_fork.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/tls_settings.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/tls_settings.hpp>
 
 #include <openssl/ssl.h>
 

@@ -2,7 +2,7 @@
 
 #include "transport/tls_context.hpp"
 
-#include <patroni/callback.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <memory>
 #include <string>

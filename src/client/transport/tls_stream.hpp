@@ -4,7 +4,7 @@
 #include "transport/stream.hpp"
 #include "transport/tls_context.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <memory>
 #include <string>

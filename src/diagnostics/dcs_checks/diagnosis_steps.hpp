@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/diagnosis.hpp>
+#include <patroni/types/diagnosis.hpp>
 
 #include <string_view>
 #include <vector>

@@ -13,7 +13,7 @@
 #include "transport/connect_limit.hpp"
 #include "transport/http_client.hpp"
 
-#include <patroni/diagnosis.hpp>
+#include <patroni/types/diagnosis.hpp>
 
 #include <boost/asio/io_context.hpp>
 

@@ -1,8 +1,8 @@
 // Decides whether etcd keeps its quorum without one host. No I/O.
 #pragma once
 
-#include <patroni/diagnosis.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/diagnosis.hpp>
+#include <patroni/types/url.hpp>
 
 #include <map>
 #include <optional>

@@ -2,8 +2,8 @@
 
 #include "postgres/server_login.hpp"
 
-#include <patroni/doctor_report.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/doctor_report.hpp>
 
 #include <string>
 #include <vector>

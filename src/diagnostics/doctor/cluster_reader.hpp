@@ -4,8 +4,8 @@
 #include "doctor/host_route.hpp"
 #include "doctor/host_shell.hpp"
 
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <optional>
 #include <string>

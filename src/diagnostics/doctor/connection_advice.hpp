@@ -1,8 +1,8 @@
 #pragma once
 
-#include <patroni/diagnosis.hpp>
 #include <patroni/seeds.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/diagnosis.hpp>
 
 #include <string>
 #include <string_view>

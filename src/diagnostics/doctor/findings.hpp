@@ -3,8 +3,8 @@
 #include "doctor/host_facts.hpp"
 #include "doctor/server_facts.hpp"
 
-#include <patroni/doctor_report.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/doctor_report.hpp>
 
 #include <string>
 #include <string_view>

@@ -6,8 +6,8 @@
 #include "doctor/server_facts.hpp"
 
 #include <patroni/error.hpp>
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstdint>

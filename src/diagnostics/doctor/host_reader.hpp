@@ -4,7 +4,7 @@
 #include "doctor/host_facts.hpp"
 #include "doctor/host_shell.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 #include <string>

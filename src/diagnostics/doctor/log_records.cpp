@@ -4,7 +4,7 @@
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <algorithm>
 #include <array>

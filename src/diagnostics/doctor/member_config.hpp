@@ -3,8 +3,8 @@
 #include "client_config/configuration.hpp"
 #include "doctor/host_shell.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/result.hpp>
 
 #include <optional>
 #include <string>

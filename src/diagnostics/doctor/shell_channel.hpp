@@ -1,7 +1,7 @@
 // The connection to a shell on a host.
 #pragma once
 
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <memory>

@@ -4,7 +4,7 @@
 #include "codec/fields.hpp"
 #include "observe/member_identity.hpp"
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <algorithm>
 

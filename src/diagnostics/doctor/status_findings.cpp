@@ -4,7 +4,7 @@
 #include "doctor/doctor.hpp"
 #include "doctor/findings.hpp"
 
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 #include <iterator>

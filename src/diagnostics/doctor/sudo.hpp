@@ -3,8 +3,8 @@
 
 #include "doctor/shell_channel.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/secret.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
 
 #include <atomic>
 #include <optional>

@@ -2,9 +2,9 @@
 
 #include "postmortem/log.hpp"
 
-#include <patroni/history.hpp>
 #include <patroni/postmortem.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/history.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <optional>

@@ -3,8 +3,8 @@
 #include "doctor/doctor.hpp"
 #include "postmortem/log.hpp"
 
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string>
 #include <vector>

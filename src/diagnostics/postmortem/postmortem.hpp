@@ -4,8 +4,8 @@
 #include "postmortem/log.hpp"
 
 #include <patroni/postmortem.hpp>
-#include <patroni/result.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 #include <string>

@@ -4,9 +4,9 @@
 #include "postgres/connection.hpp"
 #include "postgres/server_login.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/url.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/url.hpp>
+#include <patroni/types/value.hpp>
 
 #include <map>
 #include <optional>

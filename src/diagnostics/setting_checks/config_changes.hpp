@@ -2,7 +2,7 @@
 
 // The differences between two dynamic configurations.
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

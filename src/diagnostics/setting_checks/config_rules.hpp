@@ -2,8 +2,8 @@
 
 #include "setting_checks/config_changes.hpp"
 
-#include <patroni/value.hpp>
-#include <patroni/version.hpp>
+#include <patroni/types/value.hpp>
+#include <patroni/types/version.hpp>
 
 #include <compare>
 #include <cstdint>

@@ -2,7 +2,7 @@
 
 #include "setting_checks/hba_fields.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 // In a key, dots form a path down to the name of a parameter, which can have dots of its own.
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 // Where Patroni reads each of its settings. It ignores them at any other place, without a message.
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 #include <string>

@@ -2,8 +2,8 @@
 
 #include "setting_checks/config_rules.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/value.hpp>
 
 #include <optional>
 #include <string>

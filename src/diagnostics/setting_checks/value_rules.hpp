@@ -4,7 +4,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "setting_checks/config_rules.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

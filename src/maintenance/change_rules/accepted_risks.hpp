@@ -1,8 +1,8 @@
 // A loss of commits and a stop of all members need an action that names that risk.
 #pragma once
 
-#include <patroni/finding.hpp>
 #include <patroni/operation_plan.hpp>
+#include <patroni/types/finding.hpp>
 
 namespace patroni::change {
 

@@ -1,9 +1,9 @@
 // The checks of each action. They append to the findings; those after a refusal are ignored.
 #pragma once
 
-#include <patroni/finding.hpp>
 #include <patroni/operation_plan.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/finding.hpp>
 
 #include <string>
 #include <utility>

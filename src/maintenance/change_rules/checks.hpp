@@ -1,9 +1,9 @@
 // Checks of a plan against the members' own reports. Nothing here does I/O.
 #pragma once
 
-#include <patroni/finding.hpp>
 #include <patroni/operation_plan.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/finding.hpp>
 
 #include <vector>
 

@@ -3,8 +3,8 @@
 
 #include "change_rules/warning_kinds.hpp"
 
-#include <patroni/finding.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/finding.hpp>
 
 #include <map>
 #include <optional>

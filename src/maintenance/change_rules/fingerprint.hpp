@@ -2,7 +2,7 @@
 #pragma once
 
 #include <patroni/operation_plan.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 

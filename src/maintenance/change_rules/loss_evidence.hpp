@@ -2,8 +2,8 @@
 
 #include "change_rules/catch_up.hpp"
 
-#include <patroni/history.hpp>
 #include <patroni/operation_plan.hpp>
+#include <patroni/types/history.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/member_status.hpp>
+#include <patroni/types/member_status.hpp>
 
 #include <map>
 #include <string>

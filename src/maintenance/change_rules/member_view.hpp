@@ -1,8 +1,8 @@
 #pragma once
 
-#include <patroni/cluster.hpp>
-#include <patroni/result.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/result.hpp>
 
 #include <string_view>
 #include <vector>

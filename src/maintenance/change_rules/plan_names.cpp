@@ -4,7 +4,7 @@
 #include "change_rules/plan_parts.hpp"
 #include "codec/member_names.hpp"
 
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 

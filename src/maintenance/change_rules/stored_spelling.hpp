@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 namespace patroni::change {
 

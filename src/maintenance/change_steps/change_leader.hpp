@@ -2,8 +2,8 @@
 
 #include "change_steps/requests.hpp"
 
-#include <patroni/capability.hpp>
 #include <patroni/leader_change.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <chrono>
 

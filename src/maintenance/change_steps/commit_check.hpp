@@ -4,9 +4,9 @@
 #include "change_steps/requests.hpp"
 #include "report/commit_path.hpp"
 
-#include <patroni/finding.hpp>
 #include <patroni/operation_plan.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/finding.hpp>
 
 #include <string>
 #include <vector>

@@ -13,7 +13,7 @@
 #include "observe/lag.hpp"
 #include "report/standby_progress.hpp"
 
-#include <patroni/diagnosis.hpp>
+#include <patroni/types/diagnosis.hpp>
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/finding.hpp>
 #include <patroni/operation_plan.hpp>
+#include <patroni/types/finding.hpp>
 
 #include <algorithm>
 #include <string>

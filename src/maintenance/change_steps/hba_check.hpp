@@ -4,7 +4,7 @@
 #include "change_steps/session.hpp"
 
 #include <patroni/operation_plan.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 namespace patroni::maintenance {
 

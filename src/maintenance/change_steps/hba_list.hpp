@@ -3,7 +3,7 @@
 
 #include "change_steps/server_logins.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 

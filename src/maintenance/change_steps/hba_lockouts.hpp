@@ -3,8 +3,8 @@
 
 #include "change_steps/needed_logins.hpp"
 
-#include <patroni/finding.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/finding.hpp>
+#include <patroni/types/value.hpp>
 
 #include <vector>
 

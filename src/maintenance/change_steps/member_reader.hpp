@@ -3,13 +3,13 @@
 #include "requests/dispatcher.hpp"
 #include "rest/member_access.hpp"
 
-#include <patroni/callback.hpp>
-#include <patroni/cluster.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/member.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <string>

@@ -4,7 +4,7 @@
 #include "change_steps/server_logins.hpp"
 
 #include <patroni/status.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <vector>

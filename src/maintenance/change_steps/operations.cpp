@@ -10,8 +10,8 @@
 #include "entry_points/runtime_impl.hpp"
 #include "rest/send.hpp"
 
-#include <patroni/capability.hpp>
 #include <patroni/operations.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <algorithm>
 #include <functional>

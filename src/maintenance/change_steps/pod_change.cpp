@@ -9,7 +9,7 @@
 #include "codec/pod_text.hpp"
 #include "rest/command_outcome.hpp"
 
-#include <patroni/capability.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <algorithm>
 #include <array>

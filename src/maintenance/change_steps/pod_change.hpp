@@ -5,8 +5,8 @@
 
 #include <patroni/operation_plan.hpp>
 #include <patroni/outcome.hpp>
-#include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <optional>

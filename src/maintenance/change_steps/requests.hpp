@@ -8,10 +8,10 @@
 #include "rest/member_access.hpp"
 #include "rest/member_caller.hpp"
 
-#include <patroni/discovery.hpp>
-#include <patroni/history.hpp>
 #include <patroni/operation_plan.hpp>
 #include <patroni/store.hpp>
+#include <patroni/types/discovery.hpp>
+#include <patroni/types/history.hpp>
 
 #include <chrono>
 #include <map>

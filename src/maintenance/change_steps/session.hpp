@@ -8,7 +8,7 @@
 
 #include <patroni/maintenance.hpp>
 #include <patroni/operation_plan.hpp>
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <functional>

@@ -4,8 +4,8 @@
 
 #include "change_steps/session.hpp"
 
-#include <patroni/finding.hpp>
 #include <patroni/operation_plan.hpp>
+#include <patroni/types/finding.hpp>
 
 #include <optional>
 #include <string>

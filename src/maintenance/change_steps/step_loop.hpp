@@ -1,9 +1,9 @@
 #pragma once
 
 #include <patroni/maintenance.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <chrono>
 #include <functional>

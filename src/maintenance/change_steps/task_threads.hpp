@@ -5,11 +5,11 @@
 #include "entry_points/user_callback.hpp"
 #include "transport/loop_timer.hpp"
 
-#include <patroni/callback.hpp>
 #include <patroni/member.hpp>
-#include <patroni/operation.hpp>
-#include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
+#include <patroni/types/callback.hpp>
+#include <patroni/types/operation.hpp>
+#include <patroni/types/result.hpp>
 
 #include <functional>
 #include <memory>

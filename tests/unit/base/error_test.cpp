@@ -1,4 +1,4 @@
-#include <patroni/result.hpp>
+#include <patroni/types/result.hpp>
 
 #include <gtest/gtest.h>
 

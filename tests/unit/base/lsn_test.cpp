@@ -1,4 +1,4 @@
-#include <patroni/lsn.hpp>
+#include <patroni/types/lsn.hpp>
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include <patroni/secret.hpp>
+#include <patroni/types/secret.hpp>
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <gtest/gtest.h>
 

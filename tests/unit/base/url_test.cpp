@@ -1,4 +1,4 @@
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #include "base/build_version.hpp"
 
-#include <patroni/version.hpp>
+#include <patroni/types/version.hpp>
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 
 #include "codec/cluster_decoder.hpp"
 
-#include <patroni/cluster.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <map>
 #include <string>

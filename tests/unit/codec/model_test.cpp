@@ -1,6 +1,6 @@
-#include <patroni/cluster.hpp>
-#include <patroni/member_status.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/member_status.hpp>
 
 #include <gtest/gtest.h>
 

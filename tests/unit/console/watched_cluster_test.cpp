@@ -4,7 +4,7 @@
 #include "cluster_script.hpp"
 #include "console/history/events.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <gmock/gmock.h>
 

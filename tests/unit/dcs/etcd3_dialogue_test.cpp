@@ -5,7 +5,7 @@
 #include "support/store_samples.hpp"
 #include "unit/dcs/dialogue_checks.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include "support/virtual_world.hpp"
 
 #include <patroni/seeds.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <functional>

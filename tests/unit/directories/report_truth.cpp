@@ -1,6 +1,6 @@
 #include "unit/directories/truth.hpp"
 
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include <patroni/maintenance.hpp>
 #include <patroni/status.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,6 @@
 // What a program needs to start and end cleanly around the library.
 
 #include <patroni/client.hpp>
-#include <patroni/diagnosis.hpp>
 #include <patroni/maintenance.hpp>
 #include <patroni/member.hpp>
 #include <patroni/monitor.hpp>
@@ -10,6 +9,7 @@
 #include <patroni/runtime.hpp>
 #include <patroni/simulator.hpp>
 #include <patroni/store.hpp>
+#include <patroni/types/diagnosis.hpp>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -6,7 +6,7 @@
 #include "unit/faults/faulty_member.hpp"
 #include "unit/faults/member_calls.hpp"
 
-#include <patroni/capability.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <boost/asio/ip/tcp.hpp>
 #include <gmock/gmock.h>

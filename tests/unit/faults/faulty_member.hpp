@@ -4,7 +4,7 @@
 #include "simulator/http/http_server.hpp"
 
 #include <patroni/simulator.hpp>
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>

@@ -3,7 +3,7 @@
 #include "monitor/cluster_watcher.hpp"
 #include "unit/monitor/scripted_cluster.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <functional>

@@ -3,7 +3,7 @@
 #include "dcs/backend.hpp"
 #include "support/virtual_world.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstdint>

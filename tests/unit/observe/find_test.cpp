@@ -1,5 +1,5 @@
-#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
 
 #include <gmock/gmock.h>
 

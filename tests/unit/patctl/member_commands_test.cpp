@@ -5,7 +5,7 @@
 #include "unit/patctl/command_line.hpp"
 
 #include <patroni/simulator.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 
 #include "base/closest.hpp"
 
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/discovery.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/discovery.hpp>
 
 #include <string>
 #include <vector>

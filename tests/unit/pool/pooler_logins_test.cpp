@@ -1,5 +1,5 @@
 // The table conformance/pooler_logins.txt, which also tests the packages for Python and Go.
-#include <patroni/pool_driver.hpp>
+#include <patroni/types/pool_driver.hpp>
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 
 #include "codec/json.hpp"
 
-#include <patroni/problem_kind.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <gtest/gtest.h>
 

@@ -2,9 +2,9 @@
 
 #include "report/status_report.hpp"
 
-#include <patroni/cluster.hpp>
-#include <patroni/discovery.hpp>
 #include <patroni/status.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/discovery.hpp>
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 #include "rest/decode_queries.hpp"
 #include "support/recordings.hpp"
 
-#include <patroni/capability.hpp>
+#include <patroni/types/capability.hpp>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

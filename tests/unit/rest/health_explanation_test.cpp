@@ -3,7 +3,7 @@
 #include "codec/member_decoder.hpp"
 #include "support/recordings.hpp"
 
-#include <patroni/health_explanation.hpp>
+#include <patroni/types/health_explanation.hpp>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include "raw_exchange.hpp"
 
 #include <patroni/simulator.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <functional>
 #include <map>

@@ -2,7 +2,7 @@
 
 #include "raw_exchange.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 #include <string_view>

@@ -6,7 +6,7 @@
 #include "support/version_name.hpp"
 
 #include <patroni/simulator.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <gtest/gtest.h>
 

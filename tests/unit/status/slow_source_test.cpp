@@ -1,7 +1,7 @@
 #include <patroni/client.hpp>
-#include <patroni/problem_kind.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/simulator.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <gtest/gtest.h>
 

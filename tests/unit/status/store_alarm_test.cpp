@@ -3,9 +3,9 @@
 #include "support/scripted_server.hpp"
 
 #include <patroni/client.hpp>
-#include <patroni/problem_kind.hpp>
 #include <patroni/simulator.hpp>
 #include <patroni/store.hpp>
+#include <patroni/types/problem_kind.hpp>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

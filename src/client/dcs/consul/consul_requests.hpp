@@ -3,7 +3,7 @@
 #include "dcs/dialogues.hpp"
 #include "dcs/snapshot.hpp"
 
-#include <patroni/secret.hpp>
+#include <patroni/types/secret.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -4,7 +4,7 @@
 #include "dcs/line_watch.hpp"
 
 #include <patroni/seeds.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <memory>

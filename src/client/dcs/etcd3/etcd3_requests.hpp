@@ -2,7 +2,7 @@
 
 #include "dcs/dialogues.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstddef>
 #include <cstdint>

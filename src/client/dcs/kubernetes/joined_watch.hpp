@@ -4,8 +4,8 @@
 #include "dcs/watch_runner.hpp"
 #include "transport/loop_timer.hpp"
 
-#include <patroni/callback.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <map>
 #include <memory>

@@ -5,7 +5,7 @@
 #include "dcs/kubernetes/token_source.hpp"
 
 #include <patroni/seeds.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstddef>
 #include <map>

@@ -2,8 +2,8 @@
 
 #include "dcs/kubernetes/kubernetes_requests.hpp"
 
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <cstdint>

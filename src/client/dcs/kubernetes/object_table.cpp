@@ -4,7 +4,7 @@
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 
-#include <patroni/url.hpp>
+#include <patroni/types/url.hpp>
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/cluster.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/cluster.hpp>
+#include <patroni/types/value.hpp>
 
 #include <string>
 

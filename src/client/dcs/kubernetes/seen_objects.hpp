@@ -2,7 +2,7 @@
 
 #include "dcs/kubernetes/leader_clock.hpp"
 
-#include <patroni/value.hpp>
+#include <patroni/types/value.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -3,10 +3,10 @@
 #include "base/descriptor.hpp"
 #include "base/owning_process.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/timestamp.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
+#include <patroni/types/timestamp.hpp>
 
 #include <atomic>
 #include <chrono>

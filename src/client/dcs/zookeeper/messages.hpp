@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/result.hpp>
-#include <patroni/secret.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/secret.hpp>
 
 #include <cstdint>
 #include <optional>

@@ -2,7 +2,7 @@
 
 #include "dcs/zookeeper/messages.hpp"
 
-#include <patroni/callback.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <chrono>
 #include <cstddef>

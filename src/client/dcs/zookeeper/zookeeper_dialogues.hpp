@@ -3,8 +3,8 @@
 #include "dcs/watch_event.hpp"
 #include "dcs/zookeeper/messages.hpp"
 
-#include <patroni/result.hpp>
-#include <patroni/store_write.hpp>
+#include <patroni/types/result.hpp>
+#include <patroni/types/store_write.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -8,8 +8,8 @@
 #include "transport/loop_timer.hpp"
 #include "transport/raw_connection.hpp"
 
-#include <patroni/callback.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/types/callback.hpp>
 
 #include <cstdint>
 #include <map>

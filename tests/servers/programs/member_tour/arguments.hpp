@@ -1,7 +1,7 @@
 #pragma once
 
-#include <patroni/timestamp.hpp>
-#include <patroni/value.hpp>
+#include <patroni/types/timestamp.hpp>
+#include <patroni/types/value.hpp>
 
 #include <chrono>
 #include <map>
