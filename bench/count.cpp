@@ -17,7 +17,7 @@
 namespace {
 
 using namespace patroni;
-using protocol::ExchangeEvent;
+using http_protocol::ExchangeEvent;
 
 bool parse(const std::string& text) {
     return boost::json::parse(text).is_object();
@@ -28,12 +28,12 @@ bool decode(const std::string& text) {
 }
 
 bool exchange(const std::string& answer) {
-    protocol::Request request;
+    http_protocol::Request request;
     request.target = "/patroni";
-    auto run = protocol::HttpExchange::create(request, "127.0.0.1:8008", false, {});
+    auto run = http_protocol::HttpExchange::create(request, "127.0.0.1:8008", false, {});
     run->resume(ExchangeEvent::sent(run->unsent().size()));
     run->resume(ExchangeEvent::received(answer));
-    run->resume(ExchangeEvent::ended(protocol::StreamEnd::eof));
+    run->resume(ExchangeEvent::ended(http_protocol::StreamEnd::eof));
     return run->take_response().status == 200;
 }
 

@@ -38,7 +38,7 @@ private:
         call.request.target = "/patroni";
         call.deadlines.total = std::chrono::steady_clock::now() + std::chrono::seconds(10);
         call.keep_alive = keep_alive_;
-        http_.start(std::move(call), [this, origin](Result<protocol::Response> result) {
+        http_.start(std::move(call), [this, origin](Result<http_protocol::Response> result) {
             if (result && result->status == 200) {
                 ++done_;
             } else {

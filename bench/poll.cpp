@@ -89,7 +89,7 @@ class ReportPoll {
 public:
     ReportPoll(boost::asio::io_context& context, transport::HttpClient& http, Plan plan)
         : timer_(context),
-          dispatcher_(std::make_shared<monitoring::Dispatcher>(http)),
+          dispatcher_(std::make_shared<requests::Dispatcher>(http)),
           plan_(std::move(plan)),
           begin_(Clock::now()) {}
 
@@ -130,7 +130,7 @@ private:
     }
 
     boost::asio::steady_timer timer_;
-    std::shared_ptr<monitoring::Dispatcher> dispatcher_;
+    std::shared_ptr<requests::Dispatcher> dispatcher_;
     Plan plan_;
     Clock::time_point begin_;
     int round_ = 0;

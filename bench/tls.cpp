@@ -94,7 +94,7 @@ public:
     bool poll() {
         bool good = false;
         call_.deadlines.total = Clock::now() + std::chrono::seconds(5);
-        http_.start(call_, [&](Result<protocol::Response> result) {
+        http_.start(call_, [&](Result<http_protocol::Response> result) {
             good = result && result->status == 200 && result->body.ends_with('}');
         });
         context_.restart();

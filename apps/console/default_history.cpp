@@ -11,7 +11,7 @@ namespace console {
 namespace {
 
 std::optional<std::filesystem::path> user_state_directory(
-    const patroni::config::Environment& environment) {
+    const patroni::client_config::Environment& environment) {
     // The XDG specification says to ignore relative paths.
     if (const auto state = environment.set("XDG_STATE_HOME"); state && state->starts_with('/')) {
         return std::filesystem::path(*state) / "patctl";
@@ -33,7 +33,7 @@ std::string hash_of_sources(const ConsoleIdentity& console) {
 
 /// A service has one history, even if its sources change.
 std::optional<std::filesystem::path> usual_history_file(
-    const ConsoleIdentity& console, const patroni::config::Environment& environment) {
+    const ConsoleIdentity& console, const patroni::client_config::Environment& environment) {
     if (const auto directory = environment.set("STATE_DIRECTORY")) {
         return std::filesystem::path(*directory) / "history.db";
     }
@@ -52,9 +52,9 @@ std::error_code create_private_directory(const std::filesystem::path& directory)
 
 }  // namespace
 
-std::unique_ptr<EventHistory> open_default_history(const ConsoleIdentity& console,
-                                                   const patroni::config::Environment& environment,
-                                                   const EventHistory::Log& log) {
+std::unique_ptr<EventHistory> open_default_history(
+    const ConsoleIdentity& console, const patroni::client_config::Environment& environment,
+    const EventHistory::Log& log) {
     const auto usual = usual_history_file(console, environment);
     if (!usual) {
         return EventHistory::unwritable("", "neither HOME nor XDG_STATE_HOME is set", log);

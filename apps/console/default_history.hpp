@@ -21,8 +21,8 @@ struct ConsoleIdentity {
 /// Opens history.db in the StateDirectory= of systemd, or a file for these sources in the user's
 /// state directory. If another console has that file, this address gets its own from then on.
 /// Logs the file. If none can be used, the history reports that as its `failure`.
-std::unique_ptr<EventHistory> open_default_history(const ConsoleIdentity& console,
-                                                   const patroni::config::Environment& environment,
-                                                   const EventHistory::Log& log);
+std::unique_ptr<EventHistory> open_default_history(
+    const ConsoleIdentity& console, const patroni::client_config::Environment& environment,
+    const EventHistory::Log& log);
 
 }  // namespace console

@@ -128,7 +128,7 @@ private:
     }
 
     /// Without a length: the response ends with the connection.
-    void begin_stream(const protocol::Response& response) {
+    void begin_stream(const http_protocol::Response& response) {
         std::string head = "HTTP/1.1 200 OK\r\nConnection: close\r\n";
         for (const auto& [name, value] : response.headers) {
             head.append(name).append(": ").append(value).append("\r\n");
@@ -179,7 +179,7 @@ private:
                         .body = std::move(request.body())},
             .client_address = peer_address(socket().socket().native_handle()).host,
             .reply = [self = this->shared_from_this(), method, version = request.version(),
-                      keep_alive = request.keep_alive()](protocol::Response response) {
+                      keep_alive = request.keep_alive()](http_protocol::Response response) {
                 self->reply(std::move(response), method, version, keep_alive);
             }};
         for (const auto& field : request) {
@@ -194,7 +194,8 @@ private:
         service_->handler(std::move(exchange));
     }
 
-    void reply(protocol::Response response, http::verb method, unsigned version, bool keep_alive) {
+    void reply(http_protocol::Response response, http::verb method, unsigned version,
+               bool keep_alive) {
         if (response.header("Content-Type") == k_stream_type && method == http::verb::get) {
             return begin_stream(response);
         }
@@ -282,7 +283,7 @@ std::size_t HttpServer::subscriber_count() const {
     return service_->subscribers.size();
 }
 
-protocol::Response respond(int status, std::string body, std::string type) {
+http_protocol::Response respond(int status, std::string body, std::string type) {
     return {.status = status,
             .reason = {},
             .headers = {{"Content-Type", std::move(type)}, {"Cache-Control", "no-store"}},

@@ -13,10 +13,10 @@
 namespace patroni::daemon_support {
 
 struct HttpExchange {
-    protocol::Request request;
+    http_protocol::Request request;
     std::string client_address;  ///< Empty for a unix socket.
     /// Must be called once, now or later, on the thread of the loop.
-    std::function<void(protocol::Response)> reply;
+    std::function<void(http_protocol::Response)> reply;
 };
 
 /// The HTTP server of a long-running program. The handler gets GET and POST; HEAD and OPTIONS count
@@ -56,7 +56,7 @@ private:
     std::unique_ptr<TlsIdentity> tls_;
 };
 
-protocol::Response respond(int status, std::string body,
-                           std::string type = "text/plain; charset=utf-8");
+http_protocol::Response respond(int status, std::string body,
+                                std::string type = "text/plain; charset=utf-8");
 
 }  // namespace patroni::daemon_support

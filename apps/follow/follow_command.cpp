@@ -183,7 +183,8 @@ patroni::Result<Options> with_credentials(Options options) {
 /// A file that does not exist is that of a first run. Throws Failure (config).
 patroni::Discovery known_members(const Options& options, const patroni::Seeds& seeds,
                                  const Terminal& terminal) {
-    patroni::Discovery cached = patroni::config::load_known_members(seeds, terminal.environment);
+    patroni::Discovery cached =
+        patroni::client_config::load_known_members(seeds, terminal.environment);
     std::error_code failed;
     if (!options.known_file || (!std::filesystem::exists(*options.known_file, failed) && !failed)) {
         return cached;

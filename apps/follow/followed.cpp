@@ -20,7 +20,7 @@ patroni::MonitorOptions with_access(patroni::MonitorOptions options,
 }  // namespace
 
 Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
-                   patroni::MonitorOptions options, patroni::config::Environment of_cache,
+                   patroni::MonitorOptions options, patroni::client_config::Environment of_cache,
                    const patctl::Options& program)
     : runtime(loop),
       seeds(source.seeds),
@@ -32,14 +32,14 @@ Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
 }
 
 void Followed::read_cache() {
-    monitor.remember(patroni::config::load_known_members(seeds, environment));
+    monitor.remember(patroni::client_config::load_known_members(seeds, environment));
 }
 
 bool Followed::forget(const std::string& member, const std::string& cluster) {
     if (!monitor.forget_member(member, cluster)) {
         return false;
     }
-    patroni::config::save_forgotten_members(seeds, monitor.known(), environment);
+    patroni::client_config::save_forgotten_members(seeds, monitor.known(), environment);
     return true;
 }
 

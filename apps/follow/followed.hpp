@@ -17,7 +17,7 @@ namespace follow {
 struct Followed {
     /// `loop` must outlive this object. `program` has the source for `commands`. Throws Failure.
     Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
-             patroni::MonitorOptions options, patroni::config::Environment of_cache = {},
+             patroni::MonitorOptions options, patroni::client_config::Environment of_cache = {},
              const patctl::Options& program = {});
 
     /// Gives `monitor` what other processes have learned, such as a forgotten member.
@@ -29,13 +29,13 @@ struct Followed {
 
     patroni::Runtime& runtime;
     patroni::Seeds seeds;  ///< Without a scope: all clusters of the source.
-    patroni::config::Environment environment;
+    patroni::client_config::Environment environment;
     patroni::Monitor monitor;
     RecordQueue records;
     ReadCommands commands;
     /// Has the source and the credentials for changes; nullopt: changes are refused.
     std::optional<patctl::Options> change_options;
-    patroni::config::Environment change_environment;
+    patroni::client_config::Environment change_environment;
 };
 
 }  // namespace follow

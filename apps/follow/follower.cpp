@@ -41,7 +41,7 @@ Follower::Follower(Followed& followed, std::function<void(const std::string&)> p
     : followed_(followed),
       print_(std::move(print)),
       heartbeat_timer_(followed.runtime.impl().context),
-      on_store_warning_(std::make_shared<patroni::monitoring::StoreWarning::Listener>(
+      on_store_warning_(std::make_shared<patroni::monitor::StoreWarning::Listener>(
           [this](const auto&) { send_heartbeat(); })) {
     followed_.monitor.impl()->watcher().store_warning().add(on_store_warning_);
     send_heartbeat();
@@ -307,7 +307,8 @@ void Follower::handle(const Value& id, const ForgetCluster& forget) {
     followed_.monitor.forget(forget.scope);
     // This runs after the Monitor has forgotten the cluster and sent its events.
     followed_.monitor.impl()->post(while_alive([this, id, forget](const patroni::ClusterWatcher&) {
-        patroni::config::remove_known_cluster(followed_.seeds, forget.scope, followed_.environment);
+        patroni::client_config::remove_known_cluster(followed_.seeds, forget.scope,
+                                                     followed_.environment);
         answer(id, Value::object());
     }));
 }

@@ -98,7 +98,7 @@ private:
     std::function<void(const std::string&)> print_;
     patroni::transport::LoopTimer heartbeat_timer_;
     bool is_permission_suspended_ = false;  ///< By the last heartbeat.
-    std::shared_ptr<patroni::monitoring::StoreWarning::Listener> on_store_warning_;
+    std::shared_ptr<patroni::monitor::StoreWarning::Listener> on_store_warning_;
     patroni::Operation events_;
     patroni::Operation observer_;
     std::map<Pool, std::unique_ptr<patroni::PoolGuard>> guards_;

@@ -54,7 +54,7 @@ Result<Value> wait_answer(const CommandResult& command) {
 }  // namespace
 
 ReadCommands::ReadCommands(patroni::Runtime& runtime, patctl::Options program,
-                           patroni::config::Environment environment)
+                           patroni::client_config::Environment environment)
     : runtime_(runtime), program_(std::move(program)), environment_(std::move(environment)) {}
 
 ReadCommands::~ReadCommands() {

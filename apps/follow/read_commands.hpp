@@ -19,7 +19,7 @@ public:
 
     /// `program` has the source.
     ReadCommands(patroni::Runtime& runtime, patctl::Options program,
-                 patroni::config::Environment environment);
+                 patroni::client_config::Environment environment);
     /// Stops the commands, and waits for their ends.
     ~ReadCommands();
     ReadCommands(const ReadCommands&) = delete;
@@ -40,7 +40,7 @@ private:
 
     patroni::Runtime& runtime_;
     patctl::Options program_;
-    patroni::config::Environment environment_;
+    patroni::client_config::Environment environment_;
     std::map<std::uint64_t, patctl::BackgroundCommand> running_;
     std::uint64_t last_number_ = 0;
 };

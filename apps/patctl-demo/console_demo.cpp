@@ -39,7 +39,7 @@ public:
     TemporaryState(const TemporaryState&) = delete;
     TemporaryState& operator=(const TemporaryState&) = delete;
 
-    void use_in(patroni::config::Environment& environment) const {
+    void use_in(patroni::client_config::Environment& environment) const {
         environment.variable = [this, others = environment.variable](const std::string& name) {
             return name == "STATE_DIRECTORY" ? std::optional(directory_) : others(name);
         };

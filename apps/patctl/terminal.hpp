@@ -42,7 +42,8 @@ struct Terminal {
     std::optional<patroni::Error> last_error = std::nullopt;
     bool out_is_terminal = false;
     bool err_is_terminal = false;
-    patroni::config::Environment environment = patroni::config::Environment::of_process();
+    patroni::client_config::Environment environment =
+        patroni::client_config::Environment::of_process();
 
     /// False for TERM=dumb.
     bool has_controls() const;

@@ -9,7 +9,7 @@
 #include <sys/socket.h>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 using std::chrono::steady_clock;
@@ -376,4 +376,4 @@ std::string ClientSession::client() {
     return peer.host.empty() ? "" : peer.text();
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

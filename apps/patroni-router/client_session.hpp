@@ -19,7 +19,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::route {
+namespace patroni::router {
 
 class Port;
 
@@ -126,4 +126,4 @@ private:
     std::unique_ptr<transport::LoopTimer> close_timer_;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 using std::chrono::milliseconds;
@@ -164,4 +164,4 @@ void ClientSession::release_slot() {
     }
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

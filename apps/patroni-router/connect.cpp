@@ -9,7 +9,7 @@
 #include <sys/socket.h>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 void set_tcp_options(int socket, const TcpSettings& settings) {
@@ -140,4 +140,4 @@ void connect(Poller& poller, const std::shared_ptr<transport::Resolver>& resolve
         ->start(*resolver);
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

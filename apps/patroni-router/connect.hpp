@@ -14,11 +14,11 @@
 #include <optional>
 #include <string>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// `done` is never called within this call. The poller already watches the new socket. Errors:
 /// resolve connect_refused unreachable timeout limit.
 void connect(Poller& poller, const std::shared_ptr<transport::Resolver>& resolver, HostPort server,
              const TcpSettings& settings, Callback<void(Result<Descriptor>)> done);
 
-}  // namespace patroni::route
+}  // namespace patroni::router

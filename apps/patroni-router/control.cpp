@@ -32,7 +32,8 @@ bool is_trusted(const std::string& control) {
            found.st_uid == ::geteuid();
 }
 
-Result<protocol::Response> send_request(const std::string& control, const std::string& request) {
+Result<http_protocol::Response> send_request(const std::string& control,
+                                             const std::string& request) {
     if (!is_trusted(control)) {
         return Error{.kind = ErrorKind::config,
                      .message = control +
@@ -49,9 +50,10 @@ Result<protocol::Response> send_request(const std::string& control, const std::s
     if (!response) {
         return response.error();
     }
-    protocol::ResponseParser parser(false, {});
+    http_protocol::ResponseParser parser(false, {});
     parser.put(*response);
-    if (parser.finish(protocol::StreamEnd::eof) != protocol::ResponseParser::State::done) {
+    if (parser.finish(http_protocol::StreamEnd::eof) !=
+        http_protocol::ResponseParser::State::done) {
         return parser.take_error();
     }
     return parser.take_response();
@@ -60,10 +62,10 @@ Result<protocol::Response> send_request(const std::string& control, const std::s
 }  // namespace
 
 std::string find_control() {
-    const std::string own = route::default_control();
+    const std::string own = router::default_control();
     const bool has_only_service =
-        ::access(own.c_str(), F_OK) != 0 && ::access(route::k_service_control, F_OK) == 0;
-    return has_only_service ? route::k_service_control : own;
+        ::access(own.c_str(), F_OK) != 0 && ::access(router::k_service_control, F_OK) == 0;
+    return has_only_service ? router::k_service_control : own;
 }
 
 const RouterCommand* find_command(const std::vector<std::string>& words) {
@@ -91,7 +93,7 @@ int run_command(const RouterCommand& command, const std::vector<std::string>& wo
     }
     std::string target = "/" + std::string(command.name);
     target += given == 1 ? "/" + percent_encode_path(words[1]) : "";
-    const auto request = protocol::request_text(
+    const auto request = http_protocol::request_text(
         {.method = std::string(command.method), .target = target, .headers = {}, .body = {}},
         "localhost", false);
     const auto response = send_request(control, request.value());

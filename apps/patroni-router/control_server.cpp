@@ -9,11 +9,11 @@
 #include <unistd.h>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 
 using daemon_support::Listener;
 using daemon_support::respond;
-using protocol::Response;
+using http_protocol::Response;
 
 namespace {
 
@@ -205,4 +205,4 @@ Response ControlServer::terminate_sessions(const std::string& member) {
     return respond(200, "terminated " + counted(count, "session") + "\n");
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// The status page, and the control socket, which also accepts commands.
 class ControlServer {
@@ -45,10 +45,10 @@ private:
     void serve(const daemon_support::HttpExchange& exchange, bool accepts_commands);
     /// `name`: a port, or empty for the whole router.
     void check_readiness(const std::string& name, const Reply& reply);
-    protocol::Response show(std::string_view word, const std::string& name);
-    protocol::Response run_command(std::string_view command, const std::string& name);
-    protocol::Response hold(bool on, const std::string& name);
-    protocol::Response terminate_sessions(const std::string& member);
+    http_protocol::Response show(std::string_view word, const std::string& name);
+    http_protocol::Response run_command(std::string_view command, const std::string& name);
+    http_protocol::Response hold(bool on, const std::string& name);
+    http_protocol::Response terminate_sessions(const std::string& member);
     bool has_member(std::string_view member) const;
 
     boost::asio::io_context& context_;
@@ -61,4 +61,4 @@ private:
     transport::LoopTimer retry_timer_;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -14,7 +14,7 @@
 #include <thread>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 constexpr std::chrono::seconds k_hook_retry{5};
@@ -195,4 +195,4 @@ std::uint64_t Driver::failures() const noexcept {
     return worker_->failures_;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

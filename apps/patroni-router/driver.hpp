@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// Applies the route of a port to HAProxy, PgBouncer or a program of the user. It has its own
 /// thread, because these can hang. Only the newest state is used.
@@ -39,4 +39,4 @@ private:
     std::shared_ptr<Worker> worker_;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

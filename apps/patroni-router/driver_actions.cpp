@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <thread>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 using std::chrono::steady_clock;
@@ -252,4 +252,4 @@ std::optional<std::string> Haproxy::end_sessions_of_old_workers() const {
     return std::nullopt;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 // These run on the thread of a Driver. They return what failed.
 
@@ -50,4 +50,4 @@ std::vector<std::string> old_workers(std::string_view response);
 /// Returns the sessions on a "backend/server" from `show sess`.
 std::vector<std::string> sessions_on(std::string_view server, std::string_view response);
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 constexpr std::chrono::seconds k_probe_limit{2};
@@ -96,4 +96,4 @@ void EncryptionProbe::finish(Round& round, bool is_refused) {
     }
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

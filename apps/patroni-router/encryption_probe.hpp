@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// Finds out whether the servers of a port refuse an SSLRequest or a GSSENCRequest. Such a request
 /// can precede a cancel request, which must not wait for the slot of a login. If all servers refuse
@@ -41,4 +41,4 @@ private:
     std::map<std::string, std::chrono::steady_clock::time_point> accepted_until_;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 // A first packet begins with its length and a code, four bytes each.
@@ -127,4 +127,4 @@ std::string error_response(std::string_view sqlstate, std::string_view message,
     return response + fields;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

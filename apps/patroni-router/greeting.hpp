@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// The first packet of a PostgreSQL client, which always sends before the server.
 struct FirstPacket {
@@ -65,4 +65,4 @@ private:
 std::string error_response(std::string_view sqlstate, std::string_view message,
                            std::string_view detail);
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -2,7 +2,7 @@
 
 #include "patroni-router/client_session.hpp"
 
-namespace patroni::route {
+namespace patroni::router {
 
 bool LoginQueue::enqueue(const std::shared_ptr<ClientSession>& session) {
     // While there is a server, the queue moves, and the limit of sessions bounds it.
@@ -34,4 +34,4 @@ void LoginQueue::start_next() {
     }
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

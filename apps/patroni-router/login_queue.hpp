@@ -7,7 +7,7 @@
 #include <deque>
 #include <memory>
 
-namespace patroni::route {
+namespace patroni::router {
 
 class ClientSession;
 
@@ -39,4 +39,4 @@ private:
     std::uint64_t finished_ = 0;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 // A message begins with its type and a length that includes these four bytes.
@@ -165,4 +165,4 @@ void LoginReader::on_server_record(const Frame& record) {
     state_ = is_welcome ? State::ended : State::waits_for_client;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// Follows a login on one connection to a server, without I/O, and keeps no password.
 ///
@@ -63,4 +63,4 @@ private:
     int encrypted_client_frames_ = 0;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

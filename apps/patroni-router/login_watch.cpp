@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 
 LoginWatch::LoginWatch(boost::asio::io_context& context, std::string_view greeting,
                        Callback<void(End)> on_end)
@@ -43,4 +43,4 @@ void LoginWatch::end(End end) {
     std::exchange(on_end_, nullptr)(end);
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

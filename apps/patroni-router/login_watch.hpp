@@ -10,7 +10,7 @@
 #include <optional>
 #include <string_view>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// The longest time for which a login on a connected server holds its slot.
 inline constexpr std::chrono::seconds k_login_limit{5};
@@ -45,4 +45,4 @@ private:
     Callback<void(End)> on_end_;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

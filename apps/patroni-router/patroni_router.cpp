@@ -28,8 +28,8 @@ namespace {
 using patroni::Error;
 using patroni::ErrorKind;
 using patroni::Result;
-using patroni::route::PortSettings;
-using patroni::route::RouterSettings;
+using patroni::router::PortSettings;
+using patroni::router::RouterSettings;
 
 constexpr const char* k_usage =
     "usage: patroni-router [-c FILE | SOURCE SCOPE] [--primary ADDRESS] [--replica ADDRESS]\n"
@@ -131,7 +131,7 @@ Result<RouterSettings> settings_of(const std::string& source, const std::string&
     settings.clusters.push_back({.name = scope,
                                  .seeds = *std::move(seeds),
                                  .monitor = {},
-                                 .ports = patroni::route::default_ports(scope),
+                                 .ports = patroni::router::default_ports(scope),
                                  .source = {}});
     return settings;
 }
@@ -166,7 +166,7 @@ Result<RouterSettings> read_settings(const Options& options) {
                       (meant.empty() ? "" : "; did you mean " + std::string(meant) + "?"));
     }
     auto settings = has_source ? settings_of(options.words[0], options.words[1])
-                               : patroni::route::read_router_file(options.file.value_or(""));
+                               : patroni::router::read_router_file(options.file.value_or(""));
     if (!settings) {
         return settings;
     }
@@ -216,7 +216,7 @@ std::string rules_of(const PortSettings& port) {
     if (const auto limit = selector.max_lag_seconds) {
         rules += std::isinf(*limit)
                      ? ", however old its data is"
-                     : ", at most " + patroni::route::seconds_text(*limit) + " behind";
+                     : ", at most " + patroni::router::seconds_text(*limit) + " behind";
     }
     if (selector.target == patroni::Selector::Target::replica && selector.or_primary) {
         rules += ", or to the primary if no replica matches";
@@ -227,7 +227,7 @@ std::string rules_of(const PortSettings& port) {
     return rules + "; clients wait up to " + seconds.str() + " s";
 }
 
-void print_cluster(const patroni::route::ClusterSettings& cluster) {
+void print_cluster(const patroni::router::ClusterSettings& cluster) {
     const std::string& scope = cluster.ports.front().scope;
     std::cout << "cluster " << cluster.name << (scope.empty() ? "" : " (scope " + scope + ")")
               << ", watched through " << to_string(cluster.seeds.kind) << " at "
@@ -266,10 +266,10 @@ int serve(const Options& options) {
     patroni::daemon_support::prepare_process();
     patroni::Runtime runtime;
     runtime.impl().awaits_logins = true;
-    patroni::route::Router router(
+    patroni::router::Router router(
         runtime, [&options] { return read_settings(options); },
         [](const std::string& line) { patroni::daemon_support::log_line(timestamp() + line); },
-        patroni::config::Environment::of_process());
+        patroni::client_config::Environment::of_process());
     if (const auto started = router.start(); !started) {
         return fail(started.error(), started.error().kind == ErrorKind::config ? 2 : 1);
     }

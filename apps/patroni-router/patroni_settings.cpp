@@ -10,28 +10,28 @@
 #include <iterator>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 
 Error config_error(std::string message, const std::string& place) {
     return {.kind = ErrorKind::config, .message = std::move(message), .endpoint = place};
 }
 
-Result<config::Settings> load_patroni_file(const std::string& file) {
-    config::LoadOptions choices;
-    const auto environment = config::Environment::of_process();
+Result<client_config::Settings> load_patroni_file(const std::string& file) {
+    client_config::LoadOptions choices;
+    const auto environment = client_config::Environment::of_process();
     std::vector<std::string> looked_for;
     if (!file.empty()) {
         choices.path = file;
-    } else if (const auto found = config::find_config_file(environment, looked_for);
+    } else if (const auto found = client_config::find_config_file(environment, looked_for);
                found && !*found && !environment.set("PATRONI_CONFIGURATION")) {
         return config_error(
             "no configuration file found. Use -c FILE, or a SOURCE and SCOPE. Looked for " +
             joined(looked_for));
     }
-    return config::load(choices, environment, config::Dialect::patctl);
+    return client_config::load(choices, environment, client_config::Dialect::patctl);
 }
 
-std::optional<Error> use_patroni_settings(Result<config::Settings> settings,
+std::optional<Error> use_patroni_settings(Result<client_config::Settings> settings,
                                           ClusterSettings& cluster, bool has_store,
                                           std::vector<std::string>* warnings) {
     if (!settings || !settings->members) {
@@ -51,12 +51,12 @@ std::optional<Error> use_patroni_settings(Result<config::Settings> settings,
     cluster.source = settings->configuration.value();
     if (has_store) {
         cluster.seeds = std::move(settings->store->seeds);
-        if (auto own = config::own_member(settings->configuration)) {
+        if (auto own = client_config::own_member(settings->configuration)) {
             cluster.monitor.known.members = {*std::move(own)};
         }
     } else {
-        config::Section ctl(settings->configuration, "ctl");
-        config::read_addresses(ctl, cluster.seeds);
+        client_config::Section ctl(settings->configuration, "ctl");
+        client_config::read_addresses(ctl, cluster.seeds);
         if (ctl.has("addresses") && ctl.error()) {
             return ctl.error();
         }
@@ -82,4 +82,4 @@ Result<RouterSettings> read_patroni_file(const std::string& file) {
     return settings;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 std::uint64_t little_endian(std::string_view bytes) {
@@ -38,4 +38,4 @@ std::string pause_file_name(const std::string& pgbouncer, const std::string& dat
     return "paused-" + std::to_string(stable_hash(pgbouncer + " " + database));
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

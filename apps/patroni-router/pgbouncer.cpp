@@ -10,7 +10,7 @@
 #include <string_view>
 #include <system_error>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 using std::chrono::steady_clock;
@@ -190,4 +190,4 @@ std::optional<std::string> Pgbouncer::check(patroni::postgres::Connection& conso
     return std::nullopt;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// Pauses a PgBouncer database during a planned hold, and replaces its connections after a change
 /// of the route. A pause by hand stays in effect. A file marks the router's own pause, so that the
@@ -43,4 +43,4 @@ private:
     std::chrono::steady_clock::time_point next_check_;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -7,7 +7,7 @@
 #include <sys/epoll.h>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 constexpr std::size_t k_max_events = 256;
@@ -64,4 +64,4 @@ void Poller::report_events() {
     wait();
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -7,7 +7,7 @@
 #include <memory>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// For a call that has failed.
 inline bool would_block() {
@@ -49,4 +49,4 @@ private:
     std::shared_ptr<const bool> alive_ = std::make_shared<bool>(true);
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

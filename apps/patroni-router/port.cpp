@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 using std::chrono::steady_clock;
@@ -147,7 +147,7 @@ void Port::revalidate_sessions() {
         const HostPort primary = route_.state().servers.front().published;
         sessions_.terminate_if(
             [&](const ClientSession& session) {
-                return !topology::is_same_server(session.server()->published, primary);
+                return !routing::is_same_server(session.server()->published, primary);
             },
             "lead_moved", "another member is the primary");
     }
@@ -166,7 +166,7 @@ void Port::log_change(const PortState& before) {
     const bool is_reopened = before.kind != PortState::Kind::open && counters_.changes > 1;
     const auto cluster = route_.topology();
     const std::string old_replica =
-        cluster ? topology::outranked_replica(*cluster, settings().selector) : "";
+        cluster ? routing::outranked_replica(*cluster, settings().selector) : "";
     log_(settings().name + " now routes to " + names_of(state.servers) +
          (old_replica.empty() ? "" : "; " + old_replica) + (is_reopened ? released_clients() : "") +
          (refused == 0 ? "" : "; refused " + counted(refused, "client")));
@@ -226,10 +226,10 @@ void Port::terminate_sessions_on_wrong_data() {
     for (const TopologyMember& member : cluster->members) {
         if (member.progress == ReplicaProgress::diverged && !member.writable) {
             sessions_.terminate_on(member.name, "diverged", "it has diverged from the primary");
-        } else if (topology::is_left_behind(*cluster, member, settings().selector)) {
+        } else if (routing::is_left_behind(*cluster, member, settings().selector)) {
             sessions_.terminate_on(
                 member.name, "outdated",
-                "it has stopped replicating, and is " + topology::age_text(member) + " behind");
+                "it has stopped replicating, and is " + routing::age_text(member) + " behind");
         }
     }
 }
@@ -274,4 +274,4 @@ void Port::on_refusal(const std::string& reason, const std::string& why) {
     }
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -21,7 +21,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// Connects the clients of some addresses to a member with the role that the settings name.
 class Port {
@@ -99,4 +99,4 @@ private:
     std::uint64_t refused_since_change_ = 0;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 
 PortState PortRoute::update() {
     const PortSettings& settings = setup_.settings;
@@ -104,7 +104,7 @@ std::string PortRoute::mismatch_reason(const Topology& cluster,
     const Selector& selector = setup_.settings.selector;
     const std::string pooler =
         setup_.monitor->impl()->watcher().hung_poolers().problem_of(member, selector);
-    return pooler.empty() ? topology::mismatch_reason(cluster, member, selector) : pooler;
+    return pooler.empty() ? routing::mismatch_reason(cluster, member, selector) : pooler;
 }
 
 /// Returns the cluster without the present announcements. The next one is respected again.
@@ -130,4 +130,4 @@ std::optional<Selection> PortRoute::released_selection() {
                : std::nullopt;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// Can change while the port has sessions.
 struct PortSetup {
@@ -68,4 +68,4 @@ private:
     bool is_released_ = false;  ///< The present announcements are ignored.
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

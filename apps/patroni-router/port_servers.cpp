@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 constexpr std::chrono::seconds k_avoid_time{10};
@@ -94,14 +94,14 @@ std::shared_ptr<const Server> PortServers::server_for(const Selection& selection
 }
 
 void PortServers::connect(const Server& server, Callback<void(Result<Descriptor>)> done) {
-    route::connect(poller_, resolver_, server.address, setup_.tcp,
-                   [this, current = std::weak_ptr(is_current_),
-                    done = std::move(done)](Result<Descriptor> connection) mutable {
-                       if (connection && !current.expired() && route_.source_problem().empty()) {
-                           setup_.on_server_reached();
-                       }
-                       done(std::move(connection));
-                   });
+    router::connect(poller_, resolver_, server.address, setup_.tcp,
+                    [this, current = std::weak_ptr(is_current_),
+                     done = std::move(done)](Result<Descriptor> connection) mutable {
+                        if (connection && !current.expired() && route_.source_problem().empty()) {
+                            setup_.on_server_reached();
+                        }
+                        done(std::move(connection));
+                    });
 }
 
 void PortServers::open(const Server& server, Callback<void(Result<Descriptor>)> done) {
@@ -230,4 +230,4 @@ void PortServers::on_disconnected(const Server& server) {
     guard_->report_error(server.published, guard_->generation(server.published), "");
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// Connects to the servers of a port, and reports their failures to the monitor.
 class PortServers {
@@ -78,4 +78,4 @@ private:
     std::shared_ptr<const bool> is_current_;  ///< Late results of `open` are ignored.
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -7,7 +7,7 @@
 #include <iterator>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 constexpr std::chrono::minutes k_promoted_limit{1};
@@ -110,4 +110,4 @@ void PortSessions::on_promoted(const std::string& member) {
         });
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

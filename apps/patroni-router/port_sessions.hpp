@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 struct PortCounters {
     using ByReason = std::map<std::string, std::uint64_t>;
@@ -71,4 +71,4 @@ private:
     std::map<std::string, transport::LoopTimer> promotion_timers_;  ///< By member.
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

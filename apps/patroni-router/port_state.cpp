@@ -5,18 +5,18 @@
 
 #include <cmath>
 
-namespace patroni::route {
+namespace patroni::router {
 
 PortState port_state(const Topology& topology, const PortSettings& settings) {
-    if (!topology::may_match_later(topology, settings.selector)) {
+    if (!routing::may_match_later(topology, settings.selector)) {
         return {PortState::Kind::refuse, {}, topology.why_not_writable};
     }
     PortState state;
-    for (const auto* member : topology::matching_members(topology, settings.selector)) {
+    for (const auto* member : routing::matching_members(topology, settings.selector)) {
         state.servers.push_back({member->name, *member->postgres, settings.address_of(*member)});
     }
     if (state.servers.empty()) {
-        state.why = topology::no_match_reason(topology, settings.selector);
+        state.why = routing::no_match_reason(topology, settings.selector);
         return state;
     }
     state.kind = PortState::Kind::open;
@@ -55,4 +55,4 @@ std::string first_line(std::string_view text) {
     return std::string(text.substr(0, text.find('\n')));
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// A member that a port routes to.
 struct Server {
@@ -54,4 +54,4 @@ std::string seconds_text(double seconds);
 
 std::string first_line(std::string_view text);
 
-}  // namespace patroni::route
+}  // namespace patroni::router

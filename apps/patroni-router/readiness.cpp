@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 using daemon_support::respond;
@@ -20,14 +20,14 @@ struct ServerOfPort {
 
 /// Replies with `ready` after the first connection, or with 503 when all attempts have failed. The
 /// error of each attempt is then added to `why_not`.
-void try_servers(const std::vector<ServerOfPort>& candidates, protocol::Response ready,
+void try_servers(const std::vector<ServerOfPort>& candidates, http_protocol::Response ready,
                  std::string why_not, Reply reply) {
     if (candidates.empty()) {
         return reply(respond(503, std::move(why_not)));
     }
     struct Check {
         std::size_t pending;
-        protocol::Response ready;
+        http_protocol::Response ready;
         std::string why_not;
         Reply reply;  ///< Empty after the response.
     };
@@ -52,7 +52,7 @@ void try_servers(const std::vector<ServerOfPort>& candidates, protocol::Response
 
 }  // namespace
 
-protocol::Response ready_router() {
+http_protocol::Response ready_router() {
     return respond(200, "the router has reached a member\n");
 }
 
@@ -91,4 +91,4 @@ void check_port(Port& port, Reply reply) {
                 port.settings().name + " reaches none of its members\n", std::move(reply));
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

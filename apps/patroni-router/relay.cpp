@@ -7,7 +7,7 @@
 #include <sys/socket.h>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 /// Reads in one direction before other sessions get their turn.
@@ -180,4 +180,4 @@ void Relay::continue_later(std::weak_ptr<Pair> pair, std::chrono::milliseconds d
     });
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// Copies data between the sockets of each session. An idle session has no buffer.
 class Relay {
@@ -113,4 +113,4 @@ private:
     std::array<char, 65536> buffer_;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -22,7 +22,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 using daemon_support::Listener;
@@ -63,7 +63,7 @@ bool belongs_to_terminal() {
 
 class Router::Impl {
 public:
-    Impl(Runtime& runtime, Read read, Log log, config::Environment environment)
+    Impl(Runtime& runtime, Read read, Log log, client_config::Environment environment)
         : runtime_(runtime),
           context_(runtime.impl().context),
           read_(std::move(read)),
@@ -365,7 +365,7 @@ private:
     transport::LoopTimer sweep_timer_;
 };
 
-Router::Router(Runtime& runtime, Read read, Log log, config::Environment environment)
+Router::Router(Runtime& runtime, Read read, Log log, client_config::Environment environment)
     : impl_(std::make_unique<Impl>(runtime, std::move(read), std::move(log),
                                    std::move(environment))) {}
 Router::~Router() = default;
@@ -378,4 +378,4 @@ void Router::run() {
     impl_->run();
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-namespace patroni::route {
+namespace patroni::router {
 
 class Router {
 public:
@@ -19,7 +19,7 @@ public:
     using Log = std::function<void(const std::string&)>;
 
     /// `environment` names the directory for the cache of known members.
-    Router(Runtime& runtime, Read read, Log log, config::Environment environment = {});
+    Router(Runtime& runtime, Read read, Log log, client_config::Environment environment = {});
     ~Router();
 
     /// Opens all ports, or none of them. Errors: config unsupported limit.
@@ -34,4 +34,4 @@ private:
     std::unique_ptr<Impl> impl_;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

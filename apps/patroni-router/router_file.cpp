@@ -24,11 +24,11 @@
 #include <span>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
-using config::Configuration;
-using config::Section;
+using client_config::Configuration;
+using client_config::Section;
 using daemon_support::ListenAddress;
 using std::chrono::milliseconds;
 
@@ -102,7 +102,7 @@ private:
         if (top.has("status_listen")) {
             const std::string text = top.text("status_listen");
             const bool is_off =
-                settings::parse_bool(Value(text)) == false;  // "False" for YAML's off.
+                cluster_settings::parse_bool(Value(text)) == false;  // "False" for YAML's off.
             settings_.status = is_off ? std::nullopt : parse_address(top, "status_listen", text);
         }
         if (top.has("control")) {
@@ -150,7 +150,7 @@ private:
                 error_ = std::move(error);
             }
         }
-        config::read_addresses(section, cluster.seeds);
+        client_config::read_addresses(section, cluster.seeds);
         read_monitor_options(section, value, cluster);
         read_ports(section, value, cluster);
         finish(section, known);
@@ -177,8 +177,8 @@ private:
                                            "[HOST:8008], or a section such as etcd3");
         }
         auto error = use_patroni_settings(
-            file.empty() ? config::load_part(configuration_, section.name(),
-                                             config::Environment::of_process())
+            file.empty() ? client_config::load_part(configuration_, section.name(),
+                                                    client_config::Environment::of_process())
                          : load_patroni_file(file),
             cluster, !section.has("api"), file.empty() ? &settings_.warnings : nullptr);
         if (section.has("scope") || section.has("namespace")) {
@@ -367,7 +367,7 @@ Result<RouterSettings> read_document(codec::YamlDocument document, const std::st
     RouterSettings settings;
     settings.file = file;
     auto configuration =
-        config::with_places(std::move(document), file, true, config::Dialect::patctl);
+        client_config::with_places(std::move(document), file, true, client_config::Dialect::patctl);
     if (auto error = RouterFileReader(std::move(configuration), settings).read()) {
         return *std::move(error);
     }
@@ -394,8 +394,8 @@ Result<RouterSettings> with_credential_origin(Result<RouterSettings> settings,
     }
     for (ClusterSettings& cluster : settings->clusters) {
         if (!cluster.seeds.credential_file) {
-            config::set_credential_origin(cluster.seeds, file,
-                                          std::bind_front(read_seeds_of, cluster.name));
+            client_config::set_credential_origin(cluster.seeds, file,
+                                                 std::bind_front(read_seeds_of, cluster.name));
         }
     }
     return settings;
@@ -429,4 +429,4 @@ Result<RouterSettings> read_router_file(const std::string& file) {
     return settings;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -10,7 +10,7 @@
 #include <map>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 using Row = std::vector<std::string>;
@@ -268,7 +268,7 @@ std::string why_text(const Port& port) {
         const std::string why_not = is_used ? "" : port.route().mismatch_reason(*topology, member);
         text += "  " + shown_word(member.name) + "  " +
                 (why_not.empty() ? std::string("matches") : why_not);
-        const std::string age = topology::age_text(member);
+        const std::string age = routing::age_text(member);
         text += age.empty() || contains(why_not, age)
                     ? "\n"
                     : "; data age " + age + " at its last sample\n";
@@ -295,9 +295,9 @@ Result<const Port*> find_port(const Views& clusters, const std::string& name) {
     return found.front();
 }
 
-protocol::Response page(std::string_view word, const std::string& name, const Views& clusters,
-                        const std::vector<std::shared_ptr<Port>>& leaving,
-                        const std::vector<std::shared_ptr<Driver>>& drivers) {
+http_protocol::Response page(std::string_view word, const std::string& name, const Views& clusters,
+                             const std::vector<std::shared_ptr<Port>>& leaving,
+                             const std::vector<std::shared_ptr<Driver>>& drivers) {
     using daemon_support::respond;
     if (word.empty() || word == "status") {
         std::string text = status_text(clusters);
@@ -336,4 +336,4 @@ protocol::Response page(std::string_view word, const std::string& name, const Vi
                    "/ready/PORT\n");
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 struct ClusterView {
     std::string name;
@@ -21,9 +21,9 @@ struct ClusterView {
 using Views = std::vector<ClusterView>;
 
 /// `name`: a port or a member. `leaving`: ports that are no longer configured, but have sessions.
-protocol::Response page(std::string_view word, const std::string& name, const Views& clusters,
-                        const std::vector<std::shared_ptr<Port>>& leaving,
-                        const std::vector<std::shared_ptr<Driver>>& drivers);
+http_protocol::Response page(std::string_view word, const std::string& name, const Views& clusters,
+                             const std::vector<std::shared_ptr<Port>>& leaving,
+                             const std::vector<std::shared_ptr<Driver>>& drivers);
 
 /// Where the port routes, and why each member is used or not.
 std::string why_text(const Port& port);
@@ -31,4 +31,4 @@ std::string why_text(const Port& port);
 /// Accepts "demo/primary", or "primary" if that is unique. Error: config.
 Result<const Port*> find_port(const Views& clusters, const std::string& name);
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -5,10 +5,10 @@
 #include <cstdlib>
 #include <unistd.h>
 
-namespace patroni::route {
+namespace patroni::router {
 
 HostPort PortSettings::address_of(const TopologyMember& member) const {
-    return topology::session_address(member, selector);
+    return routing::session_address(member, selector);
 }
 
 const PortSettings* RouterSettings::find_port(const std::string& name) const {
@@ -49,4 +49,4 @@ std::string default_control() {
     return "/tmp/patroni-router-" + std::to_string(::geteuid()) + name;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

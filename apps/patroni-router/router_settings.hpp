@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 struct PortSettings {
     std::string name;   ///< "demo/primary".
@@ -93,4 +93,4 @@ std::vector<PortSettings> default_ports(const std::string& cluster);
 /// Also accepts Patroni's configuration file. Errors: config with file and line, unsupported.
 Result<RouterSettings> read_router_file(const std::string& file);
 
-}  // namespace patroni::route
+}  // namespace patroni::router

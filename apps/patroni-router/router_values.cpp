@@ -7,10 +7,10 @@
 #include <cmath>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
-using config::Section;
+using client_config::Section;
 using daemon_support::ListenAddress;
 using Target = Selector::Target;
 
@@ -31,7 +31,7 @@ double read_age_limit(Section& section, const std::string& text) {
     if (equals_ignoring_case(text, "off") || equals_ignoring_case(text, "false")) {
         return INFINITY;
     }
-    const auto seconds = settings::number_in(text, "s");
+    const auto seconds = cluster_settings::number_in(text, "s");
     if (!seconds || *seconds < 0) {
         section.fail("max_lag_seconds", "expected seconds, such as 10, or off");
     }
@@ -62,7 +62,7 @@ std::optional<ListenAddress> parse_address(Section& section, std::string_view ke
 void read_selector(Section& section, Selector& selector) {
     read_role(section, selector);
     if (const std::string lag = section.text("max_lag"); !lag.empty()) {
-        const auto bytes = settings::number_in(lag, "B");
+        const auto bytes = cluster_settings::number_in(lag, "B");
         bytes && *bytes >= 0 ? void(selector.max_lag_bytes = static_cast<std::uint64_t>(*bytes))
                              : section.fail("max_lag", "expected a size, such as 16MB");
     }
@@ -101,4 +101,4 @@ std::vector<ListenAddress> read_listen(Section& section) {
     return addresses;
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

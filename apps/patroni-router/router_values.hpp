@@ -15,19 +15,19 @@
 #include <type_traits>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 inline constexpr std::uint16_t k_postgres_port = 5432;
 
 /// A number without a unit is in seconds.
-void read_duration(config::Section& section, std::string_view key, auto& value,
+void read_duration(client_config::Section& section, std::string_view key, auto& value,
                    int min_seconds = 0) {
     using Duration = std::remove_reference_t<decltype(value)>;
     const std::string text = section.text(key);
     if (text.empty()) {
         return;
     }
-    const auto seconds = settings::number_in(text, "s");
+    const auto seconds = cluster_settings::number_in(text, "s");
     if (!seconds || !(*seconds >= min_seconds && *seconds <= 86400)) {
         return section.fail(key, min_seconds == 0 ? "expected a time, such as 30s or 500ms"
                                                   : "expected a time of at least a second");
@@ -36,7 +36,7 @@ void read_duration(config::Section& section, std::string_view key, auto& value,
 }
 
 template <class Number>
-void read_count(config::Section& section, std::string_view key, Number& value) {
+void read_count(client_config::Section& section, std::string_view key, Number& value) {
     const std::string text = section.text(key);
     if (text.empty()) {
         return;
@@ -48,12 +48,12 @@ void read_count(config::Section& section, std::string_view key, Number& value) {
     value = *number;
 }
 
-bool read_choice(config::Section& section, std::string_view key, std::string_view yes,
+bool read_choice(client_config::Section& section, std::string_view key, std::string_view yes,
                  std::string_view no, bool fallback);
-std::optional<daemon_support::ListenAddress> parse_address(config::Section& section,
+std::optional<daemon_support::ListenAddress> parse_address(client_config::Section& section,
                                                            std::string_view key,
                                                            const std::string& text);
-void read_selector(config::Section& section, Selector& selector);
-std::vector<daemon_support::ListenAddress> read_listen(config::Section& section);
+void read_selector(client_config::Section& section, Selector& selector);
+std::vector<daemon_support::ListenAddress> read_listen(client_config::Section& section);
 
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -9,7 +9,7 @@
 #include <chrono>
 #include <utility>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 constexpr std::chrono::seconds k_restart_delay{10};
@@ -20,7 +20,7 @@ constexpr std::chrono::seconds k_first_response_limit{1};
 
 WatchedClusters::WatchedClusters(Runtime& runtime, std::function<void(const std::string&)> log,
                                  std::function<Result<void>()> reapply,
-                                 config::Environment environment)
+                                 client_config::Environment environment)
     : runtime_(runtime),
       log_(std::move(log)),
       reapply_(std::move(reapply)),
@@ -45,7 +45,7 @@ WatchedClusters::ByName WatchedClusters::prepare(
 
 std::shared_ptr<Monitor> WatchedClusters::make_monitor(const ClusterSettings& settings) const {
     MonitorOptions options = settings.monitor;
-    if (Discovery cached = config::load_known_members(settings.seeds, environment_);
+    if (Discovery cached = client_config::load_known_members(settings.seeds, environment_);
         !cached.members.empty()) {
         options.known = std::move(cached);
     }
@@ -68,7 +68,7 @@ void WatchedClusters::use(ByName clusters) {
                 [this, cluster_name = name](const TopologyEvent& event) {
                     on_event(cluster_name, event);
                 });
-            cluster.on_store_warning = std::make_shared<monitoring::StoreWarning::Listener>(
+            cluster.on_store_warning = std::make_shared<monitor::StoreWarning::Listener>(
                 std::bind_front(&WatchedClusters::on_store_warning, this, name));
             cluster.monitor->impl()->watcher().store_warning().add(cluster.on_store_warning);
             cluster.monitor->impl()->watcher().set_warning_log(
@@ -136,4 +136,4 @@ void WatchedClusters::schedule_restart() {
     });
 }
 
-}  // namespace patroni::route
+}  // namespace patroni::router

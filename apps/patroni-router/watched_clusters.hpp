@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::route {
+namespace patroni::router {
 
 /// A Monitor for each configured cluster.
 class WatchedClusters {
@@ -25,13 +25,14 @@ public:
         Operation events;
         bool has_store = false;  ///< The source is a DCS.
         bool has_ended = false;
-        std::shared_ptr<monitoring::StoreWarning::Listener> on_store_warning = nullptr;
+        std::shared_ptr<monitor::StoreWarning::Listener> on_store_warning = nullptr;
     };
     using ByName = std::map<std::string, Cluster>;
 
     /// `reapply` applies the settings again, to replace a monitor that has ended.
     WatchedClusters(Runtime& runtime, std::function<void(const std::string&)> log,
-                    std::function<Result<void>()> reapply, config::Environment environment = {});
+                    std::function<Result<void>()> reapply,
+                    client_config::Environment environment = {});
 
     /// Returns the clusters for `use`. Monitors with the same source continue. Throws Failure.
     ByName prepare(const std::vector<ClusterSettings>& settings) const;
@@ -49,9 +50,9 @@ private:
     Runtime& runtime_;
     std::function<void(const std::string&)> log_;
     std::function<Result<void>()> reapply_;
-    config::Environment environment_;  ///< For the cache of known members.
+    client_config::Environment environment_;  ///< For the cache of known members.
     ByName clusters_;
     transport::LoopTimer restart_timer_;
 };
 
-}  // namespace patroni::route
+}  // namespace patroni::router

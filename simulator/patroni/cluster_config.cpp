@@ -58,7 +58,7 @@ void note_restart(MemberState& member, std::string_view name, const std::string&
 
 std::chrono::milliseconds wal_receiver_timeout_of(const Value& config) {
     const Value* value = parameter(config, "wal_receiver_timeout");
-    const auto number = value == nullptr ? std::nullopt : settings::parse_int(*value, "ms");
+    const auto number = value == nullptr ? std::nullopt : cluster_settings::parse_int(*value, "ms");
     if (!number || *number < 0 || !std::in_range<std::int32_t>(*number)) {
         return k_wal_receiver_timeout;
     }
@@ -89,7 +89,7 @@ SimulatedSync sync_of(const ClusterState& cluster) {
     if (cluster.since(4) && *mode == Value("quorum")) {
         return SimulatedSync::quorum;
     }
-    return settings::is_truthy(mode) ? SimulatedSync::sync : SimulatedSync::off;
+    return cluster_settings::is_truthy(mode) ? SimulatedSync::sync : SimulatedSync::off;
 }
 
 }  // namespace
@@ -121,7 +121,7 @@ Value first_config(const ClusterState& cluster) {
 }
 
 void apply_config(ClusterState& cluster) {
-    if (settings::ignored_reason(cluster.config).empty()) {
+    if (cluster_settings::ignored_reason(cluster.config).empty()) {
         apply_seconds(cluster, "ttl", cluster.ttl);
         apply_seconds(cluster, "loop_wait", cluster.loop_wait);
         apply_seconds(cluster, "retry_timeout", cluster.retry_timeout);
@@ -158,12 +158,13 @@ void set_config(ClusterState& cluster, Value config) {
 
 std::int64_t config_integer(const ClusterState& cluster, std::string_view key,
                             std::int64_t otherwise) {
-    return cluster.config.find(key) == nullptr ? otherwise
-                                               : settings::number_in_effect(cluster.config, key);
+    return cluster.config.find(key) == nullptr
+               ? otherwise
+               : cluster_settings::number_in_effect(cluster.config, key);
 }
 
 bool config_flag(const ClusterState& cluster, std::string_view key) {
-    return settings::is_truthy(cluster.config.find(key));
+    return cluster_settings::is_truthy(cluster.config.find(key));
 }
 
 }  // namespace patroni::simulation

@@ -117,7 +117,7 @@ bool is_healthy_2_1(const ClusterState& cluster, const MemberState& member,
     bool replica =
         running && sql_role_is_replica(cluster, member) && !member.has_tag("noloadbalance");
     if (const auto limit = find_parameter(query, "lag")) {
-        const auto bytes = settings::parse_int(*limit, "B");
+        const auto bytes = cluster_settings::parse_int(*limit, "B");
         replica = replica && !(bytes && lags(cluster, member, member.replayed, *bytes));
     }
     const bool in_set = !member.primary && cluster.in_sync_set(member);
@@ -187,9 +187,10 @@ bool is_ready(const ClusterState& cluster, const MemberState& member, std::strin
         return false;
     }
     const Query query = parse_query(target);
-    std::int64_t limit = settings::number_in_effect(cluster.config, "maximum_lag_on_failover");
+    std::int64_t limit =
+        cluster_settings::number_in_effect(cluster.config, "maximum_lag_on_failover");
     if (const auto text = find_parameter(query, "lag")) {
-        limit = settings::parse_int(*text, "B").value_or(limit);
+        limit = cluster_settings::parse_int(*text, "B").value_or(limit);
     }
     const bool by_write = find_parameter(query, "mode") == "write";
     return !lags(cluster, member, by_write ? member.location : member.replayed, limit);

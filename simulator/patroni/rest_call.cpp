@@ -52,12 +52,12 @@ std::optional<Value> read_object(const RestCall& call, bool optional_body) {
 
 std::string python_text(const Value& value) {
     return value.is_container() ? codec::to_json(value, codec::JsonStyle::python)
-                                : settings::scalar_text(value);
+                                : cluster_settings::scalar_text(value);
 }
 
 std::string true_text(const Value& object, std::string_view key) {
     const Value* value = object.find(key);
-    return settings::is_set(value) ? python_text(*value) : std::string();
+    return cluster_settings::is_set(value) ? python_text(*value) : std::string();
 }
 
 Schedule parse_schedule(const RestCall& call, const Value& wanted, const std::string& action) {

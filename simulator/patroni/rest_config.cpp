@@ -46,7 +46,7 @@ void patch_config(const RestCall& call) {
         return;
     }
     Value config = call.cluster().config;
-    if (settings::patch_config(config, *request)) {
+    if (cluster_settings::patch_config(config, *request)) {
         if (call.cluster().loses_race()) {
             call.error(409);
             return;

@@ -184,7 +184,7 @@ void post_reinitialize(const RestCall& call) {
     if (call.fails_without_store()) {
         return;
     }
-    const bool force = settings::is_truthy(request.find("force"));
+    const bool force = cluster_settings::is_truthy(request.find("force"));
     std::string problem;
     if (!call.cluster().lock) {
         problem = "Cluster has no leader, can not reinitialize";

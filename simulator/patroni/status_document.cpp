@@ -44,8 +44,8 @@ Value wal_sender(std::string_view application, std::string_view sync_state) {
 /// Returns the member's WAL senders, one for each standby that streams from it.
 Value replication(const ClusterState& cluster, const MemberState& member) {
     Value senders = Value::array();
-    const settings::StandbyNames awaited =
-        settings::awaited_standbys(cluster.config, cluster.version);
+    const cluster_settings::StandbyNames awaited =
+        cluster_settings::awaited_standbys(cluster.config, cluster.version);
     for (const MemberState& standby : cluster.members) {
         if (cluster.upstream(standby) != &member) {
             continue;

@@ -14,8 +14,8 @@ constexpr std::string_view k_prefix = "/service/demo/";
 
 /// `STATUS/INDEX:BODY`, or a body with status 200 and index 7. An odd index simulates a server with
 /// default policy "deny".
-protocol::Response response_of(std::string_view part) {
-    protocol::Response response;
+http_protocol::Response response_of(std::string_view part) {
+    http_protocol::Response response;
     response.status = 200;
     std::string index = "7";
     const auto colon = part.find(':');
@@ -42,7 +42,7 @@ void check_entries(const std::vector<dcs::Entry>& entries) {
     }
 }
 
-void check_request(const protocol::Request& request) {
+void check_request(const http_protocol::Request& request) {
     fuzz::check(request.target.starts_with("/v1/kv/service/demo/"), "a request is for the prefix");
     fuzz::check(request.target.find("s3cret") == std::string::npos, "no token in a URL");
 }
@@ -67,7 +67,7 @@ void read(const std::vector<std::string_view>& answers, std::string_view input) 
         if (const auto* refusal = std::get_if<dcs::Refusal>(&step)) {
             return check_error(refusal->error, input);
         }
-        check_request(std::get<protocol::Request>(step));
+        check_request(std::get<http_protocol::Request>(step));
     }
 }
 
@@ -110,7 +110,7 @@ void write(const StoreWrite& wanted, const std::vector<std::string_view>& answer
         is_first = false;
         const auto response = response_of(answer);
         const dcs::WriteStep step = writing.resume(response);
-        if (const auto* request = std::get_if<protocol::Request>(&step)) {
+        if (const auto* request = std::get_if<http_protocol::Request>(&step)) {
             fuzz::check(request->method == "GET", "what comes behind only looks");
             fuzz::check(writing.settled().has_value(), "before a look it is known what was done");
             continue;

@@ -11,8 +11,8 @@ using namespace patroni;
 namespace {
 
 /// A response: its body, or `404:BODY`.
-protocol::Response response_of(std::string_view part) {
-    protocol::Response response;
+http_protocol::Response response_of(std::string_view part) {
+    http_protocol::Response response;
     response.status = 200;
     if (part.size() > 4 && part[3] == ':') {
         int status = 0;
@@ -31,7 +31,7 @@ struct Ending {
     std::optional<Error> error;
 };
 
-std::string first_key(const protocol::Request& request) {
+std::string first_key(const http_protocol::Request& request) {
     const auto body = codec::parse_json(request.body);
     fuzz::check(body && body->if_object(), "a request is a JSON object");
     const Value* key = body->find("key");
@@ -41,13 +41,13 @@ std::string first_key(const protocol::Request& request) {
 /// Passes in the responses in order. The result has neither a snapshot nor an error if more are
 /// needed.
 Ending play(dcs::etcd3::ReadPrefix& reading, const std::vector<std::string_view>& answers) {
-    protocol::Request request = reading.start();
+    http_protocol::Request request = reading.start();
     std::string key;
     dcs::Snapshot all;
     for (const std::string_view answer : answers) {
         fuzz::check(request.method == "POST" && request.target.starts_with("/v3"),
                     "a request is one of the gateway");
-        const protocol::Response response = response_of(answer);
+        const http_protocol::Response response = response_of(answer);
         dcs::Step step = reading.resume(response);
         if (auto* refusal = std::get_if<dcs::Refusal>(&step)) {
             return {std::nullopt, std::move(refusal->error)};
@@ -66,7 +66,7 @@ Ending play(dcs::etcd3::ReadPrefix& reading, const std::vector<std::string_view>
             }
             request = *std::move(arrived->next);
         } else {
-            request = std::get<protocol::Request>(std::move(step));
+            request = std::get<http_protocol::Request>(std::move(step));
         }
         if (request.target.ends_with("/range")) {
             std::string next = first_key(request);

@@ -57,7 +57,7 @@ Played play(bool is_v2, std::string_view stream, std::size_t piece) {
     const auto watch = machine(is_v2);
     watch->start("etcd");
     watch->on_read({{}, k_read_at, {}});
-    protocol::Response head;
+    http_protocol::Response head;
     head.status = 200;
     head.headers.emplace_back("X-Etcd-Index", std::to_string(k_read_at));
     watch->on_opened(head);

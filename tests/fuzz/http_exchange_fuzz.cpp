@@ -7,7 +7,7 @@
 #include <vector>
 
 using namespace patroni;
-using namespace patroni::protocol;
+using namespace patroni::http_protocol;
 
 namespace {
 

@@ -17,11 +17,11 @@ namespace {
 dcs::Snapshot read(std::string_view body) {
     dcs::etcd2::ReadTree reading("/demo-8008", {});
     reading.start();
-    protocol::Response response;
+    http_protocol::Response response;
     response.status = 200;
     response.body = std::string(body);
     const dcs::Step step = reading.resume(response);
-    fuzz::check(!std::holds_alternative<protocol::Request>(step), "one read is enough");
+    fuzz::check(!std::holds_alternative<http_protocol::Request>(step), "one read is enough");
     if (const auto* refusal = std::get_if<dcs::Refusal>(&step)) {
         fuzz::check(
             refusal->error.kind == ErrorKind::decode || refusal->error.kind == ErrorKind::limit,

@@ -32,8 +32,8 @@ std::vector<codec::Entry> keys(std::string_view text) {
 
 struct Scene {
     Census discovery;
-    std::vector<topology::Observation> observations;
-    std::vector<topology::OverviewAnswer> overviews;
+    std::vector<observe::Observation> observations;
+    std::vector<observe::OverviewAnswer> overviews;
 };
 
 /// Parts that begin with `K` contain DCS keys. `P` is the next member's response to `GET /patroni`,
@@ -108,7 +108,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using patctl::Format;
     const Scene seen = scene(fuzz::text(data, size));
     const StatusReport report =
-        topology::assemble_report(seen.discovery, seen.observations, seen.overviews);
+        report::assemble_report(seen.discovery, seen.observations, seen.overviews);
     std::size_t rows = 0;
     for (const ClusterStatus& cluster : report.clusters) {
         fuzz::check(!cluster.primary || cluster.primaries_seen.size() == 1,

@@ -11,7 +11,7 @@
 #include <string_view>
 
 using namespace patroni;
-using config::Dialect;
+using client_config::Dialect;
 
 namespace {
 
@@ -74,7 +74,7 @@ void check_error(const Error& error, std::string_view text, bool may_tell = fals
                 "the line is one of the file");
 }
 
-void check_seeds(const config::StoreSettings& settings) {
+void check_seeds(const client_config::StoreSettings& settings) {
     const Seeds& seeds = settings.seeds;
     fuzz::check(is_store(seeds.kind), "a configuration names a store");
     fuzz::check(!seeds.endpoints.empty() || !seeds.srv_domain.empty() || !seeds.exhibitors.empty(),
@@ -91,7 +91,7 @@ void check_seeds(const config::StoreSettings& settings) {
 }
 
 void check_dialect(const Input& input, Dialect dialect) {
-    const auto settings = config::load_text(input.text, "patroni.yml", dialect);
+    const auto settings = client_config::load_text(input.text, "patroni.yml", dialect);
     if (!settings) {
         fuzz::check(settings.error().endpoint.raw().starts_with("patroni.yml"),
                     "an error names the file");
@@ -108,18 +108,18 @@ void check_dialect(const Input& input, Dialect dialect) {
     if (!members) {
         check_error(members.error(), input.text, may_tell);
     }
-    const auto again = config::Settings(configuration).store;
+    const auto again = client_config::Settings(configuration).store;
     fuzz::check(again.has_value() == store.has_value() &&
                     (!store || again->seeds.endpoints == store->seeds.endpoints),
                 "it reads the same again");
 }
 
 void check_url(const Input& input, Dialect dialect) {
-    const auto read = config::read_dcs_url(input.url, {"--dcs-url", 0}, dialect);
+    const auto read = client_config::read_dcs_url(input.url, {"--dcs-url", 0}, dialect);
     if (!read) {
         return check_error(read.error(), "", is_told(input.url));
     }
-    const auto store = config::Settings(*read).store;
+    const auto store = client_config::Settings(*read).store;
     if (store) {
         check_seeds(*store);
     } else {

@@ -72,12 +72,12 @@ void Commands::start_status() {
     testing::VirtualClient& process = world_.add_client();
     const int number = process.number;
     ClientOptions options{.trace = trace_of(number),
-                          .known = config::load_known_members(seeds(), environment_),
+                          .known = client_config::load_known_members(seeds(), environment_),
                           .partners = {.are_read = true}};
     auto on_result = [this, &process, number](const Result<StatusReport>& report) {
         note(number, "status: " + outcome_text(report));
         if (report) {
-            config::save_known_members(seeds(), clients_.at(number).known(), environment_);
+            client_config::save_known_members(seeds(), clients_.at(number).known(), environment_);
             on_report(number, *report);
         }
         process.runtime.post([this, number] { clients_.erase(number); });
@@ -101,23 +101,23 @@ void Commands::start_wait() {
 void Commands::run_wait(testing::VirtualClient& process, const WaitFor& task,
                         std::chrono::milliseconds timeout) {
     MaintenanceOptions options{.member = {.trace = trace_of(process.number)},
-                               .known = config::load_known_members(seeds(), environment_)};
+                               .known = client_config::load_known_members(seeds(), environment_)};
     options.load_known = [this](const Seeds&) {
-        return config::load_known_members(seeds(), environment_);
+        return client_config::load_known_members(seeds(), environment_);
     };
     options.save_known = [this](const Seeds&, const Discovery& known) {
-        config::save_known_members(seeds(), known, environment_);
+        client_config::save_known_members(seeds(), known, environment_);
     };
     options.on_status = [this, &process](const Seeds&, const StatusReport& report) {
         on_report(process.number, report);
     };
-    maintenance::Session session(
+    change_steps::Session session(
         seeds(), {.maintenance = std::move(options),
                   .run = {.timeout = timeout, .stop = stopped_.get_token()},
                   .partners = {.are_read = task.state == WaitFor::State::healthy},
                   .runtime = std::shared_ptr<Runtime>(&process.runtime, [](Runtime*) {})});
-    maintenance::Changer changer(session);
-    const Result<ClusterStatus> reached = maintenance::wait_for(changer, task);
+    change_steps::Changer changer(session);
+    const Result<ClusterStatus> reached = change_steps::wait_for(changer, task);
     note(process.number,
          "wait: " + (reached ? to_line(*reached) : "FAILS: " + reached.error().message));
 }

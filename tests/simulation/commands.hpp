@@ -54,7 +54,7 @@ private:
     std::optional<int> traced_client_;
     Dice dice_{scenario_.seed << 12U};
     std::filesystem::path cache_;  ///< Empty if the commands have no cache.
-    config::Environment environment_;
+    client_config::Environment environment_;
     std::map<int, Client> clients_;  ///< Of the running `status` commands.
     std::stop_source stopped_;
 };

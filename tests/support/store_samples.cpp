@@ -44,7 +44,7 @@ std::string body_of(const Value& recorded) {
     return *(text != nullptr ? *text : field(recorded, "body")).if_string();
 }
 
-protocol::Response answer_of(const Value& recorded) {
+http_protocol::Response answer_of(const Value& recorded) {
     auto answer =
         response(static_cast<int>(*field(recorded, "status").if_int()), body_of(recorded));
     if (const Value* headers = recorded.find("headers"); headers && headers->if_object()) {
@@ -59,17 +59,17 @@ protocol::Response answer_of(const Value& recorded) {
 
 }  // namespace
 
-protocol::Response response(int status, std::string body) {
-    protocol::Response answer;
+http_protocol::Response response(int status, std::string body) {
+    http_protocol::Response answer;
     answer.status = status;
     answer.body = std::move(body);
     return answer;
 }
 
-protocol::Request sample_request(const std::string& name) {
+http_protocol::Request sample_request(const std::string& name) {
     const Value document = sample(name);
     const Value& recorded = field(document, "request");
-    protocol::Request request;
+    http_protocol::Request request;
     request.method = *field(recorded, "method").if_string();
     request.target = *field(recorded, "path").if_string();
     if (const std::string* body = field(recorded, "body").if_string()) {
@@ -81,15 +81,15 @@ protocol::Request sample_request(const std::string& name) {
     return request;
 }
 
-protocol::Response store_sample(const std::string& name) {
+http_protocol::Response store_sample(const std::string& name) {
     return answer_of(field(sample(name), "response"));
 }
 
-protocol::Response store_sample(const std::string& name, std::size_t index) {
+http_protocol::Response store_sample(const std::string& name, std::size_t index) {
     return answer_of(field(field(sample(name), "exchanges").if_array()->at(index), "response"));
 }
 
-protocol::Response store_sample(const std::string& name, const std::string& exchange) {
+http_protocol::Response store_sample(const std::string& name, const std::string& exchange) {
     return answer_of(field(field(sample(name), "exchanges"), exchange));
 }
 

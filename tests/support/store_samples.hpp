@@ -15,16 +15,16 @@ Value sample(const std::string& name);
 const Value& field(const Value& value, std::string_view name);
 
 /// The response in dcs-samples/NAME.json, which has one exchange.
-protocol::Response store_sample(const std::string& name);
+http_protocol::Response store_sample(const std::string& name);
 /// One response of dcs-samples/NAME.json, which has several named exchanges.
-protocol::Response store_sample(const std::string& name, const std::string& exchange);
+http_protocol::Response store_sample(const std::string& name, const std::string& exchange);
 
 /// The same for a list of exchanges.
-protocol::Response store_sample(const std::string& name, std::size_t index);
+http_protocol::Response store_sample(const std::string& name, std::size_t index);
 
 /// The request in dcs-samples/NAME.json: method, target, body and content type.
-protocol::Request sample_request(const std::string& name);
+http_protocol::Request sample_request(const std::string& name);
 
-protocol::Response response(int status, std::string body);
+http_protocol::Response response(int status, std::string body);
 
 }  // namespace patroni::testing

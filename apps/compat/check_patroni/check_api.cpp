@@ -14,7 +14,7 @@
 
 namespace check_patroni {
 
-namespace topology = patroni::topology;
+namespace observe = patroni::topology;
 using patroni::Value;
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
@@ -38,14 +38,14 @@ Value MemberApi::get(const std::string& path) {
 Value MemberApi::get_from_dcs(const std::string& path) {
     const Value config;  // It is unknown.
     constexpr bool k_can_retry = false;
-    std::vector<topology::StatusResult> results;
+    std::vector<observe::StatusResult> results;
     while (results.size() < endpoints_.size()) {
         const auto& result = results.emplace_back(get_status(results.size()));
-        if (topology::is_leader_with_dcs(result, config, k_can_retry)) {
+        if (observe::is_leader_with_dcs(result, config, k_can_retry)) {
             break;
         }
     }
-    auto recipients = topology::choose_recipients(results, config, k_can_retry);
+    auto recipients = observe::choose_recipients(results, config, k_can_retry);
     if (recipients.slow) {
         recipients.members.push_back(*recipients.slow);
     }
@@ -55,7 +55,7 @@ Value MemberApi::get_from_dcs(const std::string& path) {
         if (reply) {
             return document_of(endpoint, path, *reply);
         }
-        if (!topology::may_try_next_member(reply.error(), steady_clock::now() - sent_at)) {
+        if (!observe::may_try_next_member(reply.error(), steady_clock::now() - sent_at)) {
             break;
         }
     }
@@ -104,11 +104,11 @@ Value MemberApi::document_of(std::size_t endpoint, const std::string& path, cons
 }
 
 /// A third of its share is left for the request that follows.
-topology::StatusResult MemberApi::get_status(std::size_t endpoint) const {
+observe::StatusResult MemberApi::get_status(std::size_t endpoint) const {
     const auto reply =
         send(endpoint, "patroni", share_of_time(endpoints_.size() - endpoint) * 2 / 3);
     if (!reply) {
-        return topology::status_result(reply.error(), started_at_);
+        return observe::status_result(reply.error(), started_at_);
     }
     auto status = patroni::codec::decode_member_status(reply->body);
     // A member without a data directory is no replica yet. It gets the request, as from the
@@ -116,10 +116,10 @@ topology::StatusResult MemberApi::get_status(std::size_t endpoint) const {
     if (!status || status->role == patroni::Role::uninitialized) {
         return {.has_other_response = true};
     }
-    patroni::protocol::Response response;
+    patroni::http_protocol::Response response;
     response.headers = reply->headers;
-    patroni::rest::correct_clock(*status, patroni::protocol::date_of(response));
-    return topology::status_result(*status, patroni::wall_now());
+    patroni::rest::correct_clock(*status, patroni::http_protocol::date_of(response));
+    return observe::status_result(*status, patroni::wall_now());
 }
 
 bool MemberApi::has_detailed_states() {

@@ -49,7 +49,7 @@ private:
     patroni::Result<Reply> send(std::size_t endpoint, const std::string& path,
                                 std::chrono::milliseconds timeout) const;
     patroni::Value document_of(std::size_t endpoint, const std::string& path, const Reply& reply);
-    patroni::topology::StatusResult get_status(std::size_t endpoint) const;
+    patroni::observe::StatusResult get_status(std::size_t endpoint) const;
 
     std::vector<std::string> endpoints_;
     patroni::MemberOptions how_;

@@ -231,7 +231,7 @@ Report find_pause(MemberApi& api, const Parsed&) {
     const Value cluster = api.get_from_dcs("cluster");
     members_of(cluster);
     return {{{"is_in_maintenance",
-              patroni::settings::is_set(cluster.find("pause")) ? 1.0 : 0.0,
+              patroni::cluster_settings::is_set(cluster.find("pause")) ? 1.0 : 0.0,
               {},
               Threshold("0:0")}}};
 }

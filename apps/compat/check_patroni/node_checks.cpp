@@ -113,7 +113,7 @@ Report is_pending_restart(MemberApi& api, const Parsed&) {
         throw Unknown("the answer is no JSON document");
     }
     return {{{"is_pending_restart",
-              patroni::settings::is_set(status.find("pending_restart")) ? 1.0 : 0.0,
+              patroni::cluster_settings::is_set(status.find("pending_restart")) ? 1.0 : 0.0,
               {},
               Threshold("0:0")}},
             "This node doesn't have the pending restart flag.",

@@ -116,7 +116,7 @@ private:
                            ", leader state: " + shown(leader_field("state"));
         const Value* old_state = old_leader_state();
         if (demote_ && cluster_.leader && cluster_.leader->name != old_leader_ &&
-            patroni::settings::is_set(old_state)) {
+            patroni::cluster_settings::is_set(old_state)) {
             const std::string* text = old_state->if_string();
             line += ", previous leader state: " +
                     (text ? python::repr(*text) : python::str(*old_state));

@@ -13,7 +13,7 @@ namespace {
 /// is 10 s.
 std::string loop_wait_text(const DcsCluster& cluster) {
     const patroni::Value* value = cluster.config.find("loop_wait");
-    return patroni::settings::is_set(value) ? python::str(*value) : "10";
+    return patroni::cluster_settings::is_set(value) ? python::str(*value) : "10";
 }
 
 int run_reload(Session& session, const Parsed& parsed) {

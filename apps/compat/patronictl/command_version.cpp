@@ -46,7 +46,7 @@ std::string versions(const Value& document) {
     const Value version = get(get(document, "patroni", Value::object()), "version");
     const Value server = get(document, "server_version");
     std::string text = "Patroni " + python::str(version);
-    if (patroni::settings::is_set(&server)) {
+    if (patroni::cluster_settings::is_set(&server)) {
         if (server.if_int() == nullptr) {
             throw Fail("'<' not supported between instances of " + type_of(server) + " and 'int'");
         }

@@ -52,12 +52,13 @@ ConnectionData data_of_url(std::string_view url) {
 
 /// Patroni prefers conn_kwargs, which has separate fields, to the URL.
 std::optional<ConnectionData> connection_data(const DcsMember& member) {
-    if (const Value* given = member.data.find("conn_kwargs"); patroni::settings::is_set(given)) {
+    if (const Value* given = member.data.find("conn_kwargs");
+        patroni::cluster_settings::is_set(given)) {
         return ConnectionData{python::text_of(given->find("host")),
                               python::text_of(given->find("port"))};
     }
     const Value* url = member.data.find("conn_url");
-    if (!patroni::settings::is_set(url)) {
+    if (!patroni::cluster_settings::is_set(url)) {
         return std::nullopt;
     }
     return data_of_url(python::str(*url));

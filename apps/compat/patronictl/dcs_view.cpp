@@ -93,12 +93,12 @@ std::string DcsMember::text(std::string_view field) const {
 }
 
 bool DcsMember::has(std::string_view field) const {
-    return patroni::settings::is_set(data.find(field));
+    return patroni::cluster_settings::is_set(data.find(field));
 }
 
 bool DcsMember::nofailover() const {
     const Value* tags = data.find("tags");
-    return tags != nullptr && !patroni::settings::allows_promotion(*tags);
+    return tags != nullptr && !patroni::cluster_settings::allows_promotion(*tags);
 }
 
 const DcsMember* DcsCluster::find(std::string_view name) const {
@@ -129,7 +129,7 @@ const Value& DcsCluster::readable_config() const {
 }
 
 bool DcsCluster::paused() const {
-    return patroni::settings::is_truthy(config.find("pause"));
+    return patroni::cluster_settings::is_truthy(config.find("pause"));
 }
 
 DcsCluster view_of(const std::map<std::string, StoredKey>& keys, const std::string& path,

@@ -86,13 +86,14 @@ private:
             throw Fail("This cluster has no leader");
         }
         if (!wanted_.leader) {
-            wanted_.leader = wanted_.force
-                                 ? leader_
-                                 : prompt(session_.streams(),
-                                          patroni::settings::is_standby_cluster(cluster_.config)
-                                              ? "Standby Leader"
-                                              : "Primary",
-                                          leader_);
+            wanted_.leader =
+                wanted_.force
+                    ? leader_
+                    : prompt(session_.streams(),
+                             patroni::cluster_settings::is_standby_cluster(cluster_.config)
+                                 ? "Standby Leader"
+                                 : "Primary",
+                             leader_);
         }
         if (*wanted_.leader != leader_) {
             throw Fail("Member " + *wanted_.leader + " is not the leader of cluster " +
@@ -145,8 +146,8 @@ private:
     /// In synchronous mode only the synchronous standbys are known to have every transaction.
     /// Another member can be promoted, but only after a confirmation.
     void confirm_asynchronous(const std::string& candidate) const {
-        const bool is_asked = patroni::settings::is_synchronous(cluster_.config) && cluster_.sync &&
-                              !cluster_.sync->contains(candidate) &&
+        const bool is_asked = patroni::cluster_settings::is_synchronous(cluster_.config) &&
+                              cluster_.sync && !cluster_.sync->contains(candidate) &&
                               !patroni::equals_ignoring_case(cluster_.sync->leader, candidate);
         if (is_asked && !confirm(session_.streams(),
                                  "Are you sure you want to failover to the asynchronous node " +

@@ -43,7 +43,7 @@ void set(MemberRow& row, std::string_view field, Value value) {
 /// 0.
 void set_position(MemberRow& row, const std::string& kind, const Value* lsn,
                   const std::optional<patroni::Lsn>& leader_lsn) {
-    const auto number = lsn == nullptr ? std::nullopt : patroni::settings::parse_int(*lsn);
+    const auto number = lsn == nullptr ? std::nullopt : patroni::cluster_settings::parse_int(*lsn);
     if (!number || *number == 0) {
         set(row, kind + "lsn", k_unknown);
         set(row, kind + "lag", k_unknown);
@@ -58,12 +58,13 @@ void set_position(MemberRow& row, const std::string& kind, const Value* lsn,
 /// date.
 std::string role_of(const DcsCluster& cluster, const DcsMember& member) {
     if (cluster.leader && member.name == cluster.leader->name) {
-        return patroni::settings::is_standby_cluster(cluster.config) ? "Standby Leader" : "Leader";
+        return patroni::cluster_settings::is_standby_cluster(cluster.config) ? "Standby Leader"
+                                                                             : "Leader";
     }
-    if (patroni::settings::is_synchronous(cluster.config) && cluster.sync &&
+    if (patroni::cluster_settings::is_synchronous(cluster.config) && cluster.sync &&
         cluster.sync->contains(member.name)) {
-        return patroni::settings::is_quorum_mode(cluster.config) ? "Quorum Standby"
-                                                                 : "Sync Standby";
+        return patroni::cluster_settings::is_quorum_mode(cluster.config) ? "Quorum Standby"
+                                                                         : "Sync Standby";
     }
     return "Replica";
 }
@@ -71,7 +72,7 @@ std::string role_of(const DcsCluster& cluster, const DcsMember& member) {
 /// For a standby, the replication state ("streaming") is more specific than "running".
 Value state_of(const DcsMember& member, const std::string& role) {
     const Value* replication = member.data.find("replication_state");
-    if (role != "Leader" && patroni::settings::is_set(replication)) {
+    if (role != "Leader" && patroni::cluster_settings::is_set(replication)) {
         return *replication;
     }
     const Value* state = member.data.find("state");
@@ -178,8 +179,8 @@ std::vector<MemberRow> sorted_by_topology(std::vector<MemberRow> rows) {
         const std::string parent = from == nullptr ? "" : python::str(*from);
         // The `replicatefrom` tag is used only if it names another replica. Otherwise Patroni lets
         // the member follow the leader.
-        const bool cascades =
-            patroni::settings::is_set(from) && parent != row.name && replicas.contains(parent);
+        const bool cascades = patroni::cluster_settings::is_set(from) && parent != row.name &&
+                              replicas.contains(parent);
         (cascades ? children[parent] : below_leader).push_back(std::move(row));
     }
     std::vector<MemberRow> sorted;

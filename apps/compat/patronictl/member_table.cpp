@@ -87,7 +87,7 @@ Positions positions_of(const MemberRow& row) {
     Positions out{or_empty(row.find("receive_lsn")), megabytes(row.find("receive_lag")),
                   or_empty(row.find("replay_lsn")), megabytes(row.find("replay_lag"))};
     if (is_unknown(row.find("receive_lsn")) && is_unknown(row.find("replay_lsn")) &&
-        patroni::settings::is_set(lsn) && !is_unknown(lsn)) {
+        patroni::cluster_settings::is_set(lsn) && !is_unknown(lsn)) {
         const bool streams = *row.find("state") == Value("streaming");
         (streams ? out.receive_lsn : out.replay_lsn) = *lsn;
         (streams ? out.receive_lag : out.replay_lag) = megabytes(row.find("lag"));
@@ -123,7 +123,7 @@ Value scheduled_restart(const Value* restart) {
 /// In text formats the tags are YAML. The other formats keep the object.
 Value tags_cell(const Value* tags, std::string_view format) {
     const bool as_text = is_drawn(format) || format == "tsv";
-    if (!as_text || !patroni::settings::is_set(tags)) {
+    if (!as_text || !patroni::cluster_settings::is_set(tags)) {
         return or_empty(tags);
     }
     return std::string(patroni::trim(config_yaml(*tags, format != "pretty")));
@@ -165,7 +165,7 @@ Value cell_of(const Shape& shape, std::int64_t group, const MemberRow& row,
         return is_unknown(row.find("lag")) ? *row.find("lag") : megabytes(row.find("lag"));
     }
     if (field == "pending_restart") {
-        return patroni::settings::is_set(row.find(field)) ? "*" : "";
+        return patroni::cluster_settings::is_set(row.find(field)) ? "*" : "";
     }
     if (field == "pending_restart_reason") {
         return restart_reasons(row.find(field), is_drawn(shape.format));
@@ -179,7 +179,8 @@ Value cell_of(const Shape& shape, std::int64_t group, const MemberRow& row,
 /// Member keys have a version since Patroni 1.6. An invalid key, or a REST API that has not
 /// responded, shows nothing about it.
 std::optional<patroni::Version> version_of(const DcsMember& member, const DcsCluster& cluster) {
-    const bool has_valid_key = !cluster.keys.empty() && patroni::settings::is_set(&member.data);
+    const bool has_valid_key =
+        !cluster.keys.empty() && patroni::cluster_settings::is_set(&member.data);
     if (has_valid_key && member.data.find("version") == nullptr) {
         return patroni::Version{1, 5, 0};
     }
@@ -216,7 +217,7 @@ std::vector<std::string> columns_of(const RowsOfGroup& rows, bool citus, bool ex
         for (const auto& [group, members] : rows) {
             for (const auto& row : members) {
                 shown = shown || (row.find("host") != nullptr &&
-                                  patroni::settings::is_set(row.find(field_of(column))));
+                                  patroni::cluster_settings::is_set(row.find(field_of(column))));
             }
         }
         if (shown) {

@@ -15,11 +15,11 @@
 namespace patronictl {
 namespace {
 
-using patroni::config::Configuration;
-using patroni::config::Dialect;
-using patroni::config::MemberSettings;
-using patroni::config::Settings;
-using patroni::config::StoreSettings;
+using patroni::client_config::Configuration;
+using patroni::client_config::Dialect;
+using patroni::client_config::MemberSettings;
+using patroni::client_config::Settings;
+using patroni::client_config::StoreSettings;
 
 /// Separates the source options from the other words. An option that the command itself has, such
 /// as `-d` of `query`, belongs to the command.

@@ -13,9 +13,9 @@ namespace patronictl {
 /// Runs patronictl's commands as `patctl list`, `patctl history` and so on. They accept the same
 /// sources as patctl's own commands, including a single member.
 struct PatctlSource {
-    std::vector<std::string> words;      ///< The command line without the source options.
-    patroni::config::Settings settings;  ///< Has the DCS, or the Error why there is none.
-    Session::ClusterReader members;      ///< Set if the source is members instead of a DCS.
+    std::vector<std::string> words;             ///< The command line without the source options.
+    patroni::client_config::Settings settings;  ///< Has the DCS, or the Error why there is none.
+    Session::ClusterReader members;             ///< Set if the source is members instead of a DCS.
     std::optional<std::chrono::milliseconds> limit;  ///< From --timeout.
 };
 

@@ -21,7 +21,7 @@
 namespace patronictl {
 namespace {
 
-using patroni::config::Dialect;
+using patroni::client_config::Dialect;
 
 constexpr std::array k_global_options{
     OptionSpec{"config_file", "--config-file,-c", OptionKind::text, "Configuration file or folder"},
@@ -105,12 +105,13 @@ private:
     }
 
     /// Errors in parts of the configuration are thrown when a command needs them.
-    patroni::config::Settings load(const Parsed& global) const {
-        patroni::config::LoadOptions choices;
+    patroni::client_config::Settings load(const Parsed& global) const {
+        patroni::client_config::LoadOptions choices;
         choices.path = global.text("config_file");
         choices.dcs_url = global.text("dcs_url");
         choices.insecure = global.flag("insecure");
-        auto loaded = patroni::config::load(choices, streams_.environment, Dialect::patronictl);
+        auto loaded =
+            patroni::client_config::load(choices, streams_.environment, Dialect::patronictl);
         if (!loaded) {
             throw Fail(to_line(loaded.error()));
         }

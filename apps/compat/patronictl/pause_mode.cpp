@@ -35,7 +35,7 @@ bool has_mode(const DcsMember& member, bool on) {
 /// Patroni's `loop_wait`, in seconds and as text for the message.
 std::pair<double, std::string> loop_wait(const DcsCluster& cluster) {
     const Value* value = cluster.config.find("loop_wait");
-    if (!patroni::settings::is_set(value)) {
+    if (!patroni::cluster_settings::is_set(value)) {
         return {10, "10"};
     }
     const auto number =

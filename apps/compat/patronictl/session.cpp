@@ -92,7 +92,7 @@ bool is_log_level(std::string_view name) {
     return level_number(name) >= 0;
 }
 
-Session::Session(const Streams& streams, patroni::config::Settings settings,
+Session::Session(const Streams& streams, patroni::client_config::Settings settings,
                  std::string_view log_level, ClusterReader clusters,
                  std::optional<std::chrono::milliseconds> limit)
     : streams_(streams),
@@ -162,7 +162,7 @@ std::optional<int> Session::group_or_configured(const Parsed& parsed) const {
     return typed ? typed : configured_group();
 }
 
-const patroni::config::MemberSettings& Session::members() const {
+const patroni::client_config::MemberSettings& Session::members() const {
     const auto& members = needed(settings_.members);
     for (const auto& warning : members.warnings) {
         warn(warning);

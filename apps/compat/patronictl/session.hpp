@@ -34,23 +34,23 @@ public:
 
     /// Errors in `settings` are reported when a command needs that part. `log_level` must pass
     /// `is_log_level`. `limit` replaces PATRONICTL_TIMEOUT.
-    Session(const Streams& streams, patroni::config::Settings settings, std::string_view log_level,
-            ClusterReader clusters = {},
+    Session(const Streams& streams, patroni::client_config::Settings settings,
+            std::string_view log_level, ClusterReader clusters = {},
             std::optional<std::chrono::milliseconds> limit = std::nullopt);
     ~Session();
 
     const Streams& streams() const noexcept { return streams_; }
     /// Options override the environment, which overrides the files.
-    const patroni::config::Configuration& config() const noexcept {
+    const patroni::client_config::Configuration& config() const noexcept {
         return settings_.configuration;
     }
     /// Also prints the warnings of these settings. Throws Fail if they are invalid.
-    const patroni::config::MemberSettings& members() const;
+    const patroni::client_config::MemberSettings& members() const;
 
     /// True if the program runs as patctl, which deviates from patronictl where patronictl is
     /// unsafe.
     bool is_patctl() const noexcept {
-        return config().dialect() == patroni::config::Dialect::patctl;
+        return config().dialect() == patroni::client_config::Dialect::patctl;
     }
 
     /// The argument, else `scope` of the configuration. Throws Fail without both.
@@ -120,7 +120,7 @@ private:
     Streams streams_;
     std::chrono::system_clock::time_point limit_begins_;
     std::optional<std::chrono::milliseconds> limit_;
-    patroni::config::Settings settings_;
+    patroni::client_config::Settings settings_;
     int log_level_;
     bool citus_ = false;
     bool read_once_ = false;

@@ -29,7 +29,8 @@ struct Streams {
     std::function<std::chrono::system_clock::time_point()> now;
     bool out_is_terminal = false;
     bool err_is_terminal = false;
-    patroni::config::Environment environment = patroni::config::Environment::of_process();
+    patroni::client_config::Environment environment =
+        patroni::client_config::Environment::of_process();
 
     /// Streams for names, tags and responses of servers. On a terminal their control characters are
     /// shown as text, because they could deceive the user.

@@ -182,7 +182,7 @@ std::optional<std::string> text_of(const patroni::Value* value) {
 }
 
 std::optional<std::int64_t> parse_int(std::string_view text) {
-    auto digits = patroni::settings::plain_number(text);
+    auto digits = patroni::cluster_settings::plain_number(text);
     if (!digits) {
         return std::nullopt;
     }
@@ -195,7 +195,7 @@ std::optional<std::int64_t> parse_int(std::string_view text) {
 }
 
 std::optional<double> parse_float(std::string_view text) {
-    const auto digits = patroni::settings::plain_number(text);
+    const auto digits = patroni::cluster_settings::plain_number(text);
     if (!digits || digits->empty()) {
         return std::nullopt;
     }

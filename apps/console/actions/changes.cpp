@@ -204,8 +204,8 @@ patctl::CommandTask Changes::task_for(const Change& change) const {
     return task;
 }
 
-patroni::config::Environment Changes::environment_for(const Change& change) const {
-    patroni::config::Environment environment = settings_.environment;
+patroni::client_config::Environment Changes::environment_for(const Change& change) const {
+    patroni::client_config::Environment environment = settings_.environment;
     if (const auto row = fleet_.find(change.store, change.cluster)) {
         environment.variable = [known = row->known_members(),
                                 others = environment.variable](const std::string& name) {

@@ -77,7 +77,7 @@ public:
         std::set<std::string, std::less<>> allowed = {};
         /// Gets a line of JSON at the begin and the end of a change.
         std::function<void(const std::string&)> audit = {};
-        patroni::config::Environment environment = {};
+        patroni::client_config::Environment environment = {};
 
         /// For doctor and postmortem: the program, the command, and the options that select a DCS.
         std::vector<std::string> command(std::string_view name, const std::string& store) const;
@@ -125,7 +125,7 @@ private:
 
     std::string plan_refusal(const Row& row, const Change& change, const std::string& user) const;
     patctl::CommandTask task_for(const Change& change) const;
-    patroni::config::Environment environment_for(const Change& change) const;
+    patroni::client_config::Environment environment_for(const Change& change) const;
     std::string execution_refusal(const Change& change) const;
     void store(const std::shared_ptr<Change>& change);
     bool is_outdated(const Change& change) const;

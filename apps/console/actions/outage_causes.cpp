@@ -28,7 +28,7 @@ std::string causes_of(const Value& incident) {
     std::string text = text_field(incident, "cause");
     const char* separator = text.starts_with("no_failover") ? " after " : " or ";
     for (const Value& other : patroni::codec::list_field(incident, "other_causes")) {
-        text += std::exchange(separator, " or ") + patroni::settings::scalar_text(other);
+        text += std::exchange(separator, " or ") + patroni::cluster_settings::scalar_text(other);
     }
     return text;
 }
@@ -36,7 +36,7 @@ std::string causes_of(const Value& incident) {
 std::string explanation_of(const Value& incident) {
     std::string text;
     for (const Value& sentence : patroni::codec::list_field(incident, "missing")) {
-        text += patroni::settings::scalar_text(sentence) + " ";
+        text += patroni::cluster_settings::scalar_text(sentence) + " ";
     }
     return text + text_field(incident, "explanation");
 }

@@ -43,7 +43,7 @@ MemberNumber version_number(const MemberHealth& member) {
 
 /// Whether a running member gets its WAL in this way. Older versions do not report it.
 MemberNumber is_replicating_by(const MemberHealth& member, std::string_view way) {
-    return patroni::topology::tells_replication(member)
+    return patroni::observe::tells_replication(member)
                ? MemberNumber(member.replication_state == way)
                : std::nullopt;
 }
@@ -89,7 +89,7 @@ constexpr std::array k_member_metrics{
                  }},
     MemberMetric{"replica", "Whether the member is a replica.",
                  [](const PolledMember& one) {
-                     return MemberNumber(patroni::topology::is_replica(one.health.role));
+                     return MemberNumber(patroni::observe::is_replica(one.health.role));
                  }},
     MemberMetric{"sync_standby", "Whether the member is a synchronous standby.",
                  [](const PolledMember& one) {

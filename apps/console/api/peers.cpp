@@ -18,7 +18,7 @@ using patroni::Value;
 
 constexpr std::chrono::seconds k_timeout{1};
 
-Result<Value> read(const Result<patroni::protocol::Response>& response) {
+Result<Value> read(const Result<patroni::http_protocol::Response>& response) {
     if (!response) {
         return response.error();
     }

@@ -101,7 +101,7 @@ void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member, const 
 
 std::string state_of_primary(const WatchedCluster& cluster) {
     const ClusterStatus& status = cluster.status();
-    if (patroni::topology::commit_path(status).is_blocked()) {
+    if (patroni::report::commit_path(status).is_blocked()) {
         return " is running, but commits are blocked.";
     }
     if (patroni::advice::fails_writers(status)) {
@@ -152,7 +152,7 @@ std::string candidate_text(const WatchedCluster& cluster) {
     const ClusterStatus& status = cluster.status();
     const MemberHealth* candidate = status.heir();
     if (const auto outage = write_outage(cluster); outage && outage->failover_by) {
-        return " Patroni should promote " + patroni::topology::next_leader_names(status) + " by " +
+        return " Patroni should promote " + patroni::report::next_leader_names(status) + " by " +
                time_text(*outage->failover_by) + " UTC.";
     }
     if (candidate != nullptr) {
@@ -162,7 +162,7 @@ std::string candidate_text(const WatchedCluster& cluster) {
                     : "; it " + patroni::advice::missing_wal_text(*candidate) + ".");
     }
     const bool is_unknown = std::ranges::all_of(status.members, [](const MemberHealth& member) {
-        return !member.can_take_over.has_value() || patroni::topology::has_tls_error(member);
+        return !member.can_take_over.has_value() || patroni::observe::has_tls_error(member);
     });
     return status.members.size() <= 1 ? ""
            : is_unknown               ? " The failover candidates are unknown."
@@ -205,7 +205,7 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
                patroni::advice::missing_wal_text(*next) + ".";
     }
     if (problem.what.kind == problem_kind::writes_wait &&
-        patroni::topology::commit_path(status).is_blocked_by_strict_mode()) {
+        patroni::report::commit_path(status).is_blocked_by_strict_mode()) {
         return "Turning off synchronous_mode_strict lets writes continue, but a failover can then "
                "lose them.";
     }
@@ -284,7 +284,7 @@ std::string advice(const Row& row) {
     if (status.paused == true) {
         return "The cluster is paused: there is no automatic failover.";
     }
-    if (std::ranges::any_of(status.members, patroni::topology::has_tls_error)) {
+    if (std::ranges::any_of(status.members, patroni::observe::has_tls_error)) {
         return "Renew the certificate of the REST API, or start patctl serve with its CA.";
     }
     if (status.heir() != nullptr) {

@@ -58,7 +58,7 @@ bool is_about_certificate(const WatchedCluster& cluster, const ClusterProblem& p
     return problem.kind == problem_kind::certificate_expires ||
            problem.kind == problem_kind::tls_failed ||
            (problem.kind == problem_kind::no_answer && member != nullptr &&
-            patroni::topology::has_tls_error(*member));
+            patroni::observe::has_tls_error(*member));
 }
 
 bool has_certificate_problem(const WatchedCluster* cluster) {
@@ -70,9 +70,10 @@ bool has_certificate_problem(const WatchedCluster* cluster) {
 /// Such a problem ends when an unhealthy member is repaired, which has an alert of its own.
 bool follows_from_member(const WatchedCluster& cluster, const ClusterProblem& problem) {
     const auto could_help = [&](const MemberHealth& member) {
-        return !member.healthy && (problem.kind == problem_kind::no_candidate
-                                       ? patroni::settings::allows_promotion(member.tags)
-                                       : patroni::settings::allows_synchronous(member.tags));
+        return !member.healthy &&
+               (problem.kind == problem_kind::no_candidate
+                    ? patroni::cluster_settings::allows_promotion(member.tags)
+                    : patroni::cluster_settings::allows_synchronous(member.tags));
     };
     return problem.kind == problem_kind::former_leader_unseen ||
            ((problem.kind == problem_kind::no_candidate ||
@@ -108,7 +109,7 @@ std::pair<Alerts::Cause, Alert> warning_of(const StoreState& store, const Watche
     if (member == nullptr || !member->has_reason(problem.kind)) {
         return {{cluster.name(), problem.kind + " " + problem.member}, alert};
     }
-    const auto api = patroni::topology::published_api(*member);
+    const auto api = patroni::observe::published_api(*member);
     const std::string host = api ? api->address.host : "";
     if (store.lost_hosts.contains(host)) {
         return {{"", "host " + host},
@@ -225,7 +226,7 @@ void Alerts::add_critical(const WatchedCluster& cluster, bool may_be_shared, Wal
             continue;
         }
         no_warning_until_[name] = now + k_recovery_time;
-        if (patroni::topology::is_shared_with_upstream(cluster.status(), problem.what)) {
+        if (patroni::report::is_shared_with_upstream(cluster.status(), problem.what)) {
             continue;  // That cluster has the alert.
         }
         Alert alert = alert_of(cluster, problem);

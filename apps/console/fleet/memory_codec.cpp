@@ -47,7 +47,7 @@ Value published_row(const Cluster& cluster) {
             config.set(name, *value);
         }
     }
-    if (!patroni::settings::commits_wait_for_standby(cluster.config)) {
+    if (!patroni::cluster_settings::commits_wait_for_standby(cluster.config)) {
         const Value parameters = Value::object({{"synchronous_commit", "local"}});
         config.set("postgresql", Value::object({{"parameters", parameters}}));
     }
@@ -106,7 +106,7 @@ Value leadership_row(const Leadership::Memory& memory) {
 Leadership::Memory leadership_of(const Value& row) {
     std::vector<std::string> standbys;
     for (const Value& name : list_field(row, "standbys")) {
-        standbys.push_back(patroni::settings::scalar_text(name));
+        standbys.push_back(patroni::cluster_settings::scalar_text(name));
     }
     // 44b8e4a5 stored it if `last_write_at` was only an estimate.
     const auto confirmed = patroni::codec::time_field(row, "confirmed_write_at");

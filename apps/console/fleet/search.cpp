@@ -28,7 +28,8 @@ bool contains(std::string_view text, const std::string& part) {
 bool has_tag(const MemberHealth& member, const std::string& word) {
     const auto* tags = member.tags.if_object();
     return tags != nullptr && std::ranges::any_of(*tags, [&](const auto& tag) {
-               return contains(tag.first + "=" + patroni::settings::scalar_text(tag.second), word);
+               return contains(tag.first + "=" + patroni::cluster_settings::scalar_text(tag.second),
+                               word);
            });
 }
 
@@ -103,12 +104,12 @@ bool has_mixed_versions(const patroni::ClusterStatus& status) {
 
 std::vector<patroni::HostPort> addresses_of(const MemberHealth& member) {
     std::vector<patroni::HostPort> addresses;
-    for (const auto& postgres : {member.postgres, patroni::topology::published_postgres(member)}) {
+    for (const auto& postgres : {member.postgres, patroni::observe::published_postgres(member)}) {
         if (postgres) {
             addresses.push_back(*postgres);
         }
     }
-    for (const auto& api : {member.discovered.api, patroni::topology::published_api(member)}) {
+    for (const auto& api : {member.discovered.api, patroni::observe::published_api(member)}) {
         if (api) {
             addresses.push_back(api->address);
         }

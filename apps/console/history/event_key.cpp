@@ -7,7 +7,7 @@
 namespace console {
 
 EventKey key_of(const Event& event) {
-    auto [kind, member] = patroni::topology::ProblemAges::identity(
+    auto [kind, member] = patroni::report::ProblemAges::identity(
         {.kind = event.kind, .member = event.member, .message = {}});
     return {.store = event.store,
             .cluster = event.cluster,

@@ -8,7 +8,7 @@ namespace console {
 
 std::vector<std::string_view> problem_kinds() {
     std::vector<std::string_view> kinds;
-    for (const patroni::topology::ProblemKind& row : patroni::topology::problem_kinds()) {
+    for (const patroni::report::ProblemKind& row : patroni::report::problem_kinds()) {
         kinds.push_back(row.kind);
     }
     kinds.insert(kinds.end(), k_lasting_problems.begin(), k_lasting_problems.end());

@@ -64,7 +64,7 @@ std::string summary(const patroni::ClusterStatus& status, const TimedProblem& pr
     const patroni::ClusterProblem& what = problem.what;
     const patroni::MemberHealth* member = status.find(what.member);
     const bool is_silent = member == nullptr || (member->role_source != patroni::FactSource::live &&
-                                                 !patroni::topology::has_tls_error(*member));
+                                                 !patroni::observe::has_tls_error(*member));
     const std::string time = patroni::duration_text(patroni::wall_now() - problem.since);
     if (is_silent && what.kind == patroni::problem_kind::gone) {
         return what.member + " has been gone for " + time + work_note(problem);

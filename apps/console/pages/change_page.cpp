@@ -43,8 +43,9 @@ bool can_be_chosen(const patroni::ClusterStatus& status, const ChangeKind& kind,
     if (kind.target != Target::candidate) {
         return member.name != status.lock_holder;
     }
-    return member.can_take_over == true || (kind.can_lose_data && member.observed_at &&
-                                            patroni::settings::allows_promotion(member.tags));
+    return member.can_take_over == true ||
+           (kind.can_lose_data && member.observed_at &&
+            patroni::cluster_settings::allows_promotion(member.tags));
 }
 
 /// A failover has no default if Patroni would promote no member.

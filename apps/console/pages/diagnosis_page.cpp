@@ -30,7 +30,7 @@ Html paragraph(const std::string& text) {
 
 Html finding_card(const Value& finding) {
     Html html;
-    const bool is_risk = patroni::settings::is_set(finding.find("risk"));
+    const bool is_risk = patroni::cluster_settings::is_set(finding.find("risk"));
     const std::string severity = is_risk ? "risk" : text_field(finding, "severity");
     const std::string member = text_field(finding, "member");
     html << "<section class=\"card finding"_html << (severity == "critical" ? " crit" : "")

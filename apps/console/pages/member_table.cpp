@@ -46,7 +46,7 @@ void add_lags(Html& html, const WatchedCluster& cluster, const MemberHealth& one
     if (const LagHistory* lags = cluster.lag_history(one.name)) {
         html << sparkline(lags->replay_lags());
     }
-    const std::string age = patroni::topology::age_text(one);
+    const std::string age = patroni::observe::age_text(one);
     html << size_text(one.replay_lag_bytes) << "<td class=r data-label=\"data age\">"_html
          << (age.empty() ? "?" : age);
 }
@@ -54,7 +54,7 @@ void add_lags(Html& html, const WatchedCluster& cluster, const MemberHealth& one
 /// The member key of a lost host says "running" until it expires.
 std::string state_label(const MemberHealth& one) {
     if (!one.observed_at && one.error) {
-        return patroni::topology::has_tls_error(one) ? "unknown" : "not responding";
+        return patroni::observe::has_tls_error(one) ? "unknown" : "not responding";
     }
     return one.replication_state.value_or(one.state.empty() ? "?" : one.state);
 }

@@ -35,13 +35,13 @@ const MemberHealth* source_of(const MemberHealth& member, const ClusterStatus& s
     }
     for (const MemberHealth& other : status.members) {
         const bool serves = std::ranges::any_of(other.replication, [&](const auto& standby) {
-            return patroni::topology::is_connection_of(member, standby, other).value_or(true);
+            return patroni::observe::is_connection_of(member, standby, other).value_or(true);
         });
         if (serves && &other != &member) {
             return &other;
         }
     }
-    const auto* named = status.find(patroni::settings::replicates_from(member.tags));
+    const auto* named = status.find(patroni::cluster_settings::replicates_from(member.tags));
     if (named != nullptr && named != &member) {
         return named;
     }
@@ -114,7 +114,7 @@ private:
 
     void add_edge(Html& html, const MemberHealth& member, const Place& from,
                   const Place& to) const {
-        const bool is_sync = patroni::topology::is_sync(member.role);
+        const bool is_sync = patroni::observe::is_sync(member.role);
         const bool is_late =
             member.has_reason(problem_kind::lagging) || member.has_reason(problem_kind::replay_lag);
         const bool is_broken = !member.observed_at || (member.replication_state &&

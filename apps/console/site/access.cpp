@@ -14,7 +14,7 @@
 namespace console {
 namespace {
 
-using patroni::protocol::Request;
+using patroni::http_protocol::Request;
 
 constexpr std::string_view k_viewer = "viewer";
 constexpr std::string_view k_operator = "operator";
@@ -26,7 +26,7 @@ std::string hash_of(std::string_view token) {
 /// From `Bearer`, or the password of `Basic`, which browsers use.
 std::string token_of(const Request& request) {
     const std::string_view value =
-        patroni::protocol::find_header(request.headers, "Authorization").value_or("");
+        patroni::http_protocol::find_header(request.headers, "Authorization").value_or("");
     const auto blank = std::min(value.find(' '), value.size());
     const std::string scheme = patroni::to_lower(value.substr(0, blank));
     const std::string_view rest = patroni::trim(value.substr(blank));
@@ -243,7 +243,7 @@ bool is_foreign_request(const Request& request) {
 /// never answered here.
 bool is_own_request(const Request& request) {
     const auto header = [&](std::string_view name) {
-        return patroni::protocol::find_header(request.headers, name).value_or("");
+        return patroni::http_protocol::find_header(request.headers, name).value_or("");
     };
     const auto site = header("Sec-Fetch-Site");
     return !header("X-Patctl").empty() && header("Content-Type").starts_with("application/json") &&

@@ -55,16 +55,17 @@ public:
     bool has_link() const { return !link_hash_.empty(); }
     bool uses_tokens() const { return has_link() || !file_.empty(); }
     /// The cookie with which a browser keeps the token of the link; nullopt for another token.
-    std::optional<std::string> link_cookie(const patroni::protocol::Request& request,
+    std::optional<std::string> link_cookie(const patroni::http_protocol::Request& request,
                                            const std::string& token) const;
 
-    Visitor visitor(const patroni::protocol::Request& request, const std::string& address) const;
+    Visitor visitor(const patroni::http_protocol::Request& request,
+                    const std::string& address) const;
 
 private:
     bool add_token(std::string_view line);
-    Visitor authenticate(const patroni::protocol::Request& request,
+    Visitor authenticate(const patroni::http_protocol::Request& request,
                          const std::string& address) const;
-    Visitor local_visitor(const patroni::protocol::Request& request) const;
+    Visitor local_visitor(const patroni::http_protocol::Request& request) const;
 
     struct Holder {
         std::string name;
@@ -80,10 +81,10 @@ private:
 };
 
 /// For background requests from pages of other sites.
-bool is_foreign_request(const patroni::protocol::Request& request);
+bool is_foreign_request(const patroni::http_protocol::Request& request);
 
 /// False for changes that a page of another site requests (CSRF).
-bool is_own_request(const patroni::protocol::Request& request);
+bool is_own_request(const patroni::http_protocol::Request& request);
 
 struct NewToken {
     std::string token;

@@ -30,8 +30,8 @@ std::size_t number_in(const patroni::Query& query, std::string_view key, std::si
     return text ? patroni::parse_integer<std::size_t>(*text).value_or(fallback) : fallback;
 }
 
-std::optional<patroni::protocol::Response> number_refusal(const patroni::Query& query,
-                                                          std::string_view path) {
+std::optional<patroni::http_protocol::Response> number_refusal(const patroni::Query& query,
+                                                               std::string_view path) {
     for (const std::string key : {path == "/" ? "from" : "limit", "offset"}) {
         const auto text = patroni::find_parameter(query, key);
         if (text && !patroni::parse_integer<std::size_t>(*text)) {

@@ -23,13 +23,13 @@ std::optional<Row> find_row_of(std::string_view action, const FleetMonitor& flee
 
 std::size_t number_in(const patroni::Query& query, std::string_view key, std::size_t fallback);
 /// Returns the response for a parameter that should be a number, but is not.
-std::optional<patroni::protocol::Response> number_refusal(const patroni::Query& query,
-                                                          std::string_view path);
+std::optional<patroni::http_protocol::Response> number_refusal(const patroni::Query& query,
+                                                               std::string_view path);
 
 /// A misspelt filter must not match everything. Other consoles pass on filters of their version.
 template <class AnySearch>
-std::optional<patroni::protocol::Response> search_refusal(const AnySearch& search,
-                                                          const patroni::Query& query) {
+std::optional<patroni::http_protocol::Response> search_refusal(const AnySearch& search,
+                                                               const patroni::Query& query) {
     if (search.unknown_words().empty() || patroni::find_parameter(query, "own")) {
         return std::nullopt;
     }

@@ -14,7 +14,7 @@ constexpr std::size_t k_max_entries = 50;
 
 }  // namespace
 
-std::string ResponseCache::key_of(const patroni::protocol::Request& request) const {
+std::string ResponseCache::key_of(const patroni::http_protocol::Request& request) const {
     return std::to_string(changes_) + (wants_part(request) ? " part " : " ") +
            (accepts_gzip(request) ? "gzip " : "") + request.target;
 }

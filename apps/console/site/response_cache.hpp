@@ -13,10 +13,10 @@ namespace console {
 /// Keeps pages for a second: after a change all open browsers request the same page at once.
 class ResponseCache {
 public:
-    using Response = patroni::protocol::Response;
+    using Response = patroni::http_protocol::Response;
 
     /// Differs after `clear`, so that a response that was begun before a change is not found later.
-    std::string key_of(const patroni::protocol::Request& request) const;
+    std::string key_of(const patroni::http_protocol::Request& request) const;
     std::optional<Response> find(const std::string& key) const;
     void store(const std::string& key, const Response& response);
     /// Called when the pages change.

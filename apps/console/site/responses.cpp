@@ -8,7 +8,7 @@
 namespace console {
 
 using patroni::daemon_support::respond;
-using patroni::protocol::Response;
+using patroni::http_protocol::Response;
 
 Response json(const patroni::Value& document, int status) {
     return respond(status, patroni::codec::to_json(document) + "\n", "application/json");
@@ -18,12 +18,12 @@ Response html(const Page& page, bool is_part, int status) {
     return respond(status, is_part ? part(page) : document(page), std::string(k_html));
 }
 
-bool wants_part(const patroni::protocol::Request& request) {
-    return patroni::protocol::find_header(request.headers, "X-Part") == "1";
+bool wants_part(const patroni::http_protocol::Request& request) {
+    return patroni::http_protocol::find_header(request.headers, "X-Part") == "1";
 }
 
-bool accepts_gzip(const patroni::protocol::Request& request) {
-    return patroni::protocol::find_header(request.headers, "Accept-Encoding")
+bool accepts_gzip(const patroni::http_protocol::Request& request) {
+    return patroni::http_protocol::find_header(request.headers, "Accept-Encoding")
                .value_or("")
                .find("gzip") != std::string_view::npos;
 }

@@ -22,8 +22,8 @@ namespace {
 
 using patroni::Value;
 using patroni::daemon_support::respond;
-using patroni::protocol::Request;
-using patroni::protocol::Response;
+using patroni::http_protocol::Request;
+using patroni::http_protocol::Response;
 
 constexpr std::size_t k_max_connections = 4000;
 /// Stores, members and runs of patctl need file descriptors, too.
@@ -76,7 +76,7 @@ std::string route_name(std::string_view path) {
 /// An open page reports a refusal itself, instead of the browser's prompt for a password.
 bool is_from_open_page(const Request& request) {
     return wants_part(request) ||
-           patroni::protocol::find_header(request.headers, "Accept") == "text/event-stream";
+           patroni::http_protocol::find_header(request.headers, "Accept") == "text/event-stream";
 }
 
 Response access_refusal(const Request& request, int status) {
@@ -138,7 +138,7 @@ void Site::on_request(const patroni::daemon_support::HttpExchange& exchange) {
         // A browser first asks without a token.
         if (visitor.refusal == 403 ||
             (visitor.refusal == 401 &&
-             patroni::protocol::find_header(request.headers, "Authorization"))) {
+             patroni::http_protocol::find_header(request.headers, "Authorization"))) {
             audit_.on_failed_login(visitor.address, patroni::wall_now());
         }
         return reply(access_refusal(request, visitor.refusal));

@@ -45,8 +45,8 @@ public:
     void stop_changes() { changes_.stop_all(); }
 
 private:
-    using Request = patroni::protocol::Request;
-    using Response = patroni::protocol::Response;
+    using Request = patroni::http_protocol::Request;
+    using Response = patroni::http_protocol::Response;
     using Reply = std::function<void(Response)>;
 
     void on_request(const patroni::daemon_support::HttpExchange& exchange);

@@ -17,7 +17,7 @@ namespace console {
 using patroni::Value;
 using patroni::codec::text_field;
 using patroni::daemon_support::respond;
-using patroni::protocol::Response;
+using patroni::http_protocol::Response;
 
 namespace {
 

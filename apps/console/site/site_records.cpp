@@ -12,7 +12,7 @@ namespace console {
 namespace {
 
 using patroni::daemon_support::respond;
-using patroni::protocol::Response;
+using patroni::http_protocol::Response;
 
 constexpr std::size_t k_max_listed_events = 1000;  ///< Per response.
 constexpr std::size_t k_shown_events = 200;        ///< Per page.

@@ -14,7 +14,7 @@ namespace console {
 using patroni::Value;
 using patroni::codec::text_field;
 using patroni::daemon_support::respond;
-using patroni::protocol::Response;
+using patroni::http_protocol::Response;
 
 namespace {
 
@@ -138,7 +138,7 @@ std::string Site::client_options(const Request& request) const {
     // Without a port in the URL, patctl would use that of Patroni.
     auto origin = patroni::parse_origin(url_, 0);
     if (origin && (origin->address.host == "0.0.0.0" || origin->address.host == "::")) {
-        const auto host = patroni::protocol::find_header(request.headers, "Host").value_or("");
+        const auto host = patroni::http_protocol::find_header(request.headers, "Host").value_or("");
         origin =
             patroni::parse_origin((origin->tls ? "https://" : "http://") + std::string(host), 0);
     }

@@ -25,6 +25,6 @@ inline constexpr std::string_view k_outage = "outage";
 // Kinds of problems that only the console reports, because they need time.
 inline constexpr std::string_view k_restless = "restless";
 inline constexpr std::string_view k_paused_long = "paused_long";
-using patroni::topology::k_keys_lost;
+using patroni::report::k_keys_lost;
 
 }  // namespace console

@@ -71,7 +71,7 @@ std::string capitalized(std::string text) {
 }
 
 std::string problem_name(std::string_view kind) {
-    if (const auto* row = patroni::topology::find_problem_kind(kind)) {
+    if (const auto* row = patroni::report::find_problem_kind(kind)) {
         return std::string(row->title);
     }
     const auto found = std::ranges::find(k_names, kind, &ProblemName::kind);

@@ -31,7 +31,7 @@ std::optional<patroni::ClusterProblem> AlarmWatch::warning() const {
     if (alarm_ == patroni::StoreAlarm::none) {
         return std::nullopt;
     }
-    patroni::ClusterProblem problem = patroni::topology::alarm_problem(alarm_);
+    patroni::ClusterProblem problem = patroni::report::alarm_problem(alarm_);
     problem.message.insert(0, store_.name + ": ");
     return problem;
 }

@@ -74,7 +74,7 @@ bool ClusterKeys::is_cluster_removed(WallTime now) const {
            (now - lost->running_until >= k_stopped_after || now - lost->at >= k_expected);
 }
 
-patroni::topology::WatchedKeys ClusterKeys::facts(bool is_store_down) const {
+patroni::report::WatchedKeys ClusterKeys::facts(bool is_store_down) const {
     return {.is_store_down = is_store_down || are_remembered(),
             .are_lost = are_lost(),
             .last_read = were_read_ ? last_.get() : nullptr};

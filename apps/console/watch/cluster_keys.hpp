@@ -29,7 +29,7 @@ public:
     /// True without keys and running members, or after a day without keys.
     bool is_cluster_removed(patroni::WallTime now) const;
     /// Remembered keys count as those of a DCS that is down.
-    patroni::topology::WatchedKeys facts(bool is_store_down) const;
+    patroni::report::WatchedKeys facts(bool is_store_down) const;
 
 private:
     struct Listed {};

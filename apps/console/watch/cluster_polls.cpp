@@ -9,7 +9,7 @@
 namespace console {
 namespace {
 
-using patroni::topology::Observation;
+using patroni::observe::Observation;
 using std::chrono::steady_clock;
 
 /// Clusters that are polled at the same time. Members usually respond within milliseconds.
@@ -32,7 +32,7 @@ auto visible_state(const WatchedCluster& cluster) {
 
 /// Polls of one cluster can overlap, so each has its own memory.
 struct RunningPoll {
-    RunningPoll(patroni::monitoring::Dispatcher& dispatcher, patroni::discovery::Request request)
+    RunningPoll(patroni::requests::Dispatcher& dispatcher, patroni::discovery::Request request)
         : members(dispatcher, std::move(request), memory) {}
 
     patroni::PollMemory memory{.checks_health = true};

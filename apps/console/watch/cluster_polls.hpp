@@ -46,7 +46,7 @@ public:
         ClusterId id;
         PollSchedule::Time began;
         patroni::Census targets;
-        std::vector<patroni::topology::Observation> responses;
+        std::vector<patroni::observe::Observation> responses;
         patroni::SamplesByAddress replicas = {};
         std::optional<patroni::ClusterStatus> status = {};  ///< From a StatusSource.
     };

@@ -20,7 +20,7 @@ std::vector<HostedMember> hosted_members(const WatchedStore& store) {
     std::vector<HostedMember> members;
     for (const auto& [name, cluster] : store.clusters()) {
         for (const auto& member : cluster->status().members) {
-            if (const auto api = patroni::topology::published_api(member)) {
+            if (const auto api = patroni::observe::published_api(member)) {
                 members.push_back({api->address.host, cluster->name(), cluster->has_critical(),
                                    cluster->lost_since(member.name)});
             }

@@ -14,7 +14,7 @@ using patroni::codec::site_of;
 constexpr std::chrono::seconds k_max_status_age{60};
 
 bool has_problem_of_partners(const patroni::ClusterStatus& status) {
-    return std::ranges::any_of(status.problems, patroni::topology::is_problem_of_partners);
+    return std::ranges::any_of(status.problems, patroni::report::is_problem_of_partners);
 }
 
 }  // namespace
@@ -27,22 +27,22 @@ void PartnerWatch::compare(WatchedStore& store, const WatchedCluster& cluster,
     Copies& copies = copies_[*status.system_identifier];
     const Place place{&store, {cluster.scope(), cluster.group()}};
     copies.by_scope[status.scope].insert(place);
-    if (patroni::topology::is_standby_cluster(status)) {
+    if (patroni::report::is_standby_cluster(status)) {
         copies.standby_clusters.insert(place);
     } else {
         copies.standby_clusters.erase(place);
     }
-    const patroni::topology::SeenCluster own{&status, site_of(status, store.name())};
+    const patroni::report::SeenCluster own{&status, site_of(status, store.name())};
     std::set<Place> places = possible_partners(copies, own);
     places.insert(place);
-    std::vector<patroni::topology::SeenCluster> seen;
+    std::vector<patroni::report::SeenCluster> seen;
     for (const auto& [other_store, name] : places) {
         const WatchedCluster& other = *other_store->clusters().at(name);
         if (other.checked_at() && now - *other.checked_at() < k_max_status_age) {
             seen.push_back({&other.status(), site_of(other.status(), other_store->name())});
         }
     }
-    patroni::topology::compare_with_partners(status, own.site, seen, known_);
+    patroni::report::compare_with_partners(status, own.site, seen, known_);
     if (!has_problem_of_partners(status)) {
         return;
     }
@@ -57,21 +57,21 @@ void PartnerWatch::compare(WatchedStore& store, const WatchedCluster& cluster,
 
 /// Two clusters become partners only while one of them is a standby cluster.
 std::set<PartnerWatch::Place> PartnerWatch::possible_partners(
-    Copies& copies, const patroni::topology::SeenCluster& own) {
+    Copies& copies, const patroni::report::SeenCluster& own) {
     std::set<Place> found;
     const auto add = [&](std::set<Place>& places) {
         std::erase_if(places,
                       [](const Place& one) { return !one.first->clusters().contains(one.second); });
         found.insert(places.begin(), places.end());
     };
-    if (patroni::topology::is_standby_cluster(*own.status)) {
+    if (patroni::report::is_standby_cluster(*own.status)) {
         for (auto& [scope, places] : copies.by_scope) {
             add(places);
         }
         return found;
     }
     add(copies.standby_clusters);
-    for (const auto& partner : patroni::topology::known_partners(own, known_)) {
+    for (const auto& partner : patroni::report::known_partners(own, known_)) {
         add(copies.by_scope[partner.scope]);
     }
     return found;

@@ -34,7 +34,7 @@ private:
         std::set<Place> standby_clusters;
     };
 
-    std::set<Place> possible_partners(Copies& copies, const patroni::topology::SeenCluster& own);
+    std::set<Place> possible_partners(Copies& copies, const patroni::report::SeenCluster& own);
 
     std::vector<patroni::Partnership> known_;
     std::map<std::string, Copies> copies_;  ///< By system identifier.

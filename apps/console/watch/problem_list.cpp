@@ -8,7 +8,7 @@
 namespace console {
 
 using patroni::WallTime;
-using patroni::topology::ProblemAges;
+using patroni::report::ProblemAges;
 
 void ProblemList::restore(std::vector<TimedProblem> problems) {
     problems_ = std::move(problems);

@@ -63,7 +63,7 @@ private:
     void keep_opening(TimedProblem& problem) const;
 
     std::vector<TimedProblem> problems_;
-    patroni::topology::ProblemAges ages_;
+    patroni::report::ProblemAges ages_;
 };
 
 }  // namespace console

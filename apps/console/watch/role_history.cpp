@@ -14,7 +14,7 @@ constexpr std::size_t k_max_spans = 300;
 
 Sign observed_sign(const patroni::ClusterStatus& status, const patroni::MemberHealth& member) {
     const Sign sign = sign_of(status, member);
-    const bool is_down = member.error && patroni::topology::is_silent(*member.error);
+    const bool is_down = member.error && patroni::observe::is_silent(*member.error);
     return sign == Sign::unhealthy && is_down ? Sign::gone : sign;
 }
 

@@ -20,7 +20,7 @@ void SqlWatch::update(const std::map<Name, std::unique_ptr<WatchedCluster>>& clu
         return !clusters.contains(watch.first) && !watch.second.worker->is_busy();
     });
     for (const auto& [name, cluster] : clusters) {
-        if (!patroni::settings::is_standby_cluster(cluster->published().config)) {
+        if (!patroni::cluster_settings::is_standby_cluster(cluster->published().config)) {
             check(name, cluster->status_for_login());
         }
     }
@@ -44,7 +44,8 @@ void SqlWatch::check(const Name& name, const patroni::ClusterStatus& status) {
     }
     const bool is_urgent = options_.tests_writes || !status.accepts_writes();
     watch.due = now + (is_urgent ? k_test_interval : k_statistics_interval);
-    watch.worker->start(patroni::sql::target_of(*primary, status), std::bind_front(found_, name));
+    watch.worker->start(patroni::sql_check::target_of(*primary, status),
+                        std::bind_front(found_, name));
 }
 
 }  // namespace console

@@ -18,7 +18,7 @@ namespace console {
 class SqlWatch {
 public:
     using Name = ClusterId;
-    using Found = std::function<void(const Name&, const patroni::sql::Evidence&)>;
+    using Found = std::function<void(const Name&, const patroni::sql_check::Evidence&)>;
 
     /// `loop` must outlive this object, and must not run after it.
     SqlWatch(patroni::CallLoop& loop, patroni::SqlOptions options, Found found)

@@ -21,7 +21,7 @@ Cluster published_part(const ClusterStatus& status, const patroni::StatusRound& 
     std::erase_if(cluster.members,
                   [](const auto& member) { return member.role == patroni::Role::gone; });
     patroni::restore_published_addresses(cluster.members);
-    for (const patroni::topology::OverviewAnswer& answer : round.overviews()) {
+    for (const patroni::observe::OverviewAnswer& answer : round.overviews()) {
         if (answer.overview) {
             cluster.config = answer.overview->config;
         }
@@ -39,8 +39,8 @@ StatusSource::StatusSource(patroni::Seeds seeds,
     memory_->poll.checks_health = true;
 }
 
-void StatusSource::read(patroni::monitoring::Dispatcher& dispatcher,
-                        patroni::ResponseTimeout timeout, Done done) {
+void StatusSource::read(patroni::requests::Dispatcher& dispatcher, patroni::ResponseTimeout timeout,
+                        Done done) {
     done_ = std::move(done);
     memory_->poll.response_timeout = std::move(timeout);
     request_.deadline = patroni::steady_now() + k_poll_timeout;
@@ -64,7 +64,7 @@ void StatusSource::finish(Result<StatusReport> report) {
 
 Result<StatusSource::Reading> StatusSource::reading_of(const StatusReport& report,
                                                        const patroni::StatusRound& round) {
-    const auto status = patroni::topology::select_cluster(report.clusters, scope_);
+    const auto status = patroni::observe::select_cluster(report.clusters, scope_);
     if (!status) {
         return status.error();
     }

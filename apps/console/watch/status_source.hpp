@@ -27,14 +27,14 @@ public:
         /// See `patroni::works_without_dcs`.
         bool works_without_dcs = false;
         patroni::Census targets;
-        std::vector<patroni::topology::Observation> responses;  ///< One for each target.
+        std::vector<patroni::observe::Observation> responses;  ///< One for each target.
     };
     using Done = patroni::Callback<void(patroni::Result<Reading>)>;
 
     StatusSource(patroni::Seeds seeds, std::shared_ptr<const patroni::TlsSettings> member_tls);
 
     /// One call at a time.
-    void read(patroni::monitoring::Dispatcher& dispatcher, patroni::ResponseTimeout timeout,
+    void read(patroni::requests::Dispatcher& dispatcher, patroni::ResponseTimeout timeout,
               Done done);
     bool is_reading() const noexcept { return round_ != nullptr; }
     /// Each status updates it.

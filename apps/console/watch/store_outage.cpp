@@ -42,7 +42,7 @@ void StoreOutage::on_error(patroni::Error error) {
 }
 
 bool StoreOutage::on_poll(const WatchedCluster& cluster,
-                          const std::vector<patroni::topology::Observation>& responses) {
+                          const std::vector<patroni::observe::Observation>& responses) {
     // Members without keys are down, not unreachable.
     const bool is_unresponsive =
         !responses.empty() && !cluster.has_lost_keys() && !cluster.published().members.empty() &&

@@ -37,7 +37,7 @@ public:
     void on_error(patroni::Error error);
     /// Returns true if the poll must be ignored, because this host cannot reach the members.
     bool on_poll(const WatchedCluster& cluster,
-                 const std::vector<patroni::topology::Observation>& responses);
+                 const std::vector<patroni::observe::Observation>& responses);
     void on_removed(const ClusterId& id) { unresponsive_.erase(id); }
 
     State state() const noexcept;

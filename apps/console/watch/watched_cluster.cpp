@@ -92,14 +92,14 @@ bool WatchedCluster::on_listed(std::shared_ptr<const Cluster> now, WallTime at) 
 }
 
 bool WatchedCluster::is_running(const patroni::Census& polled,
-                                const std::vector<patroni::topology::Observation>& responses,
+                                const std::vector<patroni::observe::Observation>& responses,
                                 WallTime now) {
-    const auto own = patroni::topology::assign_responses(polled, responses);
+    const auto own = patroni::observe::assign_responses(polled, responses);
     const bool has_response = std::ranges::any_of(own ? *own : responses, [](const auto& one) {
         // PostgreSQL may run on purpose where Patroni was stopped (connection refused).
         return one.answer.has_value() ||
                (one.postgres_listens.value_or(false) &&
-                patroni::topology::is_silent(one.answer.error()) &&
+                patroni::observe::is_silent(one.answer.error()) &&
                 one.answer.error().kind != patroni::ErrorKind::connect_refused);
     });
     return keys_.on_poll(has_response, now);
@@ -135,9 +135,9 @@ patroni::Census WatchedCluster::census(bool is_store_down) const {
 }
 
 /// The keys can have changed during the poll, so the latest ones are used.
-ClusterStatus WatchedCluster::status_of(
-    patroni::Census polled, const std::vector<patroni::topology::Observation>& responses,
-    bool has_keys) const {
+ClusterStatus WatchedCluster::status_of(patroni::Census polled,
+                                        const std::vector<patroni::observe::Observation>& responses,
+                                        bool has_keys) const {
     polled.is_remembered = !has_keys;
     if (has_keys) {
         Cluster cluster = published();
@@ -147,11 +147,11 @@ ClusterStatus WatchedCluster::status_of(
                                          cluster.leader ? cluster.leader : last_leader);
         }
         if (last_leader) {
-            patroni::topology::mark_last_leader(cluster, *last_leader, polled, responses);
+            patroni::report::mark_last_leader(cluster, *last_leader, polled, responses);
         }
         polled.clusters.emplace(name(), std::move(cluster));
     }
-    auto clusters = patroni::topology::assemble_report(polled, responses, {}).clusters;
+    auto clusters = patroni::report::assemble_report(polled, responses, {}).clusters;
     // A member of another cluster may respond at one of the addresses.
     auto own = std::ranges::find_if(clusters, [&](const ClusterStatus& status) {
         return status.scope == name() &&
@@ -165,7 +165,7 @@ ClusterStatus WatchedCluster::status_of(
 }
 
 void WatchedCluster::on_poll(patroni::Census polled,
-                             const std::vector<patroni::topology::Observation>& responses,
+                             const std::vector<patroni::observe::Observation>& responses,
                              WallTime now, bool is_store_down, const Compare& compare) {
     on_status(status_of(std::move(polled), responses, keys_.facts(is_store_down).are_current()),
               now, is_store_down, compare);
@@ -180,9 +180,9 @@ void WatchedCluster::on_status(ClusterStatus status, WallTime now, bool is_store
     }
     status_before_login_ = {};
     const auto keys = keys_.facts(is_store_down);
-    patroni::topology::correct_for_keys(status_, keys);
+    patroni::report::correct_for_keys(status_, keys);
     if (evidence_) {
-        patroni::sql::add_evidence(*evidence_, status_);
+        patroni::sql_check::add_evidence(*evidence_, status_);
     }
     roles_.add(status_, now);
     if (compare) {
@@ -207,7 +207,7 @@ void WatchedCluster::on_status(ClusterStatus status, WallTime now, bool is_store
 }
 
 bool WatchedCluster::is_standby_cluster() const {
-    return patroni::settings::is_standby_cluster(published().config);
+    return patroni::cluster_settings::is_standby_cluster(published().config);
 }
 
 bool WatchedCluster::awaits_first_login() const {
@@ -215,7 +215,7 @@ bool WatchedCluster::awaits_first_login() const {
            !is_standby_cluster();
 }
 
-bool WatchedCluster::on_evidence(const patroni::sql::Evidence& evidence) {
+bool WatchedCluster::on_evidence(const patroni::sql_check::Evidence& evidence) {
     if (is_untestable(evidence)) {
         leadership_.on_test_impossible();
     }

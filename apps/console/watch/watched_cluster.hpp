@@ -96,7 +96,7 @@ public:
     bool has_lost_keys() const noexcept { return keys_.are_lost(); }
     /// For a cluster without keys.
     bool is_running(const patroni::Census& polled,
-                    const std::vector<patroni::topology::Observation>& responses,
+                    const std::vector<patroni::observe::Observation>& responses,
                     patroni::WallTime now);
     bool is_removed(patroni::WallTime now) const { return keys_.is_cluster_removed(now); }
     /// Also those whose keys have expired within a day.
@@ -107,9 +107,8 @@ public:
     using Compare = std::function<void(patroni::ClusterStatus&)>;
     /// While the DCS is down, only the responses count.
     void on_poll(patroni::Census polled,
-                 const std::vector<patroni::topology::Observation>& responses,
-                 patroni::WallTime now, bool is_store_down = false,
-                 const Compare& compare = nullptr);
+                 const std::vector<patroni::observe::Observation>& responses, patroni::WallTime now,
+                 bool is_store_down = false, const Compare& compare = nullptr);
     /// The same for a poll that has made its own status.
     void on_status(patroni::ClusterStatus status, patroni::WallTime now, bool is_store_down,
                    const Compare& compare);
@@ -117,7 +116,7 @@ public:
     /// the problems of an earlier run that only a login finds.
     void expect_evidence() { expects_evidence_ = true; }
     /// Later polls include it. Returns true if the members should be polled immediately.
-    bool on_evidence(const patroni::sql::Evidence& evidence);
+    bool on_evidence(const patroni::sql_check::Evidence& evidence);
     /// Names the primary to log in to, also before a poll has counted.
     const patroni::ClusterStatus& status_for_login() const noexcept {
         return checked_at_ ? status_ : status_before_login_;
@@ -159,7 +158,7 @@ public:
 private:
     bool is_standby_cluster() const;
     patroni::ClusterStatus status_of(patroni::Census polled,
-                                     const std::vector<patroni::topology::Observation>& responses,
+                                     const std::vector<patroni::observe::Observation>& responses,
                                      bool has_keys) const;
     bool awaits_first_login() const;
     void add_write_sample(patroni::WallTime now);
@@ -174,7 +173,7 @@ private:
     patroni::ClusterStatus status_;
     patroni::ClusterStatus status_before_login_;
     bool expects_evidence_ = false;
-    std::optional<patroni::sql::Evidence> evidence_;  ///< The latest.
+    std::optional<patroni::sql_check::Evidence> evidence_;  ///< The latest.
     std::optional<patroni::WallTime> checked_at_;
     ProblemList problems_;
     LastingProblems lasting_;

@@ -113,7 +113,7 @@ void WatchedStore::poll_due_clusters() {
     poll_timer_.start(k_poll_tick, [this] { poll_due_clusters(); });
 }
 
-void WatchedStore::on_evidence(const Name& name, const patroni::sql::Evidence& evidence) {
+void WatchedStore::on_evidence(const Name& name, const patroni::sql_check::Evidence& evidence) {
     WatchedCluster* cluster = clusters_.find(name);
     if (cluster != nullptr && cluster->on_evidence(evidence)) {
         schedule_.set_now(name);

@@ -98,7 +98,7 @@ private:
     std::unique_ptr<KeyFeed> make_feed(patroni::Runtime& runtime);
     std::unique_ptr<WatchedCluster> make_cluster(const Name& name) const;
     void poll_due_clusters();
-    void on_evidence(const Name& name, const patroni::sql::Evidence& evidence);
+    void on_evidence(const Name& name, const patroni::sql_check::Evidence& evidence);
 
     std::string name_;
     patroni::Seeds seeds_;

@@ -19,7 +19,7 @@ std::optional<WriteOutage> write_outage(const WatchedCluster& cluster) {
         return outage;
     }
     const std::chrono::seconds loop_wait(
-        patroni::settings::number_in_effect(cluster.published().config, "loop_wait"));
+        patroni::cluster_settings::number_in_effect(cluster.published().config, "loop_wait"));
     const patroni::WallTime latest =
         outage.since + loop_wait +
         (status.starting_leader() != nullptr ? status.primary_start_timeout : status.ttl);

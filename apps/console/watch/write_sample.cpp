@@ -13,7 +13,7 @@ using patroni::advice::Writes;
 /// A primary is busy if a standby has replayed a commit that is newer than this.
 constexpr std::chrono::milliseconds k_fresh_commit{1500};
 
-auto urgent_part(const patroni::sql::Evidence& evidence) {
+auto urgent_part(const patroni::sql_check::Evidence& evidence) {
     return std::tuple(evidence.member, evidence.login, evidence.test, evidence.is_read_only,
                       evidence.statistics.commit_wait.is_blocked(),
                       evidence.statistics.connections.is_exhausted());
@@ -21,9 +21,9 @@ auto urgent_part(const patroni::sql::Evidence& evidence) {
 
 }  // namespace
 
-Writes writes_in(const patroni::sql::Evidence& evidence) {
-    using patroni::sql::LoginResult;
-    using patroni::sql::TestResult;
+Writes writes_in(const patroni::sql_check::Evidence& evidence) {
+    using patroni::sql_check::LoginResult;
+    using patroni::sql_check::TestResult;
     if (evidence.login == LoginResult::server_down || evidence.login == LoginResult::not_ready ||
         evidence.is_read_only == true || evidence.test == TestResult::waited ||
         evidence.test == TestResult::failed) {
@@ -33,7 +33,7 @@ Writes writes_in(const patroni::sql::Evidence& evidence) {
 }
 
 Writes write_sample(const ClusterStatus& status,
-                    const std::optional<patroni::sql::Evidence>& evidence,
+                    const std::optional<patroni::sql_check::Evidence>& evidence,
                     bool is_standby_cluster) {
     const Writes writes = patroni::advice::writes_of(status);
     if (writes == Writes::accepted && evidence && evidence->member == status.primary &&
@@ -46,12 +46,13 @@ Writes write_sample(const ClusterStatus& status,
     return writes == Writes::refused && is_standby_cluster ? Writes::unknown : writes;
 }
 
-bool is_untestable(const patroni::sql::Evidence& evidence) {
+bool is_untestable(const patroni::sql_check::Evidence& evidence) {
     const bool is_only_login = evidence.error.empty() && writes_in(evidence) == Writes::unknown;
     return evidence.is_role_unusable || is_only_login;
 }
 
-bool differs_urgently(const patroni::sql::Evidence& before, const patroni::sql::Evidence& now) {
+bool differs_urgently(const patroni::sql_check::Evidence& before,
+                      const patroni::sql_check::Evidence& now) {
     return urgent_part(before) != urgent_part(now);
 }
 

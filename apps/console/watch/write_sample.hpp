@@ -10,16 +10,17 @@
 
 namespace console {
 
-patroni::advice::Writes writes_in(const patroni::sql::Evidence& evidence);
+patroni::advice::Writes writes_in(const patroni::sql_check::Evidence& evidence);
 /// `evidence`: that of the last login. A standby cluster refuses writes only if its partner does
 /// too.
 patroni::advice::Writes write_sample(const patroni::ClusterStatus& status,
-                                     const std::optional<patroni::sql::Evidence>& evidence,
+                                     const std::optional<patroni::sql_check::Evidence>& evidence,
                                      bool is_standby_cluster);
 /// The role is unusable, or the options ask only for a login.
-bool is_untestable(const patroni::sql::Evidence& evidence);
+bool is_untestable(const patroni::sql_check::Evidence& evidence);
 /// Compares the parts that can be critical.
-bool differs_urgently(const patroni::sql::Evidence& before, const patroni::sql::Evidence& now);
+bool differs_urgently(const patroni::sql_check::Evidence& before,
+                      const patroni::sql_check::Evidence& now);
 /// True if a standby has just replayed a commit.
 bool has_fresh_commit(const patroni::ClusterStatus& status);
 

@@ -44,7 +44,7 @@ void WriteStop::update(const ClusterStatus& status, const std::vector<TimedProbl
     } else if (has_keys && std::ranges::none_of(status.members, runs_without_patroni)) {
         state_ = State::down;
         confirmed_at_ = now;
-    } else if (now - confirmed_at_ > patroni::topology::ProblemAges::k_gap) {
+    } else if (now - confirmed_at_ > patroni::report::ProblemAges::k_gap) {
         state_ = State::in_doubt;  // Patroni often ends some seconds before its PostgreSQL.
     }
 }

@@ -205,7 +205,7 @@ private:
             if (member.error || (member.pending_restart == true && pending.is_null())) {
                 continue;
             }
-            const auto settings = patroni::postgres::server_settings(member.postgres, login);
+            const auto settings = patroni::server_files::server_settings(member.postgres, login);
             if (!settings) {
                 if (!login.is_configured) {
                     print_warning(terminal_, settings.error().message);

@@ -81,9 +81,9 @@ Result<Value> read_file(const std::string& name, Draft& draft) {
 
 /// YAML reads a section without entries as null, which would remove all its stored settings.
 Result<void> check_empty_sections(const Value& settings, const Draft& draft) {
-    const auto stored = patroni::settings::flattened(draft.config);
+    const auto stored = patroni::setting_checks::flattened(draft.config);
     for (const auto& setting :
-         patroni::settings::flattened(patroni::settings::patch_with_paths(settings))) {
+         patroni::setting_checks::flattened(patroni::setting_checks::patch_with_paths(settings))) {
         const std::string& name = setting.setting;
         const auto is_below = [&](const auto& other) {
             return other.setting.starts_with(name + ".");
@@ -98,13 +98,13 @@ Result<void> check_empty_sections(const Value& settings, const Draft& draft) {
 }
 
 void apply_patch(const Value& settings, Draft& draft) {
-    const Value patch = patroni::settings::patch_with_paths(settings);
-    for (const auto& setting : patroni::settings::flattened(patch)) {
+    const Value patch = patroni::setting_checks::patch_with_paths(settings);
+    for (const auto& setting : patroni::setting_checks::flattened(patch)) {
         if (setting.now.is_null()) {
-            patroni::settings::remove_setting(draft.config, setting.setting);
+            patroni::setting_checks::remove_setting(draft.config, setting.setting);
         }
     }
-    patroni::settings::patch_config(draft.config, patch);
+    patroni::cluster_settings::patch_config(draft.config, patch);
 }
 
 /// `pair` is KEY=VALUE with a value in YAML; null removes the setting.
@@ -118,7 +118,7 @@ Result<void> set(const std::string& pair, Draft& draft) {
         return std::move(read).error();
     }
     if (read->value.is_null()) {
-        patroni::settings::remove_setting(draft.config, name);
+        patroni::setting_checks::remove_setting(draft.config, name);
     } else {
         apply_patch(Value::object({{name, std::move(read->value)}}), draft);
     }
@@ -134,14 +134,14 @@ void write_texts(Value& patch) {
     }
     Value texts = Value::object();
     for (const auto& [name, value] : *parameters->if_object()) {
-        const auto rules = patroni::settings::postgres_setting_rules(name);
+        const auto rules = patroni::cluster_settings::postgres_setting_rules(name);
         const bool is_text =
-            !rules.empty() && rules.back().type == patroni::settings::SettingType::any;
+            !rules.empty() && rules.back().type == patroni::cluster_settings::SettingType::any;
         if (is_text && value.if_bool() != nullptr) {
             texts.set(name, *value.if_bool() ? "true" : "false");
         }
     }
-    patroni::settings::patch_config(
+    patroni::cluster_settings::patch_config(
         patch, Value::object({{"postgresql", Value::object({{"parameters", texts}})}}));
 }
 
@@ -164,7 +164,7 @@ Result<void> check_with_server(const patroni::Cluster& seen, const ServerLogin& 
     if (change.anyway || leader == nullptr || parameters.if_object()->empty()) {
         return {};
     }
-    const auto settings = patroni::postgres::server_settings(leader->postgres, login);
+    const auto settings = patroni::server_files::server_settings(leader->postgres, login);
     if (!settings) {
         if (!login.is_configured) {
             print_warning(terminal, settings.error().message);
@@ -187,7 +187,7 @@ Result<void> check_with_server(const patroni::Cluster& seen, const ServerLogin& 
         // about parameters of other versions.
         const bool is_unknown = setting == settings->end() && sees_all &&
                                 name.find('.') == std::string::npos &&
-                                patroni::settings::postgres_setting_rules(name).empty();
+                                patroni::cluster_settings::postgres_setting_rules(name).empty();
         std::string fault = is_unknown ? "PostgreSQL on the leader has no such parameter"
                             : setting == settings->end() ? std::string()
                                                          : setting->second.fault_of(value);
@@ -214,7 +214,7 @@ Result<void> edit(const patroni::Cluster& seen, const ServerLogin& login, const 
         auto settings = parse_settings(text, "the edited text", draft);
         patroni::Error problem;
         if (settings) {
-            draft.config = patroni::settings::config_with_paths(*settings, seen.config);
+            draft.config = patroni::setting_checks::config_with_paths(*settings, seen.config);
             const ChangeConfig change = change_of(seen, draft, options);
             const auto plan = preview(change);
             const auto checked =
@@ -252,7 +252,7 @@ Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const ServerLogin
         if (!settings) {
             return std::move(settings).error();
         }
-        draft.config = patroni::settings::config_with_paths(*settings, seen.config);
+        draft.config = patroni::setting_checks::config_with_paths(*settings, seen.config);
     }
     if (options.apply_file) {
         const auto settings = read_file(*options.apply_file, draft);

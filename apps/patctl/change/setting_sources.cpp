@@ -32,7 +32,7 @@ std::optional<std::string> shown(const Value* value) {
 
 const Value* find_setting(const Value& config, const std::string& name) {
     const Value* value = &config;
-    for (const std::string& part : patroni::settings::setting_path(name)) {
+    for (const std::string& part : patroni::setting_checks::setting_path(name)) {
         value = value != nullptr ? value->find(part) : nullptr;
     }
     // Patroni still reads the old names of two settings.
@@ -42,8 +42,8 @@ const Value* find_setting(const Value& config, const std::string& name) {
                : value;
 }
 
-std::string plain(const patroni::settings::DynamicSetting& setting, double number) {
-    using patroni::settings::Reading;
+std::string plain(const patroni::cluster_settings::DynamicSetting& setting, double number) {
+    using patroni::cluster_settings::Reading;
     const bool is_switch = setting.reading == Reading::is_truthy ||
                            setting.reading == Reading::is_set ||
                            setting.reading == Reading::parse_bool;
@@ -56,7 +56,7 @@ std::string file_of(const std::string& place) {
 }
 
 /// Returns the source of a value in a file.
-std::string writer_of(const patroni::postgres::ServerSetting& server, const std::string& place,
+std::string writer_of(const patroni::server_files::ServerSetting& server, const std::string& place,
                       const Value& value, const SettingSource& configured,
                       std::string_view own_file) {
     const std::string file = file_of(place);
@@ -74,7 +74,8 @@ std::optional<std::string> parameter_of(std::string_view setting, const Value& c
         return std::string(setting.substr(k_parameters.size()));
     }
     const std::string_view section = setting.substr(0, setting.find('.'));
-    return section == "postgresql" || patroni::settings::find_dynamic_setting(section) != nullptr ||
+    return section == "postgresql" ||
+                   patroni::cluster_settings::find_dynamic_setting(section) != nullptr ||
                    config.find(section) != nullptr
                ? std::nullopt
                : std::optional<std::string>(setting);
@@ -82,21 +83,22 @@ std::optional<std::string> parameter_of(std::string_view setting, const Value& c
 
 std::vector<SettingSource> sources_in(const Value& config, const std::string& setting) {
     const Value* value = find_setting(config, setting);
-    const auto* known = patroni::settings::find_dynamic_setting(setting);
+    const auto* known = patroni::cluster_settings::find_dynamic_setting(setting);
     const bool is_number =
-        known != nullptr && patroni::settings::read_number(*known, 0).has_value();
+        known != nullptr && patroni::cluster_settings::read_number(*known, 0).has_value();
     // Members cannot override this one.
     const bool may_be_members =
         setting.starts_with(k_postgresql) && setting != "postgresql.use_slots";
     // Patroni applies nothing after a wrong value, and lowers these two if they leave no time.
-    const bool is_applied = patroni::settings::ignored_reason(config).empty() &&
-                            (patroni::settings::has_time_to_retry(config) ||
+    const bool is_applied = patroni::cluster_settings::ignored_reason(config).empty() &&
+                            (patroni::cluster_settings::has_time_to_retry(config) ||
                              (setting != "loop_wait" && setting != "retry_timeout"));
     const State found = may_be_members || !is_applied ? State::not_known : State::counts;
     std::vector<SettingSource> sources;
     const bool is_set = value != nullptr && !value->is_null();
     const bool is_read =
-        is_set && (!is_number || patroni::settings::read_number(*known, *value).has_value());
+        is_set &&
+        (!is_number || patroni::cluster_settings::read_number(*known, *value).has_value());
     if (is_set) {
         sources.push_back({.setting = setting,
                            .source = "cluster",
@@ -134,7 +136,7 @@ std::vector<SettingSource> sources_in(const patroni::MemberHealth& member, const
         return {{.setting = parameter}};
     }
     const bool will_change =
-        patroni::settings::pending_changes(reason, config).find(parameter) != nullptr;
+        patroni::cluster_settings::pending_changes(reason, config).find(parameter) != nullptr;
     return {
         {.setting = parameter, .value = shown(change->find("old_value")), .state = State::counts},
         {.setting = parameter,
@@ -142,7 +144,7 @@ std::vector<SettingSource> sources_in(const patroni::MemberHealth& member, const
          .state = will_change ? State::after_restart : State::overruled}};
 }
 
-std::vector<SettingSource> sources_in(const patroni::postgres::ServerSetting& server,
+std::vector<SettingSource> sources_in(const patroni::server_files::ServerSetting& server,
                                       const SettingSource& configured, std::string_view own_file) {
     const auto source = [&](std::string word, const Value& value, std::string place, State state) {
         return SettingSource{.setting = configured.setting,
@@ -167,9 +169,10 @@ std::vector<SettingSource> sources_in(const patroni::postgres::ServerSetting& se
     // PostgreSQL uses the last line. A parameter that Patroni passes as an option is read from
     // Patroni's own file.
     const auto lines = *server.lines | std::views::reverse;
-    const auto next = std::ranges::find_if(lines, [&](const patroni::postgres::SettingLine& line) {
-        return !is_option || file_of(line.place) == own_file;
-    });
+    const auto next =
+        std::ranges::find_if(lines, [&](const patroni::server_files::SettingLine& line) {
+            return !is_option || file_of(line.place) == own_file;
+        });
     const State later = server.is_of_login   ? State::not_known
                         : server.needs_start ? State::after_restart
                                              : State::after_reload;

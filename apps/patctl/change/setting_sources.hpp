@@ -31,7 +31,7 @@ std::vector<SettingSource> sources_in(const patroni::MemberHealth& member,
                                       const patroni::Value& config, const std::string& parameter);
 
 /// Returns what PostgreSQL reports. `own_file` is the configuration file that Patroni writes.
-std::vector<SettingSource> sources_in(const patroni::postgres::ServerSetting& server,
+std::vector<SettingSource> sources_in(const patroni::server_files::ServerSetting& server,
                                       const SettingSource& configured, std::string_view own_file);
 
 }  // namespace patctl

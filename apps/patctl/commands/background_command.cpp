@@ -15,7 +15,7 @@ namespace patctl {
 namespace {
 
 CommandResult run_without_user(const std::function<int(Terminal&)>& run,
-                               const patroni::config::Environment& environment,
+                               const patroni::client_config::Environment& environment,
                                const std::stop_token& stop,
                                std::function<void(std::string_view)> on_text) {
     CommandResult result;
@@ -66,12 +66,13 @@ CommandTask::CommandTask(std::string_view command_name, const Options& program)
 
 CommandResult result_of(const patroni::Error& error) {
     const auto report = [&](Terminal& terminal) { return report_failure(error, terminal); };
-    return run_without_user(report, patroni::config::Environment::of_process(), {},
+    return run_without_user(report, patroni::client_config::Environment::of_process(), {},
                             [](std::string_view) {});
 }
 
 BackgroundCommand::BackgroundCommand(patroni::Runtime& runtime, CommandTask task,
-                                     patroni::config::Environment environment, Callbacks callbacks)
+                                     patroni::client_config::Environment environment,
+                                     Callbacks callbacks)
     : callbacks_(std::make_shared<Callbacks>(std::move(callbacks))) {
     const std::weak_ptr<Callbacks> weak = callbacks_;
     const auto post_text = [&runtime, weak](std::string_view text) {

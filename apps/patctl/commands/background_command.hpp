@@ -57,7 +57,7 @@ public:
 
     /// Throws Failure (limit).
     BackgroundCommand(patroni::Runtime& runtime, CommandTask task,
-                      patroni::config::Environment environment, Callbacks callbacks);
+                      patroni::client_config::Environment environment, Callbacks callbacks);
     /// Stops the command, and waits for its end.
     ~BackgroundCommand();
     BackgroundCommand(const BackgroundCommand&) = delete;

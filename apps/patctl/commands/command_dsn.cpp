@@ -132,11 +132,11 @@ void warn_of_hung_patroni(const patroni::TopologyMember& member, const ResolvedS
 /// Such a replica is selected only if no other member matches.
 void warn_of_old_data(const patroni::TopologyMember& member, const Selector& selector,
                       Terminal& terminal) {
-    using patroni::topology::ReadRank;
-    if (patroni::topology::read_rank(member, selector) > ReadRank::leader) {
+    using patroni::routing::ReadRank;
+    if (patroni::routing::read_rank(member, selector) > ReadRank::leader) {
         print_warning(
             terminal,
-            render::safe(member.name) + " " + patroni::topology::rank_reason(member, selector) +
+            render::safe(member.name) + " " + patroni::routing::rank_reason(member, selector) +
                 (selector.or_primary ? "" : ". To prefer the leader then, add --or-primary"));
     }
 }
@@ -145,7 +145,7 @@ void warn_of_old_data(const patroni::TopologyMember& member, const Selector& sel
 std::shared_ptr<const patroni::Topology> with_all_responses(patroni::Monitor& monitor,
                                                             const Selection& selection,
                                                             Selector selector) {
-    const auto matching = patroni::topology::matching_members(*selection.topology, selector);
+    const auto matching = patroni::routing::matching_members(*selection.topology, selector);
     const auto deadline = steady_clock::now() + k_short_limit;
     for (const patroni::TopologyMember* member : matching) {
         selector.names = {member->name};
@@ -170,7 +170,7 @@ std::string uri(patroni::Monitor& monitor, const Selection& selection, const Sel
     std::vector<std::string> hosts;
     std::vector<std::string> ips;  // Each can be empty.
     for (const patroni::TopologyMember* member :
-         patroni::topology::members_to_try(*cluster, selection.member, selector)) {
+         patroni::routing::members_to_try(*cluster, selection.member, selector)) {
         if (const auto& address = is_pooler ? member->pooler : member->postgres) {
             hosts.push_back(address->text());
             ips.push_back(address->ip);

@@ -90,11 +90,10 @@ private:
                                  " is not a health check; use patctl api GET"));
         }
         facts.dcs_lost =
-            patroni::topology::has_lost_dcs(facts.status, {}, patroni::wall_now(), false);
+            patroni::observe::has_lost_dcs(facts.status, {}, patroni::wall_now(), false);
         if (facts.dcs_lost) {
-            answer_.not_known.push_back(to_line(patroni::topology::cluster_not_requested(
-                answer_.api,
-                patroni::topology::dcs_contact_of(facts.status, patroni::wall_now()))));
+            answer_.not_known.push_back(to_line(patroni::observe::cluster_not_requested(
+                answer_.api, patroni::observe::dcs_contact_of(facts.status, patroni::wall_now()))));
         } else {
             read_cluster(facts);
         }

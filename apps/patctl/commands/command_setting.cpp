@@ -40,7 +40,7 @@ public:
             }
             add(sources_in(config, name));
             if (sources_.back().state == State::not_known) {
-                const auto why = patroni::settings::ignored_reason(config);
+                const auto why = patroni::cluster_settings::ignored_reason(config);
                 notes_.insert(!why.empty() ? why
                               : name.starts_with("postgresql.")
                                   ? "the local configuration of a member takes precedence for " +
@@ -80,7 +80,7 @@ private:
     }
 
     Result<void> explain(const std::string& parameter) {
-        if (const auto meant = patroni::settings::similar_postgres_setting(parameter);
+        if (const auto meant = patroni::cluster_settings::similar_postgres_setting(parameter);
             !meant.empty()) {
             return misuse(render::safe(parameter) + " is not a setting; did you mean " +
                           std::string(meant) + "?");
@@ -119,7 +119,7 @@ private:
     }
 
     /// Adds values that wait for a restart, if the files are unreadable.
-    void add_pending(const patroni::postgres::ServerSetting& server,
+    void add_pending(const patroni::server_files::ServerSetting& server,
                      const std::vector<SettingSource>& reported,
                      std::vector<SettingSource>& sources) {
         if (server.lines) {
@@ -149,7 +149,7 @@ private:
     }
 
     /// Returns nullopt without a login, or after an error, which becomes a note.
-    std::optional<patroni::postgres::ServerSettings> query_settings(
+    std::optional<patroni::server_files::ServerSettings> query_settings(
         const patroni::MemberHealth& member, const std::string& parameter) {
         constexpr std::chrono::milliseconds k_limit{10'000};
         const auto login = patroni::postgres::choose_login({}, terminal_.environment);
@@ -164,7 +164,7 @@ private:
                           " was not queried, because the others took too long");
             return std::nullopt;
         }
-        auto settings = patroni::postgres::server_settings(member.postgres, login, parameter);
+        auto settings = patroni::server_files::server_settings(member.postgres, login, parameter);
         if (!settings) {
             notes_.insert(settings.error().message);
             return std::nullopt;

@@ -59,7 +59,7 @@ int exit_code(const StatusReport& report) {
     const bool entries_lost =
         std::any_of(report.problems.begin(), report.problems.end(), [](const auto& problem) {
             return problem.kind == "not_host_port" || problem.kind == "seed_failed" ||
-                   patroni::topology::hides_container(problem);
+                   patroni::report::hides_container(problem);
         });
     return silent > 0 || entries_lost ? exit_partly : exit_done;
 }

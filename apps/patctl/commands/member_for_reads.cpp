@@ -21,9 +21,9 @@ patroni::Result<std::string> first_match(patroni::Topology cluster,
         member.unreachable = false;
         member.postgres = member.postgres.value_or(patroni::HostPort());
     }
-    const auto matching = patroni::topology::matching_members(cluster, selector);
+    const auto matching = patroni::routing::matching_members(cluster, selector);
     if (matching.empty()) {
-        return refused(patroni::topology::no_match_reason(cluster, selector) +
+        return refused(patroni::routing::no_match_reason(cluster, selector) +
                        "\nName a MEMBER to use it anyway");
     }
     return matching.front()->name;

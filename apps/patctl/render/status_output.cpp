@@ -69,7 +69,7 @@ std::string age(const MemberHealth& member) {
     if (member.role == Role::primary || member.role == Role::gone) {
         return "-";
     }
-    const std::string text = patroni::topology::age_text(member);
+    const std::string text = patroni::observe::age_text(member);
     return text.empty() ? "?" : text;
 }
 

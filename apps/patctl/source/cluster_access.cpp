@@ -68,7 +68,7 @@ Result<std::string> ClusterAccess::only_cluster() {
         return std::move(found).error();
     }
     return found->clusters.empty() ? misuse("the cluster name (SCOPE) is missing")
-                                   : patroni::topology::only_scope(found->clusters);
+                                   : patroni::observe::only_scope(found->clusters);
 }
 
 Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
@@ -126,7 +126,7 @@ Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
         auto report = client.status(std::min(limit, time_left().value_or(limit)));
         remember_members(seeds, client.known(), terminal_);
         on_status(report);
-        return patroni::topology::select_cluster(report.clusters, cluster);
+        return patroni::observe::select_cluster(report.clusters, cluster);
     } catch (const patroni::Failure& failure) {
         return failure.error();
     }

@@ -25,20 +25,20 @@ Result<patroni::ChosenMembers> find_members(const ResolvedSource& source, const 
 namespace {
 
 /// Patroni's variables apply even if an option names the source.
-std::optional<patroni::config::MemberAuth> configured_auth(
+std::optional<patroni::client_config::MemberAuth> configured_auth(
     const ResolvedSource& source, const Options& options,
-    const patroni::config::Environment& environment) {
+    const patroni::client_config::Environment& environment) {
     if (source.configured) {
         return source.configured->members->auth;
     }
-    auto variables = patroni::config::load_member(std::nullopt, {}, environment);
+    auto variables = patroni::client_config::load_member(std::nullopt, {}, environment);
     const auto own_scope = environment.set("PATRONI_SCOPE");
     const bool is_other_cluster = own_scope && options.scope &&
                                   patroni::ClusterName::parse(*options.scope).scope != own_scope;
     if (!variables || is_other_cluster) {
         return std::nullopt;
     }
-    const patroni::config::Settings settings(*std::move(variables));
+    const patroni::client_config::Settings settings(*std::move(variables));
     return settings.members ? settings.members->auth : std::nullopt;
 }
 

@@ -23,7 +23,7 @@ Result<std::optional<Seeds>> partner_source(const Options& options, const Resolv
         patroni::rest::drop_addresses_without_scope(same);
         return std::optional(std::move(same));
     }
-    auto other = patroni::config::seeds_from_url(*options.partner, terminal.environment);
+    auto other = patroni::client_config::seeds_from_url(*options.partner, terminal.environment);
     if (!other) {
         return std::move(other).error();
     }

@@ -69,7 +69,7 @@ void set_origin(Seeds& seeds, Secret Seeds::* field, const std::string& option,
         changed.*field = *std::move(secret);
         return changed;
     };
-    patroni::config::set_credential_origin(seeds, file, std::move(read));
+    patroni::client_config::set_credential_origin(seeds, file, std::move(read));
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ using patroni::Error;
 using patroni::Result;
 using patroni::Seeds;
 using patroni::Value;
-using patroni::config::Environment;
+using patroni::client_config::Environment;
 
 /// An option that names a source. `read` is nullptr if the source can be Kubernetes, which needs
 /// more options.
@@ -98,8 +98,10 @@ Result<Seeds> seeds_of(const SourceOption& option, const std::string& value, con
                        const Environment& environment) {
     return option.read != nullptr ? option.read(value)
            : option.value == &Options::kubernetes
-               ? patroni::config::kubernetes_seeds(value, options.context.value_or(""), environment)
-               : patroni::config::seeds_from_url(value, environment, options.context.value_or(""));
+               ? patroni::client_config::kubernetes_seeds(value, options.context.value_or(""),
+                                                          environment)
+               : patroni::client_config::seeds_from_url(value, environment,
+                                                        options.context.value_or(""));
 }
 
 Result<ResolvedSource> from_option(const SourceOption& option, const std::string& value,
@@ -133,8 +135,9 @@ std::optional<std::string> default_source(const Options& options, const Terminal
 }
 
 Result<ResolvedSource> from_configuration(const Options& options, Terminal& terminal) {
-    auto settings = patroni::config::load({.path = options.config_file, .dcs_url = options.dcs_url},
-                                          terminal.environment, patroni::config::Dialect::patctl);
+    auto settings =
+        patroni::client_config::load({.path = options.config_file, .dcs_url = options.dcs_url},
+                                     terminal.environment, patroni::client_config::Dialect::patctl);
     if (!settings) {
         return std::move(settings).error();
     }
@@ -165,8 +168,8 @@ Result<ResolvedSource> from_configuration(const Options& options, Terminal& term
 }
 
 Result<ResolvedSource> from_context(const Options& options, const Terminal& terminal) {
-    auto seeds =
-        patroni::config::kubernetes_seeds("", options.context.value_or(""), terminal.environment);
+    auto seeds = patroni::client_config::kubernetes_seeds("", options.context.value_or(""),
+                                                          terminal.environment);
     return seeds ? Result<ResolvedSource>(ResolvedSource{.seeds = *std::move(seeds),
                                                          .client = {},
                                                          .described = {},
@@ -450,7 +453,7 @@ Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
 }
 
 patroni::ConfiguredLogin ResolvedSource::superuser() const {
-    return configured ? patroni::config::superuser_for(*configured, seeds)
+    return configured ? patroni::client_config::superuser_for(*configured, seeds)
                       : patroni::ConfiguredLogin();
 }
 
@@ -486,7 +489,7 @@ void add_own_member(ResolvedSource& source) {
     if (!source.configured || !std::ranges::all_of(known, is_forgotten)) {
         return;
     }
-    if (auto own = patroni::config::own_member(source.configured->configuration)) {
+    if (auto own = patroni::client_config::own_member(source.configured->configuration)) {
         known.push_back(*std::move(own));
     }
 }

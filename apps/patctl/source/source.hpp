@@ -19,11 +19,11 @@ struct ResolvedSource {
     patroni::ClientOptions client;
     std::string described;  ///< The options that select this source, for hints. It has no secrets.
     /// Empty if an option names the source.
-    std::optional<patroni::config::Settings> configured;
+    std::optional<patroni::client_config::Settings> configured;
     std::optional<std::string> pod = {};  ///< If SCOPE names a pod; `seeds` has its cluster.
 
     /// Returns the credentials for writes of the REST API; nullptr if the configuration has none.
-    const patroni::config::MemberAuth* member_auth() const {
+    const patroni::client_config::MemberAuth* member_auth() const {
         return configured && configured->members->auth ? &*configured->members->auth : nullptr;
     }
     /// That of the configuration; it has no parameters if an option names the source.

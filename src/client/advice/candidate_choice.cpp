@@ -70,9 +70,9 @@ Result<void> check_leader(const ClusterStatus& cluster) {
 }
 
 std::string standby_with_lower_limits(const ClusterStatus& cluster, const MemberHealth& leader) {
-    const auto raised = settings::raised_limits(leader.pending_restart_reason);
+    const auto raised = cluster_settings::raised_limits(leader.pending_restart_reason);
     const auto found = std::ranges::find_if(cluster.members, [&](const auto& member) {
-        const auto pending = settings::raised_limits(member.pending_restart_reason);
+        const auto pending = cluster_settings::raised_limits(member.pending_restart_reason);
         return !cluster.is_led_by(member.name) && std::ranges::any_of(pending, [&](auto limit) {
             return std::ranges::count(raised, limit) == 0;
         });
@@ -81,7 +81,7 @@ std::string standby_with_lower_limits(const ClusterStatus& cluster, const Member
 }
 
 Result<void> check_end_of_failsafe(const ClusterStatus& cluster, const MemberHealth& candidate) {
-    if (cluster.leader() == nullptr || !topology::notes_of(candidate).reports_failsafe) {
+    if (cluster.leader() == nullptr || !observe::notes_of(candidate).reports_failsafe) {
         return {};
     }
     return refused(escape_untrusted(candidate.name) +
@@ -95,7 +95,7 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
     // A promotion waits until all WAL is replayed, and a long query can block the replay.
     std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
         return std::tuple(codec::is_being_deleted(member->pod),
-                          !topology::paused_promotion(*member).empty(),
+                          !report::paused_promotion(*member).empty(),
                           member->has_reason(problem_kind::not_streaming), member->replays_late(),
                           !standby_with_lower_limits(cluster, *member).empty(),
                           !check_end_of_failsafe(cluster, *member));
@@ -113,10 +113,10 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
         return refused("the only failover candidate has a pod that is being deleted: " +
                        escape_untrusted((*found)->name));
     }
-    if (const std::string pause = topology::paused_promotion(**found); !pause.empty()) {
+    if (const std::string pause = report::paused_promotion(**found); !pause.empty()) {
         return refused(pause);
     }
-    if (topology::has_lost_stream(**found)) {
+    if (report::has_lost_stream(**found)) {
         return refused(
             "no failover candidate is streaming from the leader, so a switchover could lose "
             "data: " +

@@ -15,7 +15,7 @@ namespace {
 bool has_no_single_primary(const ClusterStatus& cluster) {
     return cluster.verdict == Verdict::degraded &&
            (cluster.has_problem(problem_kind::unfenced_leader) ||
-            std::ranges::any_of(cluster.problems, topology::is_problem_of_partners));
+            std::ranges::any_of(cluster.problems, report::is_problem_of_partners));
 }
 
 }  // namespace
@@ -46,8 +46,7 @@ CheckResult check_result(const ClusterStatus& cluster) {
 }
 
 CheckResult check_result(const Problem& problem) {
-    const bool hides_server =
-        problem.kind == "partner_unread" || topology::hides_container(problem);
+    const bool hides_server = problem.kind == "partner_unread" || report::hides_container(problem);
     return hides_server ? CheckResult::unknown : CheckResult::ok;
 }
 

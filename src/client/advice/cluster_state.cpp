@@ -47,12 +47,12 @@ bool is_starting(const MemberHealth& member) {
 }
 
 const MemberHealth* last_resort(const ClusterStatus& cluster) {
-    return best_survivor(cluster, settings::allows_promotion);
+    return best_survivor(cluster, cluster_settings::allows_promotion);
 }
 
 const MemberHealth* withheld_by_tag(const ClusterStatus& cluster) {
-    return best_survivor(cluster,
-                         [](const Value& tags) { return !settings::allows_promotion(tags); });
+    return best_survivor(
+        cluster, [](const Value& tags) { return !cluster_settings::allows_promotion(tags); });
 }
 
 const MemberHealth* manual_successor(const ClusterStatus& cluster) {
@@ -115,7 +115,7 @@ bool is_primary_misaddressed(const ClusterStatus& cluster) {
 
 bool is_primary_unresponsive(const ClusterStatus& cluster) {
     return std::ranges::any_of(cluster.problems, [&](const ClusterProblem& problem) {
-        return topology::is_unresponsive_primary(problem, cluster);
+        return report::is_unresponsive_primary(problem, cluster);
     });
 }
 
@@ -134,7 +134,7 @@ bool is_primary_not_ready(const ClusterStatus& cluster) {
 }
 
 bool fails_writers(const ClusterStatus& cluster) {
-    return is_primary_not_ready(cluster) || topology::commit_path(cluster).is_blocked() ||
+    return is_primary_not_ready(cluster) || report::commit_path(cluster).is_blocked() ||
            cluster.has_problem(problem_kind::read_only) ||
            cluster.has_problem(problem_kind::connections_hang) ||
            cluster.has_problem(problem_kind::connections_used_up) ||
@@ -143,7 +143,7 @@ bool fails_writers(const ClusterStatus& cluster) {
 
 bool accepts_writes(const ClusterStatus& cluster) {
     if (!cluster.primary || cluster.primaries_seen.size() > 1 ||
-        !topology::commit_path(cluster).is_open()) {
+        !report::commit_path(cluster).is_open()) {
         return false;
     }
     if (cluster.has_problem(problem_kind::service_address) || is_primary_misaddressed(cluster) ||
@@ -164,7 +164,7 @@ bool stops_writes(const ClusterStatus& cluster, const ClusterProblem& problem) {
     return problem.kind == problem_kind::writes_wait || problem.kind == problem_kind::read_only ||
            problem.kind == problem_kind::test_write_failed ||
            ((cluster.verdict == Verdict::no_leader || is_primary_not_ready(cluster)) &&
-            topology::ProblemAges::identity(problem).first == problem_kind::no_leader);
+            report::ProblemAges::identity(problem).first == problem_kind::no_leader);
 }
 
 Writes writes_of(const ClusterStatus& cluster) {
@@ -185,14 +185,14 @@ Writes writes_of(const ClusterStatus& cluster) {
 /// An unreachable standby with a member key is no reason to wait, because that may never change.
 bool has_writable_primary(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
-    const topology::CommitPath& commits = topology::commit_path(cluster);
+    const report::CommitPath& commits = report::commit_path(cluster);
     if (primary == nullptr || primary->has_reason(problem_kind::without_lock) ||
         is_primary_unresponsive(cluster) || fails_writers(cluster) ||
         commits.lost_standby() != nullptr) {
         return false;
     }
     const bool is_standby_unreachable =
-        commits.first(topology::CommitPath::Condition::unknown) != nullptr &&
+        commits.first(report::CommitPath::Condition::unknown) != nullptr &&
         std::ranges::any_of(cluster.members, [](const auto& one) { return one.error.has_value(); });
     return commits.is_open() || is_standby_unreachable;
 }

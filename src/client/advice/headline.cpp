@@ -28,7 +28,7 @@ std::string writes_part(const ClusterStatus& cluster) {
     if (cluster.has_problem(problem_kind::connections_hang)) {
         return ", but new connections hang";
     }
-    if (topology::commit_path(cluster).is_blocked()) {
+    if (report::commit_path(cluster).is_blocked()) {
         return ", but commits are blocked";
     }
     if (cluster.has_problem(problem_kind::connections_used_up)) {
@@ -37,7 +37,7 @@ std::string writes_part(const ClusterStatus& cluster) {
     if (cluster.has_problem(problem_kind::test_write_failed)) {
         return ", but a test write has failed";
     }
-    if (!topology::commit_path(cluster).is_open()) {
+    if (!report::commit_path(cluster).is_open()) {
         return ", but commits may be blocked";
     }
     if (cluster.has_problem(problem_kind::service_address)) {

@@ -16,7 +16,7 @@
 namespace patroni::advice {
 namespace {
 
-using topology::Remedy;
+using report::Remedy;
 
 /// Several remedies are suggested in this order.
 std::vector<std::pair<Remedy, NextCommand>> remedy_commands(const ClusterStatus& cluster) {
@@ -32,12 +32,12 @@ std::vector<std::pair<Remedy, NextCommand>> remedy_commands(const ClusterStatus&
 }
 
 Remedy remedy_of(const ClusterStatus& cluster, const ClusterProblem& problem) {
-    const topology::ProblemKind* row = topology::find_problem_kind(problem.kind);
+    const report::ProblemKind* row = report::find_problem_kind(problem.kind);
     if (row == nullptr) {
         return Remedy::none;
     }
     if (row->remedy == Remedy::end_strict_mode &&
-        !topology::commit_path(cluster).is_blocked_by_strict_mode()) {
+        !report::commit_path(cluster).is_blocked_by_strict_mode()) {
         return Remedy::none;
     }
     // The promotion of the site that was just demoted would undo the move.
@@ -95,7 +95,7 @@ private:
     void add_failover(const MemberHealth& candidate) {
         const MemberHealth* survivor = survivor_ahead_of(cluster_, candidate);
         const MemberHealth& best = survivor != nullptr ? *survivor : candidate;
-        if (settings::allows_promotion(best.tags)) {
+        if (cluster_settings::allows_promotion(best.tags)) {
             add({"Check what a manual failover would lose",
                  "failover --candidate " + shell_word(best.name), true});
         } else {
@@ -121,7 +121,7 @@ private:
         // A rolling restart needs a candidate and the DCS for its switchover.
         const bool can_restart = cluster_.members.size() == 1 || cluster_.takes_switchover;
         if (can_restart && cluster_.failsafe != true && are_all_running(cluster_) &&
-            topology::commit_path(cluster_).is_open() &&
+            report::commit_path(cluster_).is_open() &&
             std::ranges::count(cluster_.members, std::optional(true),
                                &MemberHealth::pending_restart) > 0) {
             add_restart("--pending --rolling");
@@ -165,7 +165,7 @@ Advice change_to(const ClusterStatus& cluster, const MemberHealth& next) {
     if (const MemberHealth* survivor = survivor_ahead_of(cluster, next)) {
         return {"Take care: " + avoidable_loss_text(next, *survivor)};
     }
-    if (const std::string pause = topology::paused_promotion(next); !pause.empty()) {
+    if (const std::string pause = report::paused_promotion(next); !pause.empty()) {
         return {"Take care: " + pause};
     }
     // Some versions refuse a named candidate, and need several eligible members.

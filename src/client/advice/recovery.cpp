@@ -29,18 +29,18 @@ bool expects_leader(const ClusterStatus& cluster) {
 
 bool recovers_on_its_own(const ClusterStatus& cluster, const ClusterProblem& problem) {
     const MemberHealth* member = cluster.find(problem.member);
-    if (is_patroni_blocked(cluster) || topology::is_problem_of_partners(problem) ||
-        (member != nullptr && topology::has_tls_error(*member))) {
+    if (is_patroni_blocked(cluster) || report::is_problem_of_partners(problem) ||
+        (member != nullptr && observe::has_tls_error(*member))) {
         return false;
     }
-    if (topology::common_kind(problem.kind) == problem_kind::no_leader) {
+    if (report::common_kind(problem.kind) == problem_kind::no_leader) {
         return expects_leader(cluster);
     }
     if (cluster.leader() == nullptr) {
         return false;
     }
     if (problem.kind == problem_kind::writes_wait || problem.kind == problem_kind::standby_unseen) {
-        const topology::CommitPath& commits = topology::commit_path(cluster);
+        const report::CommitPath& commits = report::commit_path(cluster);
         const auto is_missing = [&](const std::string& name) {
             const MemberHealth* standby = cluster.find(name);
             return standby == nullptr || !standby->healthy;

@@ -28,7 +28,7 @@ std::string fencing_line_of(const ClusterStatus& cluster, const ClusterProblem& 
     const MemberHealth* member = cluster.find(problem.member);
     const bool still_listens = problem.kind == problem_kind::former_leader_unseen &&
                                member != nullptr &&
-                               topology::notes_of(*member).postgres_refuses_logins;
+                               observe::notes_of(*member).postgres_refuses_logins;
     if (problem.kind == problem_kind::unfenced_leader || still_listens) {
         return escape_untrusted(problem.member) + " " + escape_untrusted(problem.message);
     }

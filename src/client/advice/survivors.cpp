@@ -14,7 +14,7 @@ namespace {
 
 /// nullopt unless the member has reported it as a running replica.
 std::optional<Lsn> end_of_wal(const MemberHealth& member) {
-    const bool is_running = is_responding(member) && topology::is_replica(member.role);
+    const bool is_running = is_responding(member) && observe::is_replica(member.role);
     return is_running ? std::max(member.received_lsn, member.replayed_lsn) : std::nullopt;
 }
 
@@ -38,7 +38,7 @@ const MemberHealth* survivor_ahead_of(const ClusterStatus& cluster, const Member
 std::string avoidable_loss_text(const MemberHealth& candidate, const MemberHealth& survivor) {
     const std::string name = escape_untrusted(survivor.name);
     const std::string remedy =
-        settings::allows_promotion(survivor.tags)
+        cluster_settings::allows_promotion(survivor.tags)
             ? "fail over to " + name
             : "remove the nofailover tag from the file of " + name + ", and reload its Patroni";
     return "a failover to " + escape_untrusted(candidate.name) + " loses the commits in " +

@@ -9,7 +9,7 @@
 
 namespace patroni {
 
-namespace protocol {
+namespace http_protocol {
 struct Response;
 }
 namespace transport {
@@ -28,7 +28,7 @@ public:
 
     /// Like `HttpClient::start`, for a call without a proxy in its origin.
     virtual Operation start(transport::HttpClient& http, transport::Call call,
-                            Callback<void(Result<protocol::Response>)> done) const = 0;
+                            Callback<void(Result<http_protocol::Response>)> done) const = 0;
     /// False while the host is called directly.
     virtual bool is_in_use() const = 0;
 

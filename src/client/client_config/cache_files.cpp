@@ -11,7 +11,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 std::optional<std::filesystem::path> cache_directory(const Environment& environment) {
     // The XDG specification says to ignore relative paths.
@@ -58,4 +58,4 @@ std::error_code write_cache_file(const std::filesystem::path& file, const Value&
     return failed;
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

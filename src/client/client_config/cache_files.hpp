@@ -9,7 +9,7 @@
 #include <optional>
 #include <system_error>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// nullopt without a cache directory.
 std::optional<std::filesystem::path> cache_directory(const Environment& environment);
@@ -21,4 +21,4 @@ Value read_cache_file(const std::filesystem::path& file);
 /// writing it. A new directory is private. Only `check_known_members` reports a failure.
 std::error_code write_cache_file(const std::filesystem::path& file, const Value& document);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <system_error>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 namespace fs = std::filesystem;
@@ -96,4 +96,4 @@ std::vector<std::string> config_files(const std::string& path) {
     return files;
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

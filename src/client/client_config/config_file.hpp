@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Finds the configuration file for patctl without -c: $PATRONICTL_CONFIG_FILE, `personal_file`,
 /// the only YAML file in `/etc/patroni`, or `/etc/patroni.yml`. nullopt if there is none;
@@ -21,4 +21,4 @@ Result<std::optional<std::string>> find_config_file(const Environment& environme
 /// Later files override earlier ones.
 std::vector<std::string> config_files(const std::string& path);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

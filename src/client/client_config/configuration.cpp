@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <optional>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 /// Removes the first step of a path and returns it: a key, or an index such as "[0]".
@@ -81,7 +81,7 @@ void patch_map(Value& base, Places& places, const Value& over, const Places& ove
             replace_places(places, over_places, key_path);
         } else if (old != nullptr && old->if_object() != nullptr && value.if_object() != nullptr) {
             patch_map(*old, places, value, over_places, key_path);
-        } else if (old == nullptr || !settings::same_text(*old, value)) {
+        } else if (old == nullptr || !cluster_settings::same_text(*old, value)) {
             base.set(key, value);
             replace_places(places, over_places, key_path);
         }
@@ -204,4 +204,4 @@ void Configuration::move_to_top(std::string_view from, std::string_view key) {
     places_.merge(places);
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 enum class Dialect {
     patctl,      ///< Invalid values are errors, and certificates are verified.
@@ -80,4 +80,4 @@ private:
     Dialect dialect_ = Dialect::patctl;
 };
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

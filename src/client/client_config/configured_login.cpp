@@ -10,13 +10,13 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 std::string text_in(const Configuration& configuration, const std::string& key) {
     const Value* value = configuration.find(key);
     return value != nullptr && !value->is_null() && !value->is_container()
-               ? settings::scalar_text(*value)
+               ? cluster_settings::scalar_text(*value)
                : std::string();
 }
 
@@ -67,8 +67,9 @@ void add_own_server(const Configuration& configuration, ConfiguredLogin& login) 
 }  // namespace
 
 std::string local_host(const Configuration& configuration, const Listener& listener) {
-    const bool uses_socket = settings::is_set(configuration.find("postgresql.use_unix_socket")) ||
-                             listener.listen_address.empty();
+    const bool uses_socket =
+        cluster_settings::is_set(configuration.find("postgresql.use_unix_socket")) ||
+        listener.listen_address.empty();
     return uses_socket && listener.socket_directory.starts_with('/')
                ? listener.socket_directory
                : local_tcp_host(configuration, listener);
@@ -99,4 +100,4 @@ ConfiguredLogin superuser_for(const Settings& settings, const Seeds& source) {
     return login;
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Returns `postgresql.authentication.PURPOSE`, where `purpose` is such as "superuser".
 ConfiguredLogin configured_login(const Configuration& configuration, const std::string& purpose);
@@ -24,4 +24,4 @@ std::string local_host(const Configuration& configuration, const Listener& liste
 /// There, another cluster can have the same name.
 ConfiguredLogin superuser_for(const Settings& settings, const Seeds& source);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

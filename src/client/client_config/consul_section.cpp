@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <iterator>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 constexpr std::uint16_t k_consul_port = 8500;
@@ -79,4 +79,4 @@ void read_consul(Section& section, StoreSettings& settings) {
     std::ranges::move(section.unknown_keys(k_consul_keys), std::back_inserter(settings.warnings));
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -6,7 +6,7 @@
 #include <system_error>
 #include <utility>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 void set_credential_origin(Seeds& seeds, const std::string& path,
                            std::function<Result<Seeds>(const std::string& path)> read) {
@@ -22,4 +22,4 @@ void set_credential_origin(Seeds& seeds, const std::string& path,
         seeds, [absolute, read = std::move(read)] { return read(absolute); });
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

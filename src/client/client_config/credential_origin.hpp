@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Notes that the credentials of `seeds` came from this file or directory, so that a client can
 /// read them again. `read` gets the absolute path. A pipe or a device can be read only once, so it
@@ -14,4 +14,4 @@ namespace patroni::config {
 void set_credential_origin(Seeds& seeds, const std::string& path,
                            std::function<Result<Seeds>(const std::string& path)> read);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

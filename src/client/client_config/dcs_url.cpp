@@ -8,7 +8,7 @@
 #include <array>
 #include <optional>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 struct Scheme {
@@ -177,4 +177,4 @@ void apply_dcs_url(const Configuration& store, Configuration& configuration) {
     configuration.patch(store);
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Converts `[SCHEME://]HOST[:PORT][/NAMESPACE]` to the DCS section that Patroni makes of it.
 /// Without a scheme, the port decides, with `etcd` as default. patctl also accepts user and
@@ -18,4 +18,4 @@ Result<Configuration> read_dcs_url(const std::string& url, const Place& place, D
 /// certificates.
 void apply_dcs_url(const Configuration& store, Configuration& configuration);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

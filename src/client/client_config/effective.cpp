@@ -4,7 +4,7 @@
 
 #include <utility>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 /// True if the number needs more than 32 bits. Truncated, it would be another group.
@@ -75,7 +75,7 @@ private:
     Result<void> fill_empty() {
         const Value before = made_.value();
         for (const auto& [key, value] : *before.if_object()) {
-            if (!settings::is_set(&value)) {
+            if (!cluster_settings::is_set(&value)) {
                 made_.set_derived(key, Value::object());
             }
         }
@@ -86,7 +86,7 @@ private:
     Result<void> check_parameters() {
         const Value* postgresql = made_.value().find("postgresql");
         const Value* parameters = postgresql != nullptr ? postgresql->find("parameters") : nullptr;
-        if (settings::is_set(parameters) && parameters->if_object() == nullptr) {
+        if (cluster_settings::is_set(parameters) && parameters->if_object() == nullptr) {
             return made_.error_at("postgresql.parameters",
                                   "expected a map such as {work_mem: 16MB}");
         }
@@ -122,7 +122,7 @@ private:
             }
         }
         const std::string auth =
-            settings::scalar_text(*user) + ":" + settings::scalar_text(*password);
+            cluster_settings::scalar_text(*user) + ":" + cluster_settings::scalar_text(*password);
         // A copy, because `set` changes the map of places.
         const Place* place = made_.place(path);
         made_.set(section, "auth", auth, place != nullptr ? Place(*place) : Place{});
@@ -138,4 +138,4 @@ Result<Configuration> make_effective(Configuration local) {
     return Maker(std::move(local)).make();
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

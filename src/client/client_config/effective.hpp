@@ -4,7 +4,7 @@
 
 #include <patroni/types/result.hpp>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Derives the configuration in effect, as Patroni does:
 ///
@@ -16,4 +16,4 @@ namespace patroni::config {
 ///   one of them is missing.
 Result<Configuration> make_effective(Configuration local);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

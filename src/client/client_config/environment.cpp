@@ -6,7 +6,7 @@
 #include <pwd.h>
 #include <unistd.h>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 /// As Python's expanduser, which also accepts an empty HOME.
@@ -47,4 +47,4 @@ std::string Environment::personal_file() const {
     return (folder ? *folder : home(*this) + "/.config") + "/patroni/patronictl.yaml";
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Variables and system directories. Tests replace them.
 struct Environment {
@@ -26,4 +26,4 @@ struct Environment {
     std::string personal_file() const;
 };
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -5,7 +5,7 @@
 #include <array>
 #include <iterator>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 /// The keys that are read below. Others cause a warning.
@@ -185,4 +185,4 @@ void read_etcd(Section& section, StoreSettings& settings) {
     std::ranges::move(section.unknown_keys(k_etcd_keys), std::back_inserter(settings.warnings));
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

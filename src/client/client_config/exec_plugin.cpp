@@ -9,13 +9,14 @@
 #include <algorithm>
 #include <unistd.h>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 /// Empty if the key does not exist.
 std::string text_at(const Configuration& entry, std::string_view path) {
     const Value* value = entry.find(path);
-    return value != nullptr && !value->is_null() ? settings::scalar_text(*value) : std::string();
+    return value != nullptr && !value->is_null() ? cluster_settings::scalar_text(*value)
+                                                 : std::string();
 }
 
 bool is_installed(const std::string& program, const Environment& environment) {
@@ -87,7 +88,7 @@ Result<Value> request_of(const Configuration& user, const Configuration& cluster
             "again with its tool, such as aws eks update-kubeconfig");
     }
     Value wanted = Value::object({{"interactive", false}});
-    if (settings::is_truthy(user.find("exec.provideClusterInfo"))) {
+    if (cluster_settings::is_truthy(user.find("exec.provideClusterInfo"))) {
         auto info = cluster_info(cluster);
         if (!info) {
             return info;
@@ -113,16 +114,17 @@ Result<void> read_exec_plugin(const Configuration& user, const Configuration& cl
         const Value* name = variable.find("name");
         const Value* value = variable.find("value");
         if (name != nullptr && value != nullptr) {
-            variables.push_back(settings::scalar_text(*name) + "=" + settings::scalar_text(*value));
+            variables.push_back(cluster_settings::scalar_text(*name) + "=" +
+                                cluster_settings::scalar_text(*value));
         }
     }
     variables.push_back("KUBERNETES_EXEC_INFO=" + codec::to_json(*request));
     auto& words = seeds.kubernetes.token_command;
     words.push_back(*std::move(program));
     for (const Value& argument : codec::list_field(exec, "args")) {
-        words.push_back(settings::scalar_text(argument));
+        words.push_back(cluster_settings::scalar_text(argument));
     }
     return {};
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

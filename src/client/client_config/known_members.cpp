@@ -17,7 +17,7 @@
 #include <system_error>
 #include <utility>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 using codec::text_field;
@@ -199,4 +199,4 @@ void remove_known_cluster(Seeds source, const std::string& scope, const Environm
     }
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -6,7 +6,7 @@
 #include <patroni/types/discovery.hpp>
 #include <patroni/types/result.hpp>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 // A cache of the members of each source and the nodes of its DCS, for the time when the DCS does
 // not respond. It is in $XDG_CACHE_HOME/patctl or ~/.cache/patctl, one file per source, with names,
@@ -30,4 +30,4 @@ void save_forgotten_members(const Seeds& source, const Discovery& known,
 /// Removes a cluster from the files of this source, after `Monitor::forget`.
 void remove_known_cluster(Seeds source, const std::string& scope, const Environment& environment);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

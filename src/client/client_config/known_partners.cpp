@@ -4,7 +4,7 @@
 #include "codec/partnerships.hpp"
 #include "codec/source_name.hpp"
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 constexpr const char* k_file_name = "partners.json";
@@ -46,4 +46,4 @@ bool forget_partner(const std::string& scope, const ClusterStatus& cluster, cons
     return true;
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

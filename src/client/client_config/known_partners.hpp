@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 std::vector<Partnership> load_partnerships(const Environment& environment);
 
@@ -21,4 +21,4 @@ void save_partnerships(const std::vector<Partnership>& seen, const Environment& 
 bool forget_partner(const std::string& scope, const ClusterStatus& cluster, const Seeds& source,
                     const Environment& environment);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -17,7 +17,7 @@
 #include <filesystem>
 #include <system_error>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 Error kubeconfig_error(const std::string& file, std::string message) {
@@ -173,13 +173,13 @@ void read_impersonation(Section& user, const Configuration& entry, Seeds& seeds)
         }
     }
     for (const Value& group : codec::list_field(entry.value(), "as-groups")) {
-        headers.emplace_back("Impersonate-Group", settings::scalar_text(group));
+        headers.emplace_back("Impersonate-Group", cluster_settings::scalar_text(group));
     }
     if (const Value extra = codec::object_field(entry.value(), "as-user-extra"); !extra.is_null()) {
         for (const auto& [name, values] : *extra.if_object()) {
             for (const Value& value : codec::list_field(extra, name)) {
                 headers.emplace_back("Impersonate-Extra-" + percent_encode_query(name),
-                                     settings::scalar_text(value));
+                                     cluster_settings::scalar_text(value));
             }
         }
     }
@@ -263,7 +263,7 @@ std::optional<Configuration> Kubeconfig::entry(const std::string& kind,
         const Value::Array& entries = codec::list_field(file.value(), kind + "s");
         for (std::size_t i = 0; i < entries.size(); ++i) {
             const Value* found = entries[i].find("name");
-            if (found == nullptr || settings::scalar_text(*found) != name) {
+            if (found == nullptr || cluster_settings::scalar_text(*found) != name) {
                 continue;
             }
             const std::string path = kind + "s[" + std::to_string(i) + "]." + kind;
@@ -280,8 +280,8 @@ std::optional<Configuration> Kubeconfig::entry(const std::string& kind,
 
 std::string Kubeconfig::current_context() const {
     for (const Configuration& file : files_) {
-        if (const Value* name = file.find("current-context"); settings::is_set(name)) {
-            return settings::scalar_text(*name);
+        if (const Value* name = file.find("current-context"); cluster_settings::is_set(name)) {
+            return cluster_settings::scalar_text(*name);
         }
     }
     return {};
@@ -292,8 +292,9 @@ std::string Kubeconfig::choice_of_contexts() const {
     for (const Configuration& file : files_) {
         for (const Value& context : codec::list_field(file.value(), "contexts")) {
             const Value* name = context.find("name");
-            if (name != nullptr && std::ranges::count(names, settings::scalar_text(*name)) == 0) {
-                names.push_back(settings::scalar_text(*name));
+            if (name != nullptr &&
+                std::ranges::count(names, cluster_settings::scalar_text(*name)) == 0) {
+                names.push_back(cluster_settings::scalar_text(*name));
             }
         }
     }
@@ -361,4 +362,4 @@ Result<void> Kubeconfig::log_in(const std::string& context, const Environment& e
     return done;
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

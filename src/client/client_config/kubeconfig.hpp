@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// kubectl's configuration: contexts, each with a cluster, a user and a namespace. If several files
 /// have an entry with the same name, the first one is used.
@@ -49,4 +49,4 @@ std::string file_beside(const Configuration& entry, const std::string& file);
 Result<void> read_exec_plugin(const Configuration& user, const Configuration& cluster,
                               const Environment& environment, Seeds& seeds);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

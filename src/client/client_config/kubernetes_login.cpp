@@ -10,7 +10,7 @@
 #include <filesystem>
 #include <utility>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 /// Every pod has these variables, but not every pod has a token.
@@ -117,12 +117,12 @@ Result<Seeds> seeds_from_url(std::string_view url, const Environment& environmen
     return seeds;
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config
 
 namespace patroni {
 
 Result<Seeds> Seeds::from_url(std::string_view url) {
-    return config::seeds_from_url(url, config::Environment::of_process());
+    return client_config::seeds_from_url(url, client_config::Environment::of_process());
 }
 
 }  // namespace patroni

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 struct KubernetesLogin {
     /// Empty for `default_context` if it exists, else the current context.
@@ -32,4 +32,4 @@ Result<Seeds> kubernetes_seeds(std::string_view name_space, const std::string& c
 Result<Seeds> seeds_from_url(std::string_view url, const Environment& environment,
                              const std::string& context = "");
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -5,7 +5,7 @@
 #include <iterator>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 constexpr std::string_view k_kubernetes_keys[] = {
@@ -63,4 +63,4 @@ void read_kubernetes_login(Section& section, const Environment& environment, See
     }
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

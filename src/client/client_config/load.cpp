@@ -17,7 +17,7 @@
 #include <span>
 #include <unistd.h>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 constexpr std::array<std::string_view, 21> k_first_level = {
@@ -298,4 +298,4 @@ Result<Settings> load_part(const Configuration& whole, const std::string& path,
         *whole.place(path), environment);
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

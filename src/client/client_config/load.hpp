@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Command-line options. Missing ones default to the environment.
 struct LoadOptions {
@@ -55,4 +55,4 @@ Result<Settings> load_part(const Configuration& whole, const std::string& path,
 Configuration with_places(codec::YamlDocument document, const std::string& source, bool is_file,
                           Dialect dialect);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

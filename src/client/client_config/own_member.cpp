@@ -4,7 +4,7 @@
 #include <string_view>
 #include <utility>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 std::optional<DiscoveredMember> own_member(const Configuration& configuration) {
     const auto text = [&](std::string_view path) {
@@ -23,4 +23,4 @@ std::optional<DiscoveredMember> own_member(const Configuration& configuration) {
                             .registrator = {}};
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -7,7 +7,7 @@
 #include <array>
 #include <cstddef>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 /// The name can be in upper or lower case. An empty variable is ignored.
@@ -96,4 +96,4 @@ std::shared_ptr<const Url> proxy_of_environment(const Origin& server,
     return proxy ? proxy : parse_proxy("http://" + named);
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Parses an http, https or socks5 URL. nullptr if it is invalid.
 std::shared_ptr<const Url> parse_proxy(const std::string& text);
@@ -17,4 +17,4 @@ std::shared_ptr<const Url> parse_proxy(const std::string& text);
 std::shared_ptr<const Url> proxy_of_environment(const Origin& server,
                                                 const Environment& environment);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

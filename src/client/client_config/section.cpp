@@ -10,7 +10,7 @@
 #include <cstdlib>
 #include <filesystem>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 Section::Section(const Configuration& configuration, std::string name)
     : configuration_(configuration), name_(std::move(name)) {
@@ -75,7 +75,7 @@ std::optional<std::string> Section::scalar(const Value& value, std::string_view 
         fail(key, "expected a string or a number, not a list or a map");
         return std::nullopt;
     }
-    return value.is_null() ? std::string() : settings::scalar_text(value);
+    return value.is_null() ? std::string() : cluster_settings::scalar_text(value);
 }
 
 std::string Section::text(std::string_view key) {
@@ -118,7 +118,7 @@ std::vector<std::string> Section::list(std::string_view key) {
         fail(key, "expected a list, such as [\"10.0.0.1\", \"10.0.0.2\"]");
         return items;
     }
-    const std::string whole = settings::scalar_text(*value);
+    const std::string whole = cluster_settings::scalar_text(*value);
     for (const auto item : split(whole, ',')) {
         add(item);
     }
@@ -188,7 +188,7 @@ bool Section::flag(std::string_view key, bool fallback) {
     }
     if (dialect() == Dialect::patronictl) {
         // Patroni only tests whether these are true in Python.
-        return settings::is_set(value);
+        return cluster_settings::is_set(value);
     }
     return boolean(key).value_or(fallback);
 }
@@ -198,7 +198,7 @@ std::optional<bool> Section::boolean(std::string_view key) {
     if (value == nullptr) {
         return std::nullopt;
     }
-    const auto known = settings::parse_bool(*value);
+    const auto known = cluster_settings::parse_bool(*value);
     if (!known && dialect() == Dialect::patctl) {
         fail(key, "expected true or false");
     }
@@ -265,4 +265,4 @@ std::vector<std::string> Section::unknown_keys(std::span<const std::string_view>
     return warnings;
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// The unknown keys to warn of: all, or only likely typing errors.
 enum class UnknownKeys { all, mistyped };
@@ -92,4 +92,4 @@ private:
     std::vector<std::string> warnings_;
 };
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -11,7 +11,7 @@
 #include <iterator>
 #include <utility>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 /// patronictl's message. Scripts can depend on it.
@@ -78,7 +78,7 @@ std::string place_of(const Configuration& configuration, std::string_view path) 
 /// A string such as `scope`. `make_effective` has changed an empty one to `{}`.
 Result<std::string> top_text(const Configuration& configuration, const char* key) {
     const Value* value = configuration.value().find(key);
-    if (value == nullptr || !settings::is_set(value)) {
+    if (value == nullptr || !cluster_settings::is_set(value)) {
         return std::string();
     }
     if (value->is_container()) {
@@ -89,7 +89,7 @@ Result<std::string> top_text(const Configuration& configuration, const char* key
         written != nullptr && written->is_retyped && configuration.dialect() == Dialect::patctl) {
         return configuration.error_at(key, std::string(codec::k_retyped));
     }
-    return settings::scalar_text(*value);
+    return cluster_settings::scalar_text(*value);
 }
 
 /// True if the certificate is not verified, or any server with a certificate of a public CA is
@@ -122,7 +122,7 @@ Configuration with_namespace(Configuration read) {
     const Place* place = read.place("namespace");
     if (name_space != nullptr && section != nullptr && section->if_object() != nullptr) {
         read.set("kubernetes", "namespace",
-                 settings::is_set(name_space) ? Value(*name_space) : Value(""),
+                 cluster_settings::is_set(name_space) ? Value(*name_space) : Value(""),
                  place != nullptr ? Place(*place) : Place{});
     }
     return read;
@@ -136,10 +136,10 @@ constexpr std::array<std::string_view, 10> k_ctl_keys = {
 Result<std::optional<MemberAuth>> read_auth(const Configuration& configuration) {
     for (const std::string section : {"ctl", "restapi"}) {
         const Value* auth = configuration.find(section + ".auth");
-        if (auth == nullptr || !settings::is_set(auth)) {
+        if (auth == nullptr || !cluster_settings::is_set(auth)) {
             continue;
         }
-        const std::string text = settings::scalar_text(*auth);
+        const std::string text = cluster_settings::scalar_text(*auth);
         const auto colon = text.find(':');
         if (auth->if_string() == nullptr || colon == std::string::npos) {
             return configuration.error_at(section + ".auth", "expected username:password");
@@ -291,4 +291,4 @@ std::string_view store_section(const Configuration& configuration) {
     return store != k_stores.end() ? store->name : "";
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Credentials for the REST API, from `ctl.authentication` or `restapi.authentication`.
 struct MemberAuth {
@@ -57,4 +57,4 @@ struct Settings {
 /// Returns the name of the DCS section that Patroni uses; empty if there is none.
 std::string_view store_section(const Configuration& configuration);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

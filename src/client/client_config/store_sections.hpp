@@ -3,7 +3,7 @@
 #include "client_config/section.hpp"
 #include "client_config/settings.hpp"
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 // These functions read the section of one DCS as Patroni does. `settings` already has scope and
 // namespace, and is invalid if `section` has an error.
@@ -21,4 +21,4 @@ void read_kubernetes_login(Section& section, const Environment& environment, See
 /// names get the present scope, so that they do not apply if the file is used for another cluster.
 void read_addresses(Section& section, Seeds& seeds);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

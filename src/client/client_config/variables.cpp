@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 enum class Kind { text, integer, list, map, boolean };
@@ -150,7 +150,7 @@ Value convert(Kind kind, const std::string& text) {
         case Kind::map:
             return parse_map(text);
         case Kind::boolean: {
-            const auto truth = settings::parse_bool(Value(text));
+            const auto truth = cluster_settings::parse_bool(Value(text));
             return truth ? Value(*truth) : Value();
         }
         case Kind::text:
@@ -316,7 +316,9 @@ void add_consul_variables(const Environment& environment, Configuration& configu
     const auto add = [&](const char* key, std::string_view name, Value value) {
         configuration.set("consul", key, std::move(value), Place{std::string(name), 0});
     };
-    const auto is_absent = [&](const char* key) { return !settings::is_set(given.find(key)); };
+    const auto is_absent = [&](const char* key) {
+        return !cluster_settings::is_set(given.find(key));
+    };
     const auto token = environment.set("CONSUL_HTTP_TOKEN");
     if (token && is_absent("token")) {
         add("token", "CONSUL_HTTP_TOKEN", *token);
@@ -401,4 +403,4 @@ void add_to_sections(const Environment& environment, Configuration& configuratio
     add_consul_variables(environment, configuration);
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -6,7 +6,7 @@
 
 #include <patroni/types/result.hpp>
 
-namespace patroni::config {
+namespace patroni::client_config {
 
 /// Reads the variables that clients need, with Patroni's types. Patroni ignores invalid ones,
 /// patctl returns an error. Unknown ones are warnings.
@@ -17,4 +17,4 @@ Result<Configuration> read_variables(const Environment& environment, Dialect dia
 /// CONSUL_HTTP_*.
 void add_to_sections(const Environment& environment, Configuration& configuration);
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -5,7 +5,7 @@
 #include <array>
 #include <iterator>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 /// The keys that are read below. Others cause a warning.
@@ -129,4 +129,4 @@ void read_exhibitor(Section& section, StoreSettings& settings) {
                       std::back_inserter(settings.warnings));
 }
 
-}  // namespace patroni::config
+}  // namespace patroni::client_config

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 constexpr std::string_view k_parameters = "postgresql.parameters.";
@@ -253,4 +253,4 @@ std::string ignored_reason(const Value& config) {
     return {};
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

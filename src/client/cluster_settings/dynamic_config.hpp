@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 /// How Patroni 4.1 reads a setting, with the functions of setting_value.hpp.
 enum class Reading {
@@ -78,4 +78,4 @@ std::string loop_failure_reason(const Value& config);
 /// fails at an invalid value and keeps the old ones. Empty if they are applied.
 std::string ignored_reason(const Value& config);
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

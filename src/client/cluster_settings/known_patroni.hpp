@@ -5,7 +5,7 @@
 
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 /// A rule assumes no new feature of such a version, and takes the cautious side where it may
 /// differ.
@@ -19,4 +19,4 @@ inline bool is_newer_than_known(std::string_view patroni_version) {
     return version && is_newer_than_known(*version);
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

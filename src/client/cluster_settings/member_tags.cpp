@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 /// PostgreSQL's default.
@@ -56,4 +56,4 @@ std::uint64_t tolerated_lag(const Value& tags, std::uint64_t maximum_lag_on_fail
     return maximum_lag_on_failover;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 /// True if the tags allow the member to become leader. `failover_priority` is ignored if
 /// `nofailover` is set.
@@ -29,4 +29,4 @@ bool may_be_delayed(const Value& tags);
 /// that the primary writes, and the one that is being archived.
 std::uint64_t tolerated_lag(const Value& tags, std::uint64_t maximum_lag_on_failover);
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -11,7 +11,7 @@
 #include <span>
 #include <utility>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 std::span<const Value::Field> fields_below_postgresql(const Value& config, std::string_view name) {
@@ -259,4 +259,4 @@ std::vector<ParameterFault> host_requirements(const Parameters& parameters) {
     return found;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

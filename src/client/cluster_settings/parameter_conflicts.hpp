@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 /// Values as in postgresql.conf, by name in lower case.
 using Parameters = std::map<std::string, std::string, std::less<>>;
@@ -32,4 +32,4 @@ std::vector<ParameterFault> parameter_conflicts(const Parameters& parameters, st
 /// Values that need something on each host, such as a locale.
 std::vector<ParameterFault> host_requirements(const Parameters& parameters);
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

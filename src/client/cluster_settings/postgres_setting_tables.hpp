@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace patroni::settings::tables {
+namespace patroni::cluster_settings::tables {
 
 /// Settings with the same SettingRule.
 struct Group {
@@ -479,4 +479,4 @@ inline constexpr std::string_view k_time_zones =
     "US/Hawaii US/Indiana-Starke US/Michigan US/Mountain US/Pacific US/Samoa UTC Universal "
     "W-SU WET Zulu ";
 
-}  // namespace patroni::settings::tables
+}  // namespace patroni::cluster_settings::tables

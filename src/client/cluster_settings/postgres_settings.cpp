@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 using tables::Group;
@@ -67,4 +67,4 @@ bool needs_restart(std::string_view setting, std::int64_t version) {
     return has(tables::k_need_restart, to_lower(setting) + " ") && !is_read_later;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

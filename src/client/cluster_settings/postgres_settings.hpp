@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 enum class SettingType {
     any,
@@ -49,4 +49,4 @@ std::vector<std::string_view> time_zone_names();
 /// True if PostgreSQL applies a new value only at its start.
 bool needs_restart(std::string_view setting, std::int64_t version);
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

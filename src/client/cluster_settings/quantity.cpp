@@ -9,7 +9,7 @@
 #include <cmath>
 #include <cstdint>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 constexpr std::array k_quantity_units = {
@@ -96,4 +96,4 @@ std::optional<double> converted(double number, std::string_view unit, std::strin
     return has_smaller ? std::nearbyint(number / step) * step : number;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 /// A unit of PostgreSQL settings, in bytes or milliseconds.
 struct Unit {
@@ -34,4 +34,4 @@ std::string valid_units(std::string_view unit);
 /// unknown or incompatible units.
 std::optional<double> converted(double number, std::string_view unit, std::string_view base_unit);
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -8,7 +8,7 @@
 #include <cmath>
 #include <limits>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 constexpr std::string_view k_digits = "0123456789";
@@ -146,4 +146,4 @@ std::optional<std::int64_t> parse_int(const Value& value, std::string_view base_
     return number ? std::optional(nearest(std::nearbyint(*number))) : std::nullopt;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -11,7 +11,7 @@
 #include <array>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 /// Patroni compares switches as `str(value).lower()`.
@@ -179,4 +179,4 @@ bool is_synchronous(const Value& config) {
            !is_standby_cluster(config);
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 /// Python's `str` of a scalar: "True", "None", "2379". "None" for a list or map.
 std::string scalar_text(const Value& value);
@@ -82,4 +82,4 @@ bool is_quorum_mode(const Value& config);
 std::int64_t switchover_quorum(std::string_view leader_version, std::int64_t quorum,
                                bool names_candidate);
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -10,7 +10,7 @@
 #include <span>
 #include <string>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 /// The first version of PostgreSQL with ANY and FIRST.
@@ -147,4 +147,4 @@ std::size_t quoted_name_length(std::string_view text) {
     return end == std::string_view::npos ? 0 : end + 1;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

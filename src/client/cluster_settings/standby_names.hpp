@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 /// A value of `synchronous_standby_names`.
 struct StandbyNames {
@@ -34,4 +34,4 @@ bool starts_identifier(char c);
 /// The length of the name in double quotes with which `text` begins; 0 if they are not closed.
 std::size_t quoted_name_length(std::string_view text);
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -4,7 +4,7 @@
 #include "cluster_settings/quantity.hpp"
 #include "cluster_settings/setting_value.hpp"
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 std::string upstream_of(const Value& config) {
     const Value* section = config.find("standby_cluster");
@@ -40,4 +40,4 @@ bool is_upstream(std::string_view upstream, const HostPort& server) {
     return false;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 
 /// `standby_cluster` of a dynamic configuration as "10.0.0.1:5432". Both parts can be lists with
 /// commas. Empty without a host.
@@ -19,4 +19,4 @@ bool delays_standby_leader(const Value& config);
 /// True if `upstream` names this server. Names are not resolved.
 bool is_upstream(std::string_view upstream, const HostPort& server);
 
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -52,7 +52,7 @@ public:
 
 private:
     bool has_delayed_member() const {
-        return std::ranges::any_of(cluster_.members, settings::may_be_delayed,
+        return std::ranges::any_of(cluster_.members, cluster_settings::may_be_delayed,
                                    &PublishedMember::tags);
     }
 
@@ -98,16 +98,16 @@ private:
         status_ = read(find("status") ? "status" : "optime/leader", &read_status);
         cluster_.leader_lsn = status_.leader_lsn;
         cluster_.slots = status_.slots;
-        report("config", settings::ignored_reason(cluster_.config));
-        report("config", settings::loop_failure_reason(cluster_.config));
+        report("config", cluster_settings::ignored_reason(cluster_.config));
+        report("config", cluster_settings::loop_failure_reason(cluster_.config));
         if (!cluster_.config.is_null()) {
-            cluster_.paused = settings::is_truthy(cluster_.config.find("pause"));
+            cluster_.paused = cluster_settings::is_truthy(cluster_.config.find("pause"));
         }
-        cluster_.standby_cluster = settings::is_standby_cluster(cluster_.config);
+        cluster_.standby_cluster = cluster_settings::is_standby_cluster(cluster_.config);
         // The key can be left over from before the mode was switched off.
-        if (settings::is_synchronous(cluster_.config)) {
+        if (cluster_settings::is_synchronous(cluster_.config)) {
             cluster_.sync = sync_;
-            cluster_.quorum_mode = settings::is_quorum_mode(cluster_.config);
+            cluster_.quorum_mode = cluster_settings::is_quorum_mode(cluster_.config);
         }
         const FailoverRequest request = read("failover", &read_failover);
         if (request.scheduled_at) {

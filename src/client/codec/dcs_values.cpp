@@ -98,7 +98,8 @@ std::optional<Lsn> known_lsn(const Value* value) {
     if (const std::uint64_t* natural = value->if_uint()) {
         return *natural != 0 ? std::optional(Lsn(*natural)) : std::nullopt;
     }
-    const auto bytes = settings::python_int(*value);  // Annotations on Kubernetes are strings.
+    const auto bytes =
+        cluster_settings::python_int(*value);  // Annotations on Kubernetes are strings.
     return bytes && *bytes > 0 ? std::optional(Lsn(static_cast<std::uint64_t>(*bytes)))
                                : std::nullopt;
 }
@@ -173,8 +174,8 @@ Read<std::optional<SyncState>> read_sync(std::string_view text) {
     }
     SyncState state{std::move(*leader), split_names(text_field(object, "sync_standby")), {}};
     if (const Value* quorum = object.find("quorum"); quorum != nullptr && !quorum->is_null()) {
-        state.quorum = settings::python_int(*quorum);
-        if (!state.quorum && settings::is_set(quorum)) {
+        state.quorum = cluster_settings::python_int(*quorum);
+        if (!state.quorum && cluster_settings::is_set(quorum)) {
             return {std::nullopt,
                     "the quorum is not a number"};  // Patroni ignores the whole key then.
         }

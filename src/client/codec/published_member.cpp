@@ -65,7 +65,7 @@ void read_data(Read<PublishedMember>& decoded, const Value& data) {
     member.pooler = postgres_address(text_field(data, "proxy_url"));
     if (const Value* url = data.find("api_url"); url && !url->is_null() && !member.api) {
         decoded.problem = "api_url is not the address of a REST API: " +
-                          shown_address(settings::scalar_text(*url)) +
+                          shown_address(cluster_settings::scalar_text(*url)) +
                           ". Check restapi.connect_address of that member";
     }
     member.role_reported = text_field(data, "role");

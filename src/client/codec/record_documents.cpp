@@ -9,7 +9,7 @@ namespace patroni::codec {
 
 Value config_document(const Value& config) {
     const auto number = [&](std::string_view name) {
-        return settings::number_in_effect(config, name);
+        return cluster_settings::number_in_effect(config, name);
     };
     const Value configured = object_field(object_field(config, "postgresql"), "parameters");
     Value parameters = Value::object();
@@ -21,8 +21,8 @@ Value config_document(const Value& config) {
         }
     }
     std::string_view mode = "off";
-    if (settings::is_synchronous(config)) {
-        mode = settings::is_quorum_mode(config) ? "quorum" : "on";
+    if (cluster_settings::is_synchronous(config)) {
+        mode = cluster_settings::is_quorum_mode(config) ? "quorum" : "on";
     }
     return Value::object(
         {{"format", "patroni.config/1"},
@@ -30,10 +30,11 @@ Value config_document(const Value& config) {
          {"loop_wait", number("loop_wait")},
          {"retry_timeout", number("retry_timeout")},
          {"maximum_lag_on_failover", number("maximum_lag_on_failover")},
-         {"paused", settings::is_truthy(config.find("pause"))},
-         {"failsafe_mode", settings::is_truthy(config.find("failsafe_mode"))},
+         {"paused", cluster_settings::is_truthy(config.find("pause"))},
+         {"failsafe_mode", cluster_settings::is_truthy(config.find("failsafe_mode"))},
          {"synchronous_mode", mode},
-         {"synchronous_mode_strict", settings::is_truthy(config.find("synchronous_mode_strict"))},
+         {"synchronous_mode_strict",
+          cluster_settings::is_truthy(config.find("synchronous_mode_strict"))},
          {"parameters", std::move(parameters)},
          {"settings", config}});
 }

@@ -77,7 +77,7 @@ private:
             note_pasted(path, use);
         }
         if (with_lines && node.meaning != ScalarKind::text && !read.is_null() &&
-            settings::scalar_text(read) != node.text && path.size() <= max_path_bytes) {
+            cluster_settings::scalar_text(read) != node.text && path.size() <= max_path_bytes) {
             document_.retyped.insert(path);
         }
         return read;

@@ -85,7 +85,7 @@ Credentials Credentials::current() const {
     return {newest.password.empty() ? "" : newest.user, newest.password, last_token, file};
 }
 
-Error failed_request(std::string_view store, const protocol::Response& response,
+Error failed_request(std::string_view store, const http_protocol::Response& response,
                      std::string_view what) {
     // A 502 or an HTML page comes from a proxy or another service.
     const bool is_other = response.status == 502 || trim(response.body).starts_with('<');
@@ -97,7 +97,7 @@ Error failed_request(std::string_view store, const protocol::Response& response,
     return error;
 }
 
-bool may_have_acted(const protocol::Response& response) {
+bool may_have_acted(const http_protocol::Response& response) {
     return response.status < 400 || response.status >= 500 || response.status == 408;
 }
 

@@ -56,19 +56,19 @@ struct Refusal {
 
 /// A page has arrived. Its successor is requested before decode() parses it.
 struct Arrived {
-    Snapshot head;                          ///< Without entries.
-    std::optional<protocol::Request> next;  ///< nullopt after the last page.
+    Snapshot head;                               ///< Without entries.
+    std::optional<http_protocol::Request> next;  ///< nullopt after the last page.
 };
-using Step = std::variant<protocol::Request, Snapshot, Refusal, Arrived>;
+using Step = std::variant<http_protocol::Request, Snapshot, Refusal, Arrived>;
 
 class ReadDialogue {
 public:
     virtual ~ReadDialogue() = default;
     /// Called again for each further endpoint.
-    virtual protocol::Request start() = 0;
-    virtual Step resume(const protocol::Response& response) = 0;
+    virtual http_protocol::Request start() = 0;
+    virtual Step resume(const http_protocol::Response& response) = 0;
     /// Parses a page that has Arrived.
-    virtual Result<Page> decode(const protocol::Response&) { return Page(); }
+    virtual Result<Page> decode(const http_protocol::Response&) { return Page(); }
 };
 
 // ---- Writing a key
@@ -78,14 +78,14 @@ struct Lost {
     Error error;
 };
 /// A Refusal means that nothing was written.
-using WriteStep = std::variant<protocol::Request, StoreOutcome, Refusal, Lost>;
+using WriteStep = std::variant<http_protocol::Request, StoreOutcome, Refusal, Lost>;
 
 class WriteDialogue {
 public:
     virtual ~WriteDialogue() = default;
     /// Called again for the next endpoint if this one certainly did nothing.
-    virtual protocol::Request start() = 0;
-    virtual WriteStep resume(const protocol::Response& response) = 0;
+    virtual http_protocol::Request start() = 0;
+    virtual WriteStep resume(const http_protocol::Response& response) = 0;
     /// True if the last request changes the DCS, and is not a login or a read.
     virtual bool is_write() const = 0;
     /// True if an earlier request of this dialogue has changed the DCS.
@@ -103,7 +103,7 @@ struct Listen {};
 struct Read {};
 /// Send a request after `delay`, then call on_response().
 struct Ask {
-    protocol::Request request = {};
+    http_protocol::Request request = {};
     std::chrono::milliseconds delay{0};
     /// Until the first byte. Consul delays its response until something changes.
     std::chrono::milliseconds limit{5000};
@@ -111,7 +111,7 @@ struct Ask {
 /// Open a new stream. Its head goes to on_opened() and its body to on_received(); a status other
 /// than 200 goes to on_response().
 struct Open {
-    protocol::Request request;
+    http_protocol::Request request;
 };
 
 struct WatchStep {
@@ -129,7 +129,7 @@ public:
     virtual ~WatchDialogue() = default;
     /// Called for each endpoint that is tried.
     virtual WatchStep start(const std::string& endpoint) = 0;
-    virtual WatchStep on_response(const protocol::Response& response) = 0;
+    virtual WatchStep on_response(const http_protocol::Response& response) = 0;
 
     // For dialogues that Read.
     virtual std::unique_ptr<ReadDialogue> reader() const { return nullptr; }
@@ -138,7 +138,7 @@ public:
     virtual WatchStep on_gap() { return {}; }
 
     // For dialogues that Open a stream.
-    virtual WatchStep on_opened(const protocol::Response&) { return {}; }
+    virtual WatchStep on_opened(const http_protocol::Response&) { return {}; }
     virtual WatchStep on_received(std::string_view) { return {}; }
     virtual WatchStep on_ended() { return {}; }
     /// A read that only an endpoint with a quorum can answer. It tells a stream without changes
@@ -175,7 +175,7 @@ public:
 Refusal conclude(std::vector<Refusal> refusals);
 
 /// "cannot read /service/: HTTP 500 from etcd".
-Error failed_request(std::string_view store, const protocol::Response& response,
+Error failed_request(std::string_view store, const http_protocol::Response& response,
                      std::string_view what);
 
 inline constexpr std::string_view k_login_advice =
@@ -183,7 +183,7 @@ inline constexpr std::string_view k_login_advice =
 
 /// True if a write may have been executed although the response is an error: only a status that
 /// blames the request proves that it was not.
-bool may_have_acted(const protocol::Response& response);
+bool may_have_acted(const http_protocol::Response& response);
 
 StoreOutcome done_outcome(int http_status, std::uint64_t revision = 0);
 /// The key does not have the expected revision. `current` is what it has now, if that `is_known`.

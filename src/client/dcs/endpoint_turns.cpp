@@ -17,13 +17,14 @@ namespace {
 class BusyRetry : public std::enable_shared_from_this<BusyRetry> {
 public:
     BusyRetry(transport::HttpClient& http, transport::Call call,
-              Callback<void(Result<protocol::Response>)> done)
+              Callback<void(Result<http_protocol::Response>)> done)
         : http_(http), call_(std::move(call)), done_(std::move(done)) {}
 
     void start() {
-        step_ = http_.start(call_, [self = shared_from_this()](Result<protocol::Response> result) {
-            self->on_response(std::move(result));
-        });
+        step_ =
+            http_.start(call_, [self = shared_from_this()](Result<http_protocol::Response> result) {
+                self->on_response(std::move(result));
+            });
     }
 
     void cancel() {
@@ -32,7 +33,7 @@ public:
     }
 
 private:
-    void on_response(Result<protocol::Response> result) {
+    void on_response(Result<http_protocol::Response> result) {
         const std::chrono::seconds delay = retry_delay(result);
         if (delay.count() == 0 || is_cancelled_ || steady_now() + delay >= call_.deadlines.total) {
             if (!result && result.error().delivery == Delivery::may_have_been_sent) {
@@ -53,7 +54,7 @@ private:
         });
     }
 
-    static std::chrono::seconds retry_delay(const Result<protocol::Response>& result) {
+    static std::chrono::seconds retry_delay(const Result<http_protocol::Response>& result) {
         if (!result || result->status != 429) {
             return std::chrono::seconds(0);
         }
@@ -63,7 +64,7 @@ private:
 
     transport::HttpClient& http_;
     transport::Call call_;
-    Callback<void(Result<protocol::Response>)> done_;
+    Callback<void(Result<http_protocol::Response>)> done_;
     Operation step_;
     bool is_cancelled_ = false;
 };
@@ -102,7 +103,7 @@ StoreAccess StoreAccess::only(std::size_t index) const {
     return access;
 }
 
-transport::Call StoreAccess::call(std::size_t index, protocol::Request request) const {
+transport::Call StoreAccess::call(std::size_t index, http_protocol::Request request) const {
     transport::Call call;
     call.origin = endpoints[index];
     call.occupies_server = request.is_login;
@@ -114,14 +115,14 @@ transport::Call StoreAccess::call(std::size_t index, protocol::Request request) 
     return call;
 }
 
-protocol::Request liveness_request(bool needs_quorum) {
-    protocol::Request request;
+http_protocol::Request liveness_request(bool needs_quorum) {
+    http_protocol::Request request;
     request.target = needs_quorum ? "/health" : "/version";
     return request;
 }
 
 /// A proxy may close the connection, because it forwards only the paths of the API.
-bool is_dead_or_hung(const Result<protocol::Response>& liveness) {
+bool is_dead_or_hung(const Result<http_protocol::Response>& liveness) {
     return !liveness && (liveness.error().kind != ErrorKind::reset ||
                          liveness.error().delivery == Delivery::not_sent);
 }
@@ -207,8 +208,8 @@ void EndpointTurns::put_last() {
     std::rotate(endpoints.begin(), next, endpoints.end());
 }
 
-std::optional<Refusal> EndpointTurns::check_identity(const Snapshot& now,
-                                                     const protocol::Response& response) const {
+std::optional<Refusal> EndpointTurns::check_identity(
+    const Snapshot& now, const http_protocol::Response& response) const {
     const auto& identity = access_.identity;
     if (!identity) {
         return std::nullopt;
@@ -229,7 +230,7 @@ std::optional<Refusal> EndpointTurns::check_identity(const Snapshot& now,
     return std::nullopt;
 }
 
-transport::Call EndpointTurns::call(protocol::Request request) const {
+transport::Call EndpointTurns::call(http_protocol::Request request) const {
     transport::Call call = access_.call(index_, std::move(request));
     call.deadlines.total = call.request.is_login ? deadline_ : end_of_turn_;
     if (access_.has_only_one_server()) {
@@ -239,7 +240,7 @@ transport::Call EndpointTurns::call(protocol::Request request) const {
 }
 
 Operation call_store(transport::HttpClient& http, transport::Call call,
-                     Callback<void(Result<protocol::Response>)> done) {
+                     Callback<void(Result<http_protocol::Response>)> done) {
     const auto request = std::make_shared<BusyRetry>(http, std::move(call), std::move(done));
     request->start();
     return operation_of(request);

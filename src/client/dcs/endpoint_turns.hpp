@@ -48,14 +48,14 @@ struct StoreAccess {
     bool has_only_one_server() const;
     /// The same DCS through a single endpoint.
     StoreAccess only(std::size_t index) const;
-    transport::Call call(std::size_t index, protocol::Request request) const;
+    transport::Call call(std::size_t index, http_protocol::Request request) const;
 };
 
 /// A request that shows whether etcd is hung. It costs little and needs no password. With
 /// `needs_quorum`, a node that is cut off from the others fails it.
-protocol::Request liveness_request(bool needs_quorum);
+http_protocol::Request liveness_request(bool needs_quorum);
 /// True if the endpoint has not reacted to the request at all.
-bool is_dead_or_hung(const Result<protocol::Response>& liveness);
+bool is_dead_or_hung(const Result<http_protocol::Response>& liveness);
 
 /// Without an identity. `http` searches for endpoints and must outlive the result.
 StoreAccess access_of(transport::HttpClient& http, const Seeds& seeds);
@@ -82,14 +82,14 @@ public:
     void put_last();
 
     /// A call to the current endpoint, limited to its share of the time. A login gets all of it.
-    transport::Call call(protocol::Request request) const;
+    transport::Call call(http_protocol::Request request) const;
     std::string name() const { return access_.endpoints[index_].text(); }
     const StoreAccess& access() const noexcept { return access_; }
     StoreAccess this_endpoint() const { return access_.only(index_); }
     transport::SteadyTime end_of_turn() const noexcept { return end_of_turn_; }
     /// A Refusal if the current endpoint belongs to another DCS, or lags behind the others.
     std::optional<Refusal> check_identity(const Snapshot& now,
-                                          const protocol::Response& response) const;
+                                          const http_protocol::Response& response) const;
 
 private:
     void share_time();
@@ -105,6 +105,6 @@ private:
 /// Sends a request. After HTTP 429 (Kubernetes, etcd's gateway) it is repeated when `Retry-After`
 /// permits, or after a second.
 Operation call_store(transport::HttpClient& http, transport::Call call,
-                     Callback<void(Result<protocol::Response>)> done);
+                     Callback<void(Result<http_protocol::Response>)> done);
 
 }  // namespace patroni::dcs

@@ -147,13 +147,13 @@ private:
         call.tls = std::move(tls);
         const std::string url = call.origin.text() + path;
         call_ = http_.start(std::move(call), [self = shared_from_this(), path,
-                                              url](Result<protocol::Response> response) {
+                                              url](Result<http_protocol::Response> response) {
             self->on_response(path, url, std::move(response));
         });
     }
 
     void on_response(const std::string& path, const std::string& url,
-                     Result<protocol::Response> response) {
+                     Result<http_protocol::Response> response) {
         if (!done_) {
             return;
         }

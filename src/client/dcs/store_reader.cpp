@@ -54,14 +54,14 @@ public:
     }
 
 private:
-    bool sends_password(const protocol::Request& request) const {
-        const auto authorization = protocol::find_header(request.headers, "Authorization");
+    bool sends_password(const http_protocol::Request& request) const {
+        const auto authorization = http_protocol::find_header(request.headers, "Authorization");
         return turns_.access().has_password &&
                (request.is_login || authorization.value_or("").starts_with("Basic "));
     }
 
     void start_endpoint() {
-        protocol::Request request = dialogue_->start();
+        http_protocol::Request request = dialogue_->start();
         const bool has_choice = turns_.has_next() || !first_calls_.empty();
         const bool checks_liveness = has_choice && sends_password(request);
         if (checks_liveness) {
@@ -70,7 +70,7 @@ private:
         first_calls_[turns_.index()] =
             call_store(http_, make_call(std::move(request)),
                        [self = shared_from_this(), index = turns_.index(),
-                        checks_liveness](Result<protocol::Response> result) {
+                        checks_liveness](Result<http_protocol::Response> result) {
                            self->on_first_response(index, checks_liveness, std::move(result));
                        });
         prepared_for_ = checks_liveness ? std::nullopt : std::optional(turns_.index());
@@ -95,7 +95,8 @@ private:
         turn_timer_.cancel();
     }
 
-    void on_first_response(std::size_t index, bool is_liveness, Result<protocol::Response> result) {
+    void on_first_response(std::size_t index, bool is_liveness,
+                           Result<http_protocol::Response> result) {
         first_calls_.erase(index);
         if (!done_ || has_endpoint_) {
             return;
@@ -118,7 +119,7 @@ private:
         send(dialogue_->start());
     }
 
-    transport::Call make_call(protocol::Request request) const {
+    transport::Call make_call(http_protocol::Request request) const {
         transport::Call call = turns_.call(std::move(request));
         call.deadlines.total = budget_->deadline();
         call.limits.body_bytes = k_answer_bytes;
@@ -128,10 +129,10 @@ private:
         return call;
     }
 
-    void send(protocol::Request request) {
+    void send(http_protocol::Request request) {
         call_ = call_store(http_, make_call(std::move(request)),
                            [self = shared_from_this(),
-                            number = ++request_number_](Result<protocol::Response> result) {
+                            number = ++request_number_](Result<http_protocol::Response> result) {
                                if (number == self->request_number_) {
                                    self->on_response(std::move(result));
                                }
@@ -144,7 +145,7 @@ private:
         std::exchange(call_, {}).cancel();
     }
 
-    void on_response(Result<protocol::Response> result) {
+    void on_response(Result<http_protocol::Response> result) {
         if (!result) {
             const ErrorKind kind = result.error().kind;
             // A wrong setting, such as an unreadable certificate, is the same for all endpoints.
@@ -152,7 +153,7 @@ private:
             return on_refused(Refusal{std::move(result).error(), try_next});
         }
         Step step = dialogue_->resume(*result);
-        if (auto* request = std::get_if<protocol::Request>(&step)) {
+        if (auto* request = std::get_if<http_protocol::Request>(&step)) {
             return send(std::move(*request));
         }
         if (auto* refusal = std::get_if<Refusal>(&step)) {

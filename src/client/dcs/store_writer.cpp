@@ -86,24 +86,24 @@ private:
         on_refused(std::move(*refusal));
     }
 
-    void send(protocol::Request request) {
+    void send(http_protocol::Request request) {
         transport::Call call = turns_.call(std::move(request));
         // A write does not reuse a connection. The server may have closed it already, and then it
         // is unknown whether the write has arrived.
         call.keep_alive = !dialogue_->is_write();
         call.idempotent = call.keep_alive;
         call_ = call_store(http_, std::move(call),
-                           [self = shared_from_this()](Result<protocol::Response> result) {
+                           [self = shared_from_this()](Result<http_protocol::Response> result) {
                                self->on_response(std::move(result));
                            });
     }
 
-    void on_response(Result<protocol::Response> result) {
+    void on_response(Result<http_protocol::Response> result) {
         if (!result) {
             return on_failed(std::move(result).error());
         }
         WriteStep step = dialogue_->resume(*result);
-        if (auto* request = std::get_if<protocol::Request>(&step)) {
+        if (auto* request = std::get_if<http_protocol::Request>(&step)) {
             return send(std::move(*request));
         }
         if (auto* refusal = std::get_if<Refusal>(&step)) {

@@ -149,8 +149,8 @@ void WatchRunner::check_liveness() {
     call.keep_alive = true;
     call_ =
         http_.start(std::move(call),
-                    while_current<Result<protocol::Response>>(
-                        [](WatchRunner& self, Result<protocol::Response> response) {
+                    while_current<Result<http_protocol::Response>>(
+                        [](WatchRunner& self, Result<http_protocol::Response> response) {
                             if (is_dead_or_hung(response)) {
                                 return self.on_failed(from_transport(std::move(response).error()));
                             }
@@ -276,8 +276,8 @@ void WatchRunner::send_query(Ask query) {
     call.idempotent = true;
     call_ = own_http_->start(
         std::move(call),
-        while_current<Result<protocol::Response>>(
-            [](WatchRunner& self, Result<protocol::Response> response) {
+        while_current<Result<http_protocol::Response>>(
+            [](WatchRunner& self, Result<http_protocol::Response> response) {
                 if (!response) {
                     return self.on_failed(from_transport(std::move(response).error()));
                 }
@@ -285,7 +285,7 @@ void WatchRunner::send_query(Ask query) {
             }));
 }
 
-void WatchRunner::open_stream(protocol::Request request) {
+void WatchRunner::open_stream(http_protocol::Request request) {
     cancel_requests();
     transport::Call call = access_.call(index_, std::move(request));
     // Without changes a stream is silent for hours. The silence timer probes the server.
@@ -293,8 +293,8 @@ void WatchRunner::open_stream(protocol::Request request) {
     call.deadlines.next_byte = milliseconds(0);
     call.limits.body_bytes = k_stream_bytes;
     call.sink = std::make_shared<transport::BodySink>();
-    call.sink->head = while_current<const protocol::Response&>(
-        [](WatchRunner& self, const protocol::Response& head) {
+    call.sink->head = while_current<const http_protocol::Response&>(
+        [](WatchRunner& self, const http_protocol::Response& head) {
             self.last_data_at_ = steady_now();
             self.is_stream_open_ = true;
             self.start_silence_timer();
@@ -306,13 +306,13 @@ void WatchRunner::open_stream(protocol::Request request) {
             self.handle(self.dialogue_->on_received(bytes));
         });
     stream_ = own_http_->start(std::move(call),
-                               while_current<Result<protocol::Response>>(
-                                   [](WatchRunner& self, Result<protocol::Response> result) {
+                               while_current<Result<http_protocol::Response>>(
+                                   [](WatchRunner& self, Result<http_protocol::Response> result) {
                                        self.on_stream_ended(std::move(result));
                                    }));
 }
 
-void WatchRunner::on_stream_ended(Result<protocol::Response> result) {
+void WatchRunner::on_stream_ended(Result<http_protocol::Response> result) {
     if (!result) {
         return on_failed(from_transport(std::move(result).error()));
     }

@@ -56,8 +56,8 @@ private:
     void read();
     void schedule_query(Ask query);
     void send_query(Ask query);
-    void open_stream(protocol::Request request);
-    void on_stream_ended(Result<protocol::Response> result);
+    void open_stream(http_protocol::Request request);
+    void on_stream_ended(Result<http_protocol::Response> result);
     void probe(std::chrono::milliseconds limit);
     void send_probe(std::chrono::milliseconds limit);
     void on_probe_failed(Error error, std::chrono::milliseconds limit);

@@ -16,7 +16,7 @@ namespace {
 /// Go and nginx send this status in plain text to a plain request on a port with TLS.
 constexpr int k_bad_request = 400;
 
-bool shows_scheme(const Origin& origin, const Result<protocol::Response>& response) {
+bool shows_scheme(const Origin& origin, const Result<http_protocol::Response>& response) {
     if (response) {
         return origin.tls || response->status != k_bad_request;
     }
@@ -26,7 +26,7 @@ bool shows_scheme(const Origin& origin, const Result<protocol::Response>& respon
 }
 
 /// Patroni treats the unknown path `/version` as a health check.
-PortIdentity program_of(const protocol::Response& version) {
+PortIdentity program_of(const http_protocol::Response& version) {
     if (contains(version.body, "\"etcdserver\"")) {
         return PortIdentity::etcd;
     }
@@ -42,7 +42,7 @@ public:
 
     void check_program() {
         step_ = http_.start(
-            version_, [self = shared_from_this()](const Result<protocol::Response>& response) {
+            version_, [self = shared_from_this()](const Result<http_protocol::Response>& response) {
                 self->done_(response ? program_of(*response) : PortIdentity::unknown);
             });
     }
@@ -81,7 +81,7 @@ private:
         }
         version_.origin.tls = !version_.origin.tls;
         step_ = http_.start(
-            version_, [self = shared_from_this()](const Result<protocol::Response>& response) {
+            version_, [self = shared_from_this()](const Result<http_protocol::Response>& response) {
                 const bool has_scheme = shows_scheme(self->version_.origin, response);
                 self->done_(has_scheme ? PortIdentity::other_scheme : PortIdentity::unknown);
             });

@@ -210,7 +210,7 @@ Advice advice_for_similar(const Seeds& similar, const Discovery& found) {
     for (const auto& [scope, cluster] : found.clusters) {
         advice.scopes.insert(scope);
     }
-    const std::string names = topology::some_scopes({advice.scopes.begin(), advice.scopes.end()});
+    const std::string names = observe::some_scopes({advice.scopes.begin(), advice.scopes.end()});
     advice.cause = advice.scopes.size() == 1 ? "the cluster " + names + " uses"
                                              : "the clusters " + names + " use";
     advice.cure = Cure::change;

@@ -39,9 +39,9 @@ CallLoop::CallLoop(Runtime* runtime, transport::HttpClient::Options options) try
     throw Failure(no_loop(reason));
 }
 
-monitoring::Dispatcher& CallLoop::dispatcher() {
+requests::Dispatcher& CallLoop::dispatcher() {
     if (!dispatcher_) {
-        dispatcher_ = std::make_shared<monitoring::Dispatcher>(*http_);
+        dispatcher_ = std::make_shared<requests::Dispatcher>(*http_);
     }
     return *dispatcher_;
 }

@@ -21,7 +21,7 @@
 
 namespace patroni {
 
-namespace monitoring {
+namespace requests {
 class Dispatcher;
 }
 
@@ -49,7 +49,7 @@ public:
     const Log& log() const noexcept { return options_.log; }
     transport::HttpClient& http() noexcept { return *http_; }
     /// Polls members with `http`, and is replaced together with it.
-    monitoring::Dispatcher& dispatcher();
+    requests::Dispatcher& dispatcher();
 
     /// For `start_` functions. Throws Failure (config) if the callback is empty, in a child
     /// process, or without a Runtime of the user, because no thread would run the loop.
@@ -107,9 +107,9 @@ private:
     std::unique_ptr<Runtime> own_;
     Runtime& runtime_;
     transport::HttpClient::Options options_;
-    std::optional<transport::HttpClient> http_;           ///< Always set.
-    std::shared_ptr<monitoring::Dispatcher> dispatcher_;  ///< nullptr until it is used.
-    bool interrupted_ = false;  ///< The last call ended with an exception.
+    std::optional<transport::HttpClient> http_;         ///< Always set.
+    std::shared_ptr<requests::Dispatcher> dispatcher_;  ///< nullptr until it is used.
+    bool interrupted_ = false;                          ///< The last call ended with an exception.
     std::shared_ptr<char> alive_ = std::make_shared<char>();
     std::mutex mutex_;
     std::condition_variable turn_ended_;

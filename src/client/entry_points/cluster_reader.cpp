@@ -35,7 +35,7 @@ Operation ClusterReader::status(const std::string& cluster, std::chrono::millise
             options_.save_known(seeds, known_to_save(client_of(cluster), seeds.scope));
         }
         last_report_ = *std::move(report);
-        done(topology::select_cluster(last_report_.clusters, cluster));
+        done(observe::select_cluster(last_report_.clusters, cluster));
     };
     // The other groups of a Citus cluster would seem to have vanished.
     if (published != nullptr && is_store(seeds_.kind) && !published->group) {

@@ -30,9 +30,9 @@ rest::MemberAccess access_with(const ClientOptions& options) {
 
 }  // namespace
 
-void request_history(monitoring::Dispatcher& dispatcher, const ClusterStatus& cluster,
+void request_history(requests::Dispatcher& dispatcher, const ClusterStatus& cluster,
                      rest::MemberAccess access, Callback<void(Result<History>)> done) {
-    Result<Origin> recipient = topology::choose_recipient(cluster);
+    Result<Origin> recipient = observe::choose_recipient(cluster);
     if (!recipient) {
         return done(std::move(recipient).error());
     }
@@ -46,9 +46,9 @@ void request_history(monitoring::Dispatcher& dispatcher, const ClusterStatus& cl
                            });
 }
 
-void request_config(monitoring::Dispatcher& dispatcher, const ClusterStatus& cluster,
+void request_config(requests::Dispatcher& dispatcher, const ClusterStatus& cluster,
                     rest::MemberAccess access, Callback<void(Result<Value>)> done) {
-    Result<Origin> recipient = topology::choose_recipient(cluster);
+    Result<Origin> recipient = observe::choose_recipient(cluster);
     if (!recipient) {
         return done(std::move(recipient).error());
     }

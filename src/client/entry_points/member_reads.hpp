@@ -12,12 +12,12 @@ namespace patroni {
 
 // Single reads that follow a status or a selection.
 
-/// Sends `GET /history` to the member of `cluster` that `topology::choose_recipient` returns. That
+/// Sends `GET /history` to the member of `cluster` that `observe::choose_recipient` returns. That
 /// replaces the origin of `access`. If there is none, `done` is called immediately.
-void request_history(monitoring::Dispatcher& dispatcher, const ClusterStatus& cluster,
+void request_history(requests::Dispatcher& dispatcher, const ClusterStatus& cluster,
                      rest::MemberAccess access, Callback<void(Result<History>)> done);
 /// The same for `GET /config`.
-void request_config(monitoring::Dispatcher& dispatcher, const ClusterStatus& cluster,
+void request_config(requests::Dispatcher& dispatcher, const ClusterStatus& cluster,
                     rest::MemberAccess access, Callback<void(Result<Value>)> done);
 
 // These block, and throw Failure.

@@ -116,7 +116,7 @@ private:
                     {member.display_name(), *member.api, member.name.value_or(""), scope});
             }
         }
-        topology::only_scope(scopes).value();
+        observe::only_scope(scopes).value();
         return members;
     }
 
@@ -152,9 +152,9 @@ private:
             query_.save_known(client.known());
         }
         if (query_.is_for_change && query_.member.empty()) {
-            report.clusters = {topology::select_cluster_to_change(report, query_.cluster).value()};
+            report.clusters = {observe::select_cluster_to_change(report, query_.cluster).value()};
         } else if (query_.member.empty() || !query_.cluster.empty()) {
-            report.clusters = {topology::select_cluster(report.clusters, query_.cluster).value()};
+            report.clusters = {observe::select_cluster(report.clusters, query_.cluster).value()};
         }
         std::vector<codec::MemberNames> names;
         ChosenList members;

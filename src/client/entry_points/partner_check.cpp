@@ -12,7 +12,7 @@
 namespace patroni {
 namespace {
 
-using topology::SeenCluster;
+using report::SeenCluster;
 
 SeenCluster seen_in(const std::string& source, const ClusterStatus& cluster) {
     return {&cluster, codec::site_of(cluster, source)};
@@ -37,10 +37,10 @@ bool has_leader_at(const Partnership::Site& site, const StatusReport& report,
 
 }  // namespace
 
-Operation PartnerCheck::start(monitoring::Dispatcher& dispatcher, discovery::Request request,
+Operation PartnerCheck::start(requests::Dispatcher& dispatcher, discovery::Request request,
                               StatusReport report, Callback<void(Result<StatusReport>)> done) {
     if (options_.known.empty() && !options_.named &&
-        std::ranges::none_of(report.clusters, topology::is_standby_cluster)) {
+        std::ranges::none_of(report.clusters, report::is_standby_cluster)) {
         done(std::move(report));
         return {};
     }
@@ -74,7 +74,7 @@ PartnerQuery PartnerCheck::query_for(const Seeds& seeds, const StatusReport& rep
     }
     const std::string source = codec::source_of_site(seeds);
     for (const ClusterStatus& cluster : report.clusters) {
-        for (auto& site : topology::known_partners(seen_in(source, cluster), options_.known)) {
+        for (auto& site : report::known_partners(seen_in(source, cluster), options_.known)) {
             if (report.is_remembered) {
                 site.source.clear();  // This DCS does not respond.
             }
@@ -87,7 +87,7 @@ PartnerQuery PartnerCheck::query_for(const Seeds& seeds, const StatusReport& rep
         const bool lacks_other_scopes =
             is_store(seeds.kind) && !seeds.scope.empty() && !report.is_remembered;
         query.named = options_.named;
-        query.searches_own_source = lacks_other_scopes && topology::is_standby_cluster(*own) &&
+        query.searches_own_source = lacks_other_scopes && report::is_standby_cluster(*own) &&
                                     query.known.empty() && !query.named && !has_searched_;
         query.own = *own;
         query.upstream = own->upstream;
@@ -108,9 +108,9 @@ void PartnerCheck::add_named_partner(const Seeds& seeds, const FoundClusters& fo
     auto named = found.seen();
     std::erase_if(named, [](const SeenCluster& one) { return !one.is_named; });
     for (const auto& partner :
-         topology::find_partners(own, cluster->upstream, named, options_.known)) {
-        const auto partnership = topology::partnership_of(own, partner);
-        if (!partnership && partner.link != topology::Partner::Link::former) {
+         report::find_partners(own, cluster->upstream, named, options_.known)) {
+        const auto partnership = report::partnership_of(own, partner);
+        if (!partnership && partner.link != report::Partner::Link::former) {
             continue;
         }
         // A known partnership keeps its direction.
@@ -141,8 +141,8 @@ void PartnerCheck::compare(const Seeds& seeds, const FoundClusters& found, Statu
     }
     for (ClusterStatus& cluster : report.clusters) {
         const auto site = codec::site_of(cluster, source);
-        topology::compare_with_partners(cluster, site, copies[cluster.system_identifier],
-                                        options_.known);
+        report::compare_with_partners(cluster, site, copies[cluster.system_identifier],
+                                      options_.known);
         for (const Partnership& one : options_.known) {
             if (codec::partner_in(one, cluster.system_identifier.value_or(""), site) != nullptr) {
                 codec::add_partnership(report.partnerships, one);

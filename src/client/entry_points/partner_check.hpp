@@ -16,7 +16,7 @@ public:
 
     /// `request` is that of the report, and its deadline applies. `done` is called before this
     /// function returns if there is nothing to read.
-    Operation start(monitoring::Dispatcher& dispatcher, discovery::Request request,
+    Operation start(requests::Dispatcher& dispatcher, discovery::Request request,
                     StatusReport report, Callback<void(Result<StatusReport>)> done);
     /// Drops the pending reads.
     void disconnect() { connections_.stores.clear(); }

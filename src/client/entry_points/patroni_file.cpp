@@ -7,12 +7,12 @@
 namespace patroni {
 
 Result<PatroniFile> PatroniFile::read(std::string_view file) {
-    config::LoadOptions choices;
+    client_config::LoadOptions choices;
     if (!file.empty()) {
         choices.path = std::string(file);
     }
-    auto settings =
-        config::load(choices, config::Environment::of_process(), config::Dialect::patctl);
+    auto settings = client_config::load(choices, client_config::Environment::of_process(),
+                                        client_config::Dialect::patctl);
     if (!settings) {
         return std::move(settings).error();
     }
@@ -23,14 +23,14 @@ Result<PatroniFile> PatroniFile::read(std::string_view file) {
         return std::move(settings->members).error();
     }
     PatroniFile read{.seeds = settings->store->seeds, .members = {}};
-    read.superuser = config::superuser_for(*settings, read.seeds);
+    read.superuser = client_config::superuser_for(*settings, read.seeds);
     read.members.tls = std::move(settings->members->tls);
     read.sql = std::move(settings->members->sql);
     if (auto& auth = settings->members->auth) {
         read.members.user = std::move(auth->user);
         read.members.password = std::move(auth->password);
     }
-    if (auto own = config::own_member(settings->configuration)) {
+    if (auto own = client_config::own_member(settings->configuration)) {
         read.known.members = {*std::move(own)};
     }
     return read;

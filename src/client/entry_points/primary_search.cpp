@@ -40,7 +40,7 @@ std::string_view summary_of(const ClusterStatus& cluster) {
 }
 
 Result<WritablePrimary> primary_of(const StatusReport& report, std::string_view scope) {
-    const auto chosen = topology::select_cluster(report.clusters, std::string(scope));
+    const auto chosen = observe::select_cluster(report.clusters, std::string(scope));
     if (!chosen) {
         return chosen.error();
     }
@@ -62,7 +62,7 @@ Result<WritablePrimary> primary_of(const StatusReport& report, std::string_view 
                        joined(cluster.members, "; ", describe),
             .delivery = Delivery::answered};
     }
-    if (auto doubt = scope.empty() ? topology::doubt_of_only_scope(cluster) : std::nullopt) {
+    if (auto doubt = scope.empty() ? observe::doubt_of_only_scope(cluster) : std::nullopt) {
         return *std::move(doubt);
     }
     WritablePrimary found{
@@ -123,7 +123,7 @@ private:
     }
 
     void remember_locks(const StatusReport& report) {
-        const auto cluster = topology::select_cluster(report.clusters, scope_);
+        const auto cluster = observe::select_cluster(report.clusters, scope_);
         if (!cluster) {
             return;
         }

@@ -8,7 +8,7 @@ namespace patroni {
 namespace {
 
 template <class T>
-Result<T> with_diagnosis(Result<T> result, const discovery::Diagnosis& diagnosis) {
+Result<T> with_diagnosis(Result<T> result, const status::Diagnosis& diagnosis) {
     if (!result) {
         return diagnosis.advice.added_to(std::move(result).error());
     }
@@ -38,7 +38,7 @@ std::optional<Error> error_of_all_members(const StatusReport& report) {
 }  // namespace
 
 template <class T>
-Operation SourceAdviser::complete(monitoring::Dispatcher& dispatcher,
+Operation SourceAdviser::complete(requests::Dispatcher& dispatcher,
                                   const discovery::Request& request, Result<T> result,
                                   Callback<void(Result<T>)> done) {
     std::optional<Error> symptom;
@@ -59,19 +59,18 @@ Operation SourceAdviser::complete(monitoring::Dispatcher& dispatcher,
         done(with_diagnosis(std::move(result), last_diagnosis_));
         return {};
     }
-    return discovery::diagnose_source(
-        dispatcher, request, *std::move(symptom),
-        [this, line = std::move(line), result = std::move(result),
-         done = std::move(done)](discovery::Diagnosis diagnosis) mutable {
-            last_symptom_ = std::move(line);
-            last_diagnosis_ = std::move(diagnosis);
-            done(with_diagnosis(std::move(result), last_diagnosis_));
-        });
+    return status::diagnose_source(dispatcher, request, *std::move(symptom),
+                                   [this, line = std::move(line), result = std::move(result),
+                                    done = std::move(done)](status::Diagnosis diagnosis) mutable {
+                                       last_symptom_ = std::move(line);
+                                       last_diagnosis_ = std::move(diagnosis);
+                                       done(with_diagnosis(std::move(result), last_diagnosis_));
+                                   });
 }
 
-template Operation SourceAdviser::complete(monitoring::Dispatcher&, const discovery::Request&,
+template Operation SourceAdviser::complete(requests::Dispatcher&, const discovery::Request&,
                                            Result<Discovery>, Callback<void(Result<Discovery>)>);
-template Operation SourceAdviser::complete(monitoring::Dispatcher&, const discovery::Request&,
+template Operation SourceAdviser::complete(requests::Dispatcher&, const discovery::Request&,
                                            Result<StatusReport>,
                                            Callback<void(Result<StatusReport>)>);
 

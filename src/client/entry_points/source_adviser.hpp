@@ -15,13 +15,13 @@ class SourceAdviser {
 public:
     /// Calls `done`, immediately if no diagnosis is needed. `T` is Discovery or StatusReport.
     template <class T>
-    Operation complete(monitoring::Dispatcher& dispatcher, const discovery::Request& request,
+    Operation complete(requests::Dispatcher& dispatcher, const discovery::Request& request,
                        Result<T> result, Callback<void(Result<T>)> done);
 
 private:
     bool has_worked_ = false;
     std::string last_symptom_;
-    discovery::Diagnosis last_diagnosis_;
+    status::Diagnosis last_diagnosis_;
 };
 
 }  // namespace patroni

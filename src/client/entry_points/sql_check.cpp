@@ -14,11 +14,11 @@ namespace patroni {
 
 /// Only the thread of the loop uses it.
 struct SqlWorker::Job {
-    sql::PrimarySession::Time deadline;
-    std::optional<sql::Evidence> result;
+    sql_check::PrimarySession::Time deadline;
+    std::optional<sql_check::Evidence> result;
     std::vector<Operation> timers;  ///< Of the callers. They keep the loop running.
 
-    void finish(sql::Evidence evidence) {
+    void finish(sql_check::Evidence evidence) {
         result = std::move(evidence);
         for (Operation& timer : std::exchange(timers, {})) {
             timer.cancel();
@@ -37,7 +37,8 @@ bool SqlWorker::is_busy() const {
     return job_ && !job_->result;
 }
 
-Operation SqlWorker::start(sql::Target target, Callback<void(const sql::Evidence&)> done) {
+Operation SqlWorker::start(sql_check::Target target,
+                           Callback<void(const sql_check::Evidence&)> done) {
     const bool is_first = !is_busy();
     if (is_first) {
         job_ = std::make_shared<Job>();
@@ -49,7 +50,7 @@ Operation SqlWorker::start(sql::Target target, Callback<void(const sql::Evidence
             if (job->result && job->result->member == member) {
                 return done(*job->result);
             }
-            done(sql::Evidence{.member = member, .error = "no response in time"});
+            done(sql_check::Evidence{.member = member, .error = "no response in time"});
         });
     job_->timers.push_back(timer);
     if (is_first) {
@@ -58,7 +59,7 @@ Operation SqlWorker::start(sql::Target target, Callback<void(const sql::Evidence
     return timer;
 }
 
-void SqlWorker::resolve(sql::Target target) {
+void SqlWorker::resolve(sql_check::Target target) {
     if (!target.address) {
         return job_->finish(
             {.member = target.member,
@@ -80,14 +81,14 @@ void SqlWorker::resolve(sql::Target target) {
     });
 }
 
-void SqlWorker::run(sql::Target target) {
+void SqlWorker::run(sql_check::Target target) {
     if (thread_.joinable()) {
         thread_.join();  // It has posted its result.
     }
     const std::string member = target.member;
     auto work = [this, job = std::weak_ptr(job_), deadline = job_->deadline,
                  target = std::move(target)] {
-        sql::Evidence evidence;
+        sql_check::Evidence evidence;
         try {
             evidence = session_.examine(target, deadline);
         } catch (const std::exception& error) {
@@ -145,7 +146,7 @@ Operation SqlCheck::start(StatusReport report, Callback<void(Result<StatusReport
     logins->done = std::move(done);
     for (ClusterStatus& cluster : logins->report.clusters) {
         if (!selects_cluster(scope_, cluster.scope) || !cluster.primary ||
-            topology::notes_of(*cluster.leader()).is_postgres_hung) {
+            observe::notes_of(*cluster.leader()).is_postgres_hung) {
             continue;
         }
         auto& worker = workers_[cluster.scope + "/" + cluster.system_identifier.value_or("")];
@@ -154,9 +155,9 @@ Operation SqlCheck::start(StatusReport report, Callback<void(Result<StatusReport
         }
         ++logins->pending;
         logins->operations.push_back(
-            worker->start(sql::target_of(*cluster.leader(), cluster),
-                          [logins, &cluster](const sql::Evidence& evidence) {
-                              sql::add_evidence(evidence, cluster);
+            worker->start(sql_check::target_of(*cluster.leader(), cluster),
+                          [logins, &cluster](const sql_check::Evidence& evidence) {
+                              sql_check::add_evidence(evidence, cluster);
                               logins->end_one();
                           }));
     }

@@ -25,18 +25,18 @@ public:
 
     /// Calls `done` within the timeout, never from within this function. Calls that overlap share
     /// one result, so that only one test write can wait.
-    Operation start(sql::Target target, Callback<void(const sql::Evidence&)> done);
+    Operation start(sql_check::Target target, Callback<void(const sql_check::Evidence&)> done);
     bool is_busy() const;
 
 private:
     struct Job;
 
-    void resolve(sql::Target target);
-    void run(sql::Target target);
+    void resolve(sql_check::Target target);
+    void run(sql_check::Target target);
 
     CallLoop& loop_;
     std::chrono::milliseconds timeout_;
-    sql::PrimarySession session_;  ///< While a job runs, it belongs to `thread_`.
+    sql_check::PrimarySession session_;  ///< While a job runs, it belongs to `thread_`.
     std::shared_ptr<Job> job_;
     std::thread thread_;
 };

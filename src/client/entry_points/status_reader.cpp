@@ -18,7 +18,7 @@ constexpr std::chrono::minutes k_all_containers_interval{1};
 
 /// One call of `status`. The callback of its running step keeps it alive.
 struct StatusReader::Status {
-    monitoring::Dispatcher& dispatcher;
+    requests::Dispatcher& dispatcher;
     discovery::Request request;
     Callback<void(Result<StatusReport>)> done;
     transport::SteadyTime started_at = steady_now();
@@ -73,7 +73,7 @@ Operation StatusReader::discover(const Access& access, Callback<void(Result<Disc
         const auto kept = diagnosis;  // `done` may destroy the Client, and so this callback.
         *kept = adviser_.complete(dispatcher, request, std::move(found), std::move(done));
     };
-    Operation read = discovery::find_members(access.dispatcher, request, std::move(on_found));
+    Operation read = status::find_members(access.dispatcher, request, std::move(on_found));
     return Operation([read, diagnosis]() mutable {
         read.cancel();
         diagnosis->cancel();

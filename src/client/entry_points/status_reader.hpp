@@ -22,7 +22,7 @@ class StatusReader {
 public:
     /// What its owner lends to one call.
     struct Access {
-        monitoring::Dispatcher& dispatcher;
+        requests::Dispatcher& dispatcher;
         dcs::Backend* store = nullptr;  ///< nullptr if the seeds name no DCS.
         transport::SteadyTime deadline;
     };
@@ -72,7 +72,7 @@ private:
     transport::SteadyTime queries_all_containers_from_{};
     RequestBudget budget_;
     std::atomic<std::chrono::steady_clock::time_point> next_status_at_;
-    topology::ProblemAges ages_;
+    report::ProblemAges ages_;
 };
 
 }  // namespace patroni

@@ -191,7 +191,7 @@ private:
         auto all = std::make_shared<Collected>(
             Collected{discovery::FleetReader(seeds_.name_space), {}, nullptr});
         all->add = [fleet = &all->fleet](const std::string& scope, const Cluster& cluster) {
-            fleet->clusters.push_back(topology::summarize(cluster, scope));
+            fleet->clusters.push_back(report::summarize(cluster, scope));
         };
         return backend_->start_read_pages(
             all->reader.prefix(), deadline,
@@ -209,7 +209,7 @@ private:
                 }
                 all->reader.finish(all->add);
                 all->fleet.revision = *revision;
-                topology::sort_fleet(all->fleet.clusters);
+                report::sort_fleet(all->fleet.clusters);
                 done(std::move(all->fleet));
             });
     }
@@ -223,7 +223,7 @@ private:
                     return done(alarm.error());
                 }
                 if (alarm && *alarm != StoreAlarm::none) {
-                    topology::add_alarm(*alarm, read);
+                    report::add_alarm(*alarm, read);
                 }
                 done(std::move(read));
             });

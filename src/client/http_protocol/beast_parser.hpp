@@ -13,7 +13,7 @@
 
 // Includes Beast: only for the .cpp files of this directory.
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 /// Beast's response parser with our types as its output, so that nothing is copied.
 class BeastParser final : public boost::beast::http::basic_parser<false> {
@@ -112,4 +112,4 @@ private:
     bool over_limit_ = false;
 };
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

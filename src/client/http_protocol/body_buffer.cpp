@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 namespace {
 
@@ -57,4 +57,4 @@ std::string BodyBuffer::take() {
     return whole;
 }
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 /// The body of a response while it arrives. It grows in blocks: a single string would copy up to
 /// 128 MiB when it grows, and delay all deadlines.
@@ -30,4 +30,4 @@ private:
     std::size_t size_ = 0;
 };
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 namespace zlib = boost::beast::zlib;
@@ -85,4 +85,4 @@ Result<std::string> gunzip(std::string_view compressed, std::size_t max_bytes) {
     return is_whole ? Result<std::string>(std::move(plain)) : damaged();
 }
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -6,10 +6,10 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 /// Error kinds: `limit` if the result is larger than `max_bytes`, `protocol` if the data is
 /// damaged.
 Result<std::string> gunzip(std::string_view compressed, std::size_t max_bytes);
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

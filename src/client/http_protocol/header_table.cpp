@@ -2,10 +2,10 @@
 
 #include <boost/beast/http/field.hpp>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 void prepare_header_table() {
     static_cast<void>(boost::beast::http::string_to_field("Host"));
 }
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -1,8 +1,8 @@
 #pragma once
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 /// Builds the parser's table of header names. Otherwise the first response builds it.
 void prepare_header_table();
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

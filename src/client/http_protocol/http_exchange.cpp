@@ -2,7 +2,7 @@
 
 #include "http_protocol/request_text.hpp"
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 Result<HttpExchange> HttpExchange::create(const Request& request, std::string_view host,
                                           bool keep_alive, const ResponseLimits& limits) {
@@ -61,4 +61,4 @@ Error HttpExchange::failure(ErrorKind kind, std::string message) const {
                  .delivery = delivery()};
 }
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

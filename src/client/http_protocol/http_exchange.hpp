@@ -10,7 +10,7 @@
 #include <string_view>
 #include <system_error>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 /// An event on the connection. `bytes` must be valid during `resume`.
 struct ExchangeEvent {
@@ -77,4 +77,4 @@ private:
     Error error_;
 };
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -6,7 +6,7 @@
 #include <array>
 #include <chrono>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 std::optional<std::string_view> find_header(const std::vector<Header>& headers,
                                             std::string_view name) {
@@ -65,4 +65,4 @@ Response without_secrets(Response response) {
     return response;
 }
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

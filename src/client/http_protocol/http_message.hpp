@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 using Header = std::pair<std::string, std::string>;
 
@@ -71,4 +71,4 @@ struct ResponseLimits {
     std::size_t body_bytes = 16 * 1024 * 1024;
 };
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -7,7 +7,7 @@
 #include <array>
 #include <utility>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 // By RFC 9110.
@@ -115,4 +115,4 @@ std::string host_header(const HostPort& address) {
     return text;
 }
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 /// Returns an HTTP/1.1 request. Error kind `config` if a method, target or header has an invalid
 /// character, such as a line end that could add a second request, or if a header defines the length
@@ -18,4 +18,4 @@ Result<std::string> request_text(const Request& request, std::string_view host, 
 /// Returns `host:port` without an IPv6 zone, which has a meaning only on this host.
 std::string host_header(const HostPort& address);
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

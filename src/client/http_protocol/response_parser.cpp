@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "http_protocol/beast_parser.hpp"
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 constexpr std::string_view k_head_end = "\r\n\r\n";
@@ -230,4 +230,4 @@ ResponseParser::State ResponseParser::fail(ErrorKind kind, std::string message) 
     return state_ = State::failed;
 }
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

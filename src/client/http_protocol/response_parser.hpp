@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 class BeastParser;
 
@@ -76,4 +76,4 @@ private:
     Error error_;
 };
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

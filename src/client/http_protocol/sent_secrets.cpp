@@ -12,7 +12,7 @@
 #include <optional>
 #include <utility>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 /// Shorter parts occur by chance.
@@ -172,4 +172,4 @@ std::string hide_secrets(std::string_view text, const std::vector<Secret>& secre
     return shown.substr(0, max_bytes);
 }
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 struct Request;
 
@@ -19,4 +19,4 @@ std::vector<Secret> secrets_of(const Request& request);
 std::string hide_secrets(std::string_view text, const std::vector<Secret>& secrets,
                          std::size_t max_bytes = static_cast<std::size_t>(-1));
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -7,7 +7,7 @@
 #include <array>
 #include <utility>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 constexpr char k_version = 5;
@@ -159,4 +159,4 @@ std::string Tunnel::socks_connect() const {
     return text;
 }
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 
 /// True if requests to this host go to an HTTP proxy, and not through a tunnel.
 bool uses_forward_proxy(const Origin& host);
@@ -53,4 +53,4 @@ private:
     std::string received_;  ///< An incomplete SOCKS reply.
 };
 
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -20,7 +20,7 @@ void place_members(const Findings& found) {
     const auto postgres =
         lacks_ports ? roster::PublishedAddress::ignored : roster::PublishedAddress::used;
     std::vector<roster::ClusterRecords> records;
-    for (const topology::OverviewAnswer& answer : found.overviews) {
+    for (const observe::OverviewAnswer& answer : found.overviews) {
         if (!answer.overview) {
             continue;
         }
@@ -48,7 +48,7 @@ void drop_forgotten_records(const Findings& found) {
                               member.memory.patroni_name);
         }
     }
-    for (topology::OverviewAnswer& answer : found.overviews) {
+    for (observe::OverviewAnswer& answer : found.overviews) {
         if (forgotten.empty() || !answer.overview) {
             continue;
         }
@@ -76,8 +76,8 @@ bool Findings::has_other_clusters() const {
     return !skipped.empty() || keys.has_stopped_cluster_beside(discovery.members);
 }
 
-std::vector<topology::Group> Findings::clusters() const {
-    return topology::group_members(discovery, observations, has_other_clusters());
+std::vector<observe::Group> Findings::clusters() const {
+    return observe::group_members(discovery, observations, has_other_clusters());
 }
 
 void place_listed_addresses(const Seeds& source, roster::Members& members,

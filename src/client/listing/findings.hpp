@@ -18,13 +18,13 @@ struct Findings {
     const Seeds& source;
     Census& discovery;
     roster::Observations& observations;  ///< One for each member.
-    std::vector<topology::OverviewAnswer>& overviews;
+    std::vector<observe::OverviewAnswer>& overviews;
     const std::vector<Discovery>& stored;  ///< Patroni's keys beside those of registrator.
     const KeySearch& keys;
     roster::Members skipped = {};  ///< Containers of other clusters, which were not queried.
 
     bool has_other_clusters() const;
-    std::vector<topology::Group> clusters() const;
+    std::vector<observe::Group> clusters() const;
 };
 
 /// `roster::place_by_responses` for members that can have mapped addresses.

@@ -27,7 +27,7 @@ std::vector<Seeds> KeySearch::sources(const Seeds& registrator, const Census& po
     for (const std::size_t index : members) {
         const RosterEntry& member = polled.members[index];
         const auto& response = observations[index].answer;
-        const bool lacks_name = response && !topology::has_cluster_route(*response) &&
+        const bool lacks_name = response && !observe::has_cluster_route(*response) &&
                                 member.memory.patroni_name.empty();
         if (!lacks_name && member.scope) {
             continue;

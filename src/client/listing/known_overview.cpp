@@ -6,29 +6,29 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 namespace {
 
 /// The delay makes sure that a later response has to show a new contact with the DCS.
-Time after_change(Time now, Duration spread) {
-    return now + topology::k_late_response + random_part_of(spread);
+requests::Time after_change(requests::Time now, requests::Duration spread) {
+    return now + observe::k_late_response + random_part_of(spread);
 }
 
 }  // namespace
 
 KnownOverview::KnownOverview(Origin sender, ClusterOverview overview, const MemberStatus* leader,
-                             bool follows_change, Time now)
+                             bool follows_change, requests::Time now)
     : sender_(std::move(sender)),
       overview_(std::move(overview)),
       read_at_(now),
       refresh_due_(now + with_jitter(follows_change ? k_follow_up_time : k_refresh_time)) {
     if (leader != nullptr) {
-        standbys_ = topology::standbys_of(*leader);
+        standbys_ = observe::standbys_of(*leader);
     }
 }
 
-void KnownOverview::on_contact(const topology::Contact& contact, Time now) {
-    using Change = topology::Contact::Change;
+void KnownOverview::on_contact(const observe::Contact& contact, requests::Time now) {
+    using Change = observe::Contact::Change;
     const MemberStatus* response = contact.response();
     const bool has_failed = response == nullptr && contact.change == Change::availability;
     if (response != nullptr && is_contradicted_by(contact)) {
@@ -37,35 +37,35 @@ void KnownOverview::on_contact(const topology::Contact& contact, Time now) {
     } else if (has_failed || contact.change == Change::details) {
         note_change(now);
     }
-    if (response != nullptr && topology::runs_as_leader(*response)) {
+    if (response != nullptr && observe::runs_as_leader(*response)) {
         note_standbys(*response, now);
     }
 }
 
-void KnownOverview::on_new_container(Time now) {
+void KnownOverview::on_new_container(requests::Time now) {
     state_ = Outdated{now};
     note_change(now);
 }
 
-void KnownOverview::note_change(Time now) {
+void KnownOverview::note_change(requests::Time now) {
     if (!change_due_) {
         change_due_ = after_change(now, k_change_spread);
     }
 }
 
-bool KnownOverview::is_contradicted_by(const topology::Contact& contact) const {
+bool KnownOverview::is_contradicted_by(const observe::Contact& contact) const {
     const MemberStatus& status = *contact.response();
     const PublishedMember* leader = overview_.leader();
-    if (contact.change == topology::Contact::Change::leadership) {
+    if (contact.change == observe::Contact::Change::leadership) {
         return true;
     }
     if (leader == nullptr) {
         return !status.cluster_unlocked && is_current();
     }
-    if (contact.change != topology::Contact::Change::first_response) {
+    if (contact.change != observe::Contact::Change::first_response) {
         return false;
     }
-    const bool is_other_leader = topology::runs_as_leader(status) && status.name &&
+    const bool is_other_leader = observe::runs_as_leader(status) && status.name &&
                                  *status.name != leader->name &&
                                  status.timeline >= leader->timeline;
     return status.cluster_unlocked || is_other_leader ||
@@ -74,12 +74,12 @@ bool KnownOverview::is_contradicted_by(const topology::Contact& contact) const {
 
 /// A client must know a member before the primary fails. That can wait while it knows another one,
 /// which would name the new leader.
-void KnownOverview::note_standbys(const MemberStatus& leader, Time now) {
-    using topology::Standby;
+void KnownOverview::note_standbys(const MemberStatus& leader, requests::Time now) {
+    using observe::Standby;
     const auto is_unlisted = [this](const Standby& standby) {
         return std::ranges::count(overview_.members, standby.name, &PublishedMember::name) == 0;
     };
-    const std::set<Standby> standbys = topology::standbys_of(leader);
+    const std::set<Standby> standbys = observe::standbys_of(leader);
     if (!standbys_) {  // A replica has sent the overview.
         standbys_ = standbys;
         std::erase_if(*standbys_, is_unlisted);
@@ -98,16 +98,16 @@ void KnownOverview::note_standbys(const MemberStatus& leader, Time now) {
     }
 }
 
-std::optional<Time> KnownOverview::contradicted_at() const {
+std::optional<requests::Time> KnownOverview::contradicted_at() const {
     const auto* outdated = std::get_if<Outdated>(&state_);
     return outdated != nullptr ? std::optional(outdated->contradicted_at) : std::nullopt;
 }
 
-std::optional<Time> KnownOverview::refresh_due(bool is_observed) const {
+std::optional<requests::Time> KnownOverview::refresh_due(bool is_observed) const {
     if (is_observed || overview_.scheduled_switchover) {  // It may be cancelled.
         return earlier(standby_due_, std::optional(refresh_due_));
     }
     return standby_due_;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

@@ -12,9 +12,9 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 
-using topology::Contact;
+using observe::Contact;
 
 Error error_of(const Contact& contact) {
     if (contact.has_result() || !contact.open_since) {
@@ -29,7 +29,7 @@ void add_overview_answer(const Findings& found, const OverviewNeeds& overview,
                          const std::vector<std::size_t>& members) {
     const auto has_route = [&](std::size_t index) {
         const auto& response = found.observations[index].answer;
-        return response && topology::has_cluster_route(*response);
+        return response && observe::has_cluster_route(*response);
     };
     const KnownOverview* last = overview.last();
     auto sender = std::ranges::find_if(members, [&](std::size_t index) {
@@ -49,11 +49,11 @@ void add_overview_answer(const Findings& found, const OverviewNeeds& overview,
     }
 }
 
-roster::Observations observations_of(roster::Members& members, const topology::Contacts& contacts) {
+roster::Observations observations_of(roster::Members& members, const observe::Contacts& contacts) {
     roster::Observations observations;
     for (RosterEntry& member : members) {
         const Contact& contact = contacts.at(member.api);
-        topology::Observation& seen = observations.emplace_back(contact.seen);
+        observe::Observation& seen = observations.emplace_back(contact.seen);
         if (!contact.has_result()) {
             seen = {error_of(contact), wall_now()};
         }
@@ -67,7 +67,7 @@ roster::Observations observations_of(roster::Members& members, const topology::C
 }
 
 std::unique_ptr<MemberList> MemberList::make(Seeds seeds, roster::Roster& roster,
-                                             topology::Contacts& contacts,
+                                             observe::Contacts& contacts,
                                              IsWantedCluster is_wanted) {
     seeds.system_identifier.clear();  // An upgrade changes it; see ClusterChoice.
     if (is_store(seeds.kind)) {
@@ -83,7 +83,7 @@ std::unique_ptr<MemberList> MemberList::make(Seeds seeds, roster::Roster& roster
     return std::make_unique<MembersOfList>(std::move(seeds), roster, contacts);
 }
 
-MemberList::MemberList(Seeds seeds, roster::Roster& roster, topology::Contacts& contacts)
+MemberList::MemberList(Seeds seeds, roster::Roster& roster, observe::Contacts& contacts)
     : seeds_(std::make_shared<const Seeds>(std::move(seeds))),
       roster_(roster),
       contacts_(contacts) {}
@@ -139,25 +139,26 @@ std::string MemberList::problem() const {
 
 // Needs
 
-std::optional<Duration> MemberList::search_interval(const Origin& /*api*/,
-                                                    Progress progress) const {
-    return progress == Progress::no_cluster ? std::optional(k_search_interval) : std::nullopt;
+std::optional<requests::Duration> MemberList::search_interval(const Origin& /*api*/,
+                                                              Progress progress) const {
+    return progress == Progress::no_cluster ? std::optional(requests::k_search_interval)
+                                            : std::nullopt;
 }
 
-void MemberList::add_member_needs(std::vector<Need>& needs, Progress progress,
+void MemberList::add_member_needs(std::vector<requests::Need>& needs, Progress progress,
                                   bool checks_port) const {
     std::size_t first_needs = 0;
     for (const auto& [api, postgres] : members_) {
-        Need need{.server = api, .postgres = postgres, .checks_port = checks_port};
+        requests::Need need{.server = api, .postgres = postgres, .checks_port = checks_port};
         if (needs_response(api)) {
             if (++first_needs > k_max_first_needs) {
                 continue;
             }
             need.since = queried_from_;
-            need.interval = k_search_interval;
+            need.interval = requests::k_search_interval;
         } else if (const auto interval = search_interval(api, progress)) {
             need.interval = interval;
-            need.pace = Pace::search;
+            need.pace = requests::Pace::search;
         } else {
             continue;
         }
@@ -165,11 +166,11 @@ void MemberList::add_member_needs(std::vector<Need>& needs, Progress progress,
     }
 }
 
-Time MemberList::complete_at() const {
+requests::Time MemberList::complete_at() const {
     if (awaits_source()) {
-        return Time::max();
+        return requests::Time::max();
     }
-    std::optional<Time> last_sent_at;
+    std::optional<requests::Time> last_sent_at;
     bool has_response = false;
     for (const auto& [api, postgres] : members_) {
         const Contact& contact = contacts_.at(api);
@@ -178,19 +179,19 @@ Time MemberList::complete_at() const {
             continue;
         }
         if (!contact.open_since) {
-            return Time::max();
+            return requests::Time::max();
         }
         last_sent_at = std::max(last_sent_at, contact.open_since);
     }
     if (!last_sent_at) {
         return {};
     }
-    return *last_sent_at + (has_response ? wait_for_others() : topology::k_late_response);
+    return *last_sent_at + (has_response ? wait_for_others() : observe::k_late_response);
 }
 
 // The report
 
-Result<topology::ObservedClusters> MemberList::report(Time now) {
+Result<observe::ObservedClusters> MemberList::report(requests::Time now) {
     Result<Census> listed = list_for_report(now);
     if (!listed) {
         return std::move(listed).error();
@@ -200,10 +201,9 @@ Result<topology::ObservedClusters> MemberList::report(Time now) {
     const bool has_other_clusters = examine(*listed, observations, overviews, now);
     note_addresses(*listed);
     has_reported_ = true;
-    auto observed =
-        topology::observe_clusters(*listed, observations, overviews, has_other_clusters);
+    auto observed = observe::observe_clusters(*listed, observations, overviews, has_other_clusters);
     roster_.on_observed(observed.clusters);
     return observed;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

@@ -7,22 +7,23 @@
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 namespace {
 
-Duration listing_interval(MemberList::Progress progress) {
-    constexpr Duration k_with_leader{20'000};
-    return progress == MemberList::Progress::leader ? k_with_leader : 2 * k_search_interval;
+requests::Duration listing_interval(MemberList::Progress progress) {
+    constexpr requests::Duration k_with_leader{20'000};
+    return progress == MemberList::Progress::leader ? k_with_leader
+                                                    : 2 * requests::k_search_interval;
 }
 
 }  // namespace
 
-MembersOfList::MembersOfList(Seeds source, roster::Roster& known, topology::Contacts& results)
+MembersOfList::MembersOfList(Seeds source, roster::Roster& known, observe::Contacts& results)
     : MemberList(std::move(source), known, results) {}
 
 // The list
 
-void MembersOfList::on_listing(const Result<Discovery>& listed, Time now) {
+void MembersOfList::on_listing(const Result<Discovery>& listed, requests::Time now) {
     query_from(now);
     if (listed) {
         forget_replaced_entries(*listed);
@@ -64,7 +65,7 @@ void MembersOfList::forget(const std::string& scope) {
     }
 }
 
-void MembersOfList::list_again(Time now) {
+void MembersOfList::list_again(requests::Time now) {
     listing_needed_from_ = now;
     if (listing_) {
         update_addresses();
@@ -130,29 +131,30 @@ bool MembersOfList::needs_response(const Origin& api) const {
     return contacts().at(api).number == (unlisted != unlisted_.end() ? unlisted->second : 0);
 }
 
-std::optional<Duration> MembersOfList::search_interval(const Origin& api, Progress progress) const {
+std::optional<requests::Duration> MembersOfList::search_interval(const Origin& api,
+                                                                 Progress progress) const {
     const auto interval = MemberList::search_interval(api, progress);
     return interval ? interval : interval_if_unplaced(api, progress);
 }
 
-std::optional<Duration> MembersOfList::interval_if_unplaced(const Origin& api,
-                                                            Progress progress) const {
+std::optional<requests::Duration> MembersOfList::interval_if_unplaced(const Origin& api,
+                                                                      Progress progress) const {
     if (unplaced_.contains(api) && contacts().at(api).failing_since) {
         return listing_interval(progress);
     }
     return std::nullopt;
 }
 
-Need MembersOfList::listing_need(Progress progress) const {
-    return {.query = Query::listing,
+requests::Need MembersOfList::listing_need(Progress progress) const {
+    return {.query = requests::Query::listing,
             .since = listing_needed_from_,
             .interval = listing_interval(progress),
-            .timeout = topology::k_late_response,
+            .timeout = observe::k_late_response,
             .source = shared_seeds()};
 }
 
-std::vector<Need> MembersOfList::needs(Progress progress, Time /*now*/) {
-    std::vector<Need> needs{listing_need(progress)};
+std::vector<requests::Need> MembersOfList::needs(Progress progress, requests::Time /*now*/) {
+    std::vector<requests::Need> needs{listing_need(progress)};
     add_member_needs(needs, progress, true);
     return needs;
 }
@@ -160,7 +162,7 @@ std::vector<Need> MembersOfList::needs(Progress progress, Time /*now*/) {
 // The report
 
 bool MembersOfList::examine(Census& listed, roster::Observations& observations,
-                            Overviews& overviews, Time now) {
+                            Overviews& overviews, requests::Time now) {
     const Findings found{seeds(), listed, observations, overviews, {}, {}};
     find_clusters(found, now);
     roster::ContainerNames no_names;
@@ -168,16 +170,16 @@ bool MembersOfList::examine(Census& listed, roster::Observations& observations,
     return false;
 }
 
-void MembersOfList::find_clusters(const Findings& found, Time now) {
+void MembersOfList::find_clusters(const Findings& found, requests::Time now) {
     place_listed_addresses(seeds(), found.discovery.members, found.observations);
     auto before = std::exchange(overviews_, {});
-    for (const topology::Group& group : found.clusters()) {
+    for (const observe::Group& group : found.clusters()) {
         const ClusterKey key(group.scope, group.system_identifier.value_or(""));
         auto& overview = overviews_[key] = std::move(before[key]);
         if (!overview) {
             overview = std::make_shared<OverviewNeeds>();
         }
-        Addresses own;
+        requests::Addresses own;
         for (const std::size_t index : group.members) {
             const RosterEntry& member = found.discovery.members[index];
             const auto& response = found.observations[index].answer;
@@ -199,9 +201,9 @@ void MembersOfList::find_clusters(const Findings& found, Time now) {
 }
 
 std::shared_ptr<OverviewNeeds> MembersOfList::overview_of(
-    const topology::ObservedCluster& cluster) const {
+    const observe::ObservedCluster& cluster) const {
     const auto found = overviews_.find({cluster.scope, cluster.system_identifier.value_or("")});
     return found != overviews_.end() ? found->second : nullptr;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

@@ -6,36 +6,38 @@
 #include <map>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 
 /// The source lists only addresses. Their responses divide them into clusters, and each cluster has
 /// its own overview.
 class MembersOfList : public MemberList {
 public:
-    MembersOfList(Seeds source, roster::Roster& known, topology::Contacts& results);
+    MembersOfList(Seeds source, roster::Roster& known, observe::Contacts& results);
 
-    void on_listing(const Result<Discovery>& listed, Time now) override;
+    void on_listing(const Result<Discovery>& listed, requests::Time now) override;
     void forget(const std::string& scope) override;
-    void list_again(Time now) override;
-    std::vector<Need> needs(Progress progress, Time now) override;
+    void list_again(requests::Time now) override;
+    std::vector<requests::Need> needs(Progress progress, requests::Time now) override;
     std::shared_ptr<OverviewNeeds> overview_of(
-        const topology::ObservedCluster& cluster) const override;
+        const observe::ObservedCluster& cluster) const override;
 
 protected:
     Result<Census> list_members() override;
     void note_addresses(const Census& listed) override;
     bool examine(Census& listed, roster::Observations& observations, Overviews& overviews,
-                 Time now) override;
+                 requests::Time now) override;
     std::optional<Error> why_not_listed() const override;
     bool awaits_source() const override { return !listing_; }
     bool needs_response(const Origin& api) const override;
-    std::optional<Duration> search_interval(const Origin& api, Progress progress) const override;
+    std::optional<requests::Duration> search_interval(const Origin& api,
+                                                      Progress progress) const override;
 
-    Need listing_need(Progress progress) const;
+    requests::Need listing_need(Progress progress) const;
     /// `search_interval` for an address that has never responded, and otherwise nullopt.
-    std::optional<Duration> interval_if_unplaced(const Origin& api, Progress progress) const;
+    std::optional<requests::Duration> interval_if_unplaced(const Origin& api,
+                                                           Progress progress) const;
     /// Places the members by their responses, and adds the overview of each cluster.
-    void find_clusters(const Findings& found, Time now);
+    void find_clusters(const Findings& found, requests::Time now);
 
 private:
     using ClusterKey = std::pair<std::string, std::string>;  ///< Scope and system identifier.
@@ -45,7 +47,7 @@ private:
 
     std::optional<Result<Discovery>> listing_;
     WallTime listed_at_{};
-    Time listing_needed_from_{};
+    requests::Time listing_needed_from_{};
     /// The addresses of the last listing, each after the ID of its container if it has one.
     std::set<std::pair<std::string, Origin>> entries_;
     std::set<Origin> new_entries_;  ///< Since the last report.
@@ -55,4 +57,4 @@ private:
     std::map<ClusterKey, std::shared_ptr<OverviewNeeds>> overviews_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

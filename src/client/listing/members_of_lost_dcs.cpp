@@ -6,19 +6,20 @@
 
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 
-MembersOfLostDcs::MembersOfLostDcs(Seeds source, roster::Roster& known, topology::Contacts& results)
+MembersOfLostDcs::MembersOfLostDcs(Seeds source, roster::Roster& known, observe::Contacts& results)
     : MemberList(std::move(source), known, results) {}
 
-void MembersOfLostDcs::on_listing(const Result<Discovery>& listed, Time now) {
+void MembersOfLostDcs::on_listing(const Result<Discovery>& listed, requests::Time now) {
     error_ = listed.error();
     query_from(now);
     update_addresses();
 }
 
 void MembersOfLostDcs::on_other_members(const Origin& sender,
-                                        const Result<ClusterOverview>& overview, Time now) {
+                                        const Result<ClusterOverview>& overview,
+                                        requests::Time now) {
     lists_others_at_ = now + k_other_members_interval;
     if (overview) {
         remember_other_members(sender, *overview, roster());
@@ -39,21 +40,23 @@ std::optional<Error> MembersOfLostDcs::why_not_listed() const {
     return error_.kind != ErrorKind::not_found ? std::optional(error_) : std::nullopt;
 }
 
-std::vector<Need> MembersOfLostDcs::needs(Progress progress, Time now) {
-    std::vector<Need> needs;
+std::vector<requests::Need> MembersOfLostDcs::needs(Progress progress, requests::Time now) {
+    std::vector<requests::Need> needs;
     if (lister_ && now >= lists_others_at_ &&
-        now - contacts().at(lister_).ended_at < topology::k_late_response) {
-        needs.push_back({.server = *lister_, .query = Query::overview, .interval = k_while_stated});
+        now - contacts().at(lister_).ended_at < observe::k_late_response) {
+        needs.push_back({.server = *lister_,
+                         .query = requests::Query::overview,
+                         .interval = requests::k_while_stated});
     }
     add_member_needs(needs, progress, true);
     return needs;
 }
 
 bool MembersOfLostDcs::examine(Census& listed, roster::Observations& observations,
-                               Overviews& /*overviews*/, Time /*now*/) {
+                               Overviews& /*overviews*/, requests::Time /*now*/) {
     const auto index = member_to_list_others(listed, observations);
     lister_ = index ? listed.members[*index].api : std::nullopt;
     return false;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

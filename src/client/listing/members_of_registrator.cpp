@@ -2,15 +2,15 @@
 
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 
 MembersOfRegistrator::MembersOfRegistrator(Seeds source, roster::Roster& known,
-                                           topology::Contacts& results, IsWantedCluster is_wanted)
+                                           observe::Contacts& results, IsWantedCluster is_wanted)
     : MembersOfList(std::move(source), known, results),
       is_wanted_(std::move(is_wanted)),
       skips_other_clusters_(!known.members_of(seeds().scope).empty()) {}
 
-void MembersOfRegistrator::on_listing(const Result<Discovery>& listed, Time now) {
+void MembersOfRegistrator::on_listing(const Result<Discovery>& listed, requests::Time now) {
     has_searched_keys_ = false;
     MembersOfList::on_listing(listed, now);
 }
@@ -23,7 +23,7 @@ void MembersOfRegistrator::on_keys(const Result<Discovery>& stored) {
     }
 }
 
-void MembersOfRegistrator::recheck_skipped(Time now) {
+void MembersOfRegistrator::recheck_skipped(requests::Time now) {
     query_from(now);
     skips_other_clusters_ = false;
     for (const RosterEntry& member : std::exchange(skipped_, {})) {
@@ -46,12 +46,12 @@ bool MembersOfRegistrator::awaits_source() const {
     return MembersOfList::awaits_source() || !unread_keys_.empty();
 }
 
-std::vector<Need> MembersOfRegistrator::needs(Progress progress, Time /*now*/) {
-    std::vector<Need> needs{listing_need(progress)};
+std::vector<requests::Need> MembersOfRegistrator::needs(Progress progress, requests::Time /*now*/) {
+    std::vector<requests::Need> needs{listing_need(progress)};
     if (!unread_keys_.empty()) {
-        Need keys = needs.front();
-        keys.query = Query::keys;
-        keys.interval = k_while_stated;
+        requests::Need keys = needs.front();
+        keys.query = requests::Query::keys;
+        keys.interval = requests::k_while_stated;
         keys.source = unread_keys_.front();
         needs.push_back(std::move(keys));
     }
@@ -60,7 +60,7 @@ std::vector<Need> MembersOfRegistrator::needs(Progress progress, Time /*now*/) {
 }
 
 bool MembersOfRegistrator::examine(Census& listed, roster::Observations& observations,
-                                   Overviews& overviews, Time now) {
+                                   Overviews& overviews, requests::Time now) {
     const std::vector<Discovery> stored = std::exchange(stored_, {});
     const Findings found{seeds(), listed, observations, overviews, stored, keys_, skipped_};
     find_clusters(found, now);
@@ -76,7 +76,7 @@ void MembersOfRegistrator::search_keys(const Findings& found) {
         return;
     }
     std::vector<std::size_t> wanted;
-    for (const topology::Group& group : found.clusters()) {
+    for (const observe::Group& group : found.clusters()) {
         if (is_wanted_(group.scope, group.system_identifier.value_or(""))) {
             wanted.insert(wanted.end(), group.members.begin(), group.members.end());
         }
@@ -87,4 +87,4 @@ void MembersOfRegistrator::search_keys(const Findings& found) {
     }
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

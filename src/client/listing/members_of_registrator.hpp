@@ -6,29 +6,30 @@
 
 #include <deque>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 
 /// A list of containers, often of many clusters. It skips those of unwanted clusters, and reads
 /// Patroni's keys for what the responses do not show.
 class MembersOfRegistrator final : public MembersOfList {
 public:
-    MembersOfRegistrator(Seeds source, roster::Roster& known, topology::Contacts& results,
+    MembersOfRegistrator(Seeds source, roster::Roster& known, observe::Contacts& results,
                          IsWantedCluster is_wanted);
 
-    void on_listing(const Result<Discovery>& listed, Time now) override;
+    void on_listing(const Result<Discovery>& listed, requests::Time now) override;
     void on_keys(const Result<Discovery>& stored) override;
-    void recheck_skipped(Time now) override;
-    std::vector<Need> needs(Progress progress, Time now) override;
+    void recheck_skipped(requests::Time now) override;
+    std::vector<requests::Need> needs(Progress progress, requests::Time now) override;
     std::size_t size() const noexcept override { return members().size() + skipped_.size(); }
 
 private:
     Result<Census> list_members() override;
     bool examine(Census& listed, roster::Observations& observations, Overviews& overviews,
-                 Time now) override;
+                 requests::Time now) override;
     bool awaits_source() const override;
     /// A second cluster of the same scope must not be missed.
-    Duration wait_for_others() const override { return topology::k_late_response; }
-    std::optional<Duration> search_interval(const Origin& api, Progress progress) const override {
+    requests::Duration wait_for_others() const override { return observe::k_late_response; }
+    std::optional<requests::Duration> search_interval(const Origin& api,
+                                                      Progress progress) const override {
         return interval_if_unplaced(api, progress);
     }
 
@@ -45,4 +46,4 @@ private:
     std::vector<Discovery> stored_;  ///< The keys that were read since the last report.
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

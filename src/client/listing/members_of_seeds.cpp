@@ -8,9 +8,9 @@
 #include <numeric>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 
-MembersOfSeeds::MembersOfSeeds(Seeds source, roster::Roster& known, topology::Contacts& results)
+MembersOfSeeds::MembersOfSeeds(Seeds source, roster::Roster& known, observe::Contacts& results)
     : MemberList(std::move(source), known, results),
       overview_(std::make_shared<OverviewNeeds>(known.config_of(seeds().scope))) {
     update_addresses();
@@ -49,8 +49,8 @@ bool MembersOfSeeds::needs_response(const Origin& api) const {
     return overview_->last() == nullptr && MemberList::needs_response(api);
 }
 
-std::vector<Need> MembersOfSeeds::needs(Progress progress, Time now) {
-    std::vector<Need> needs;
+std::vector<requests::Need> MembersOfSeeds::needs(Progress progress, requests::Time now) {
+    std::vector<requests::Need> needs;
     add_member_needs(needs, progress, false);
     if (progress == Progress::no_cluster && error_of_seeds()) {
         overview_->set_members(members());
@@ -61,7 +61,7 @@ std::vector<Need> MembersOfSeeds::needs(Progress progress, Time now) {
     return needs;
 }
 
-Result<Census> MembersOfSeeds::list_for_report(Time now) {
+Result<Census> MembersOfSeeds::list_for_report(requests::Time now) {
     overview_->on_contacts(contacts(), now);
     Result<Census> listed = list_members();
     if (auto error = error_of_seeds()) {
@@ -93,7 +93,7 @@ std::optional<Error> MembersOfSeeds::error_of_seeds() const {
 }
 
 bool MembersOfSeeds::examine(Census& listed, roster::Observations& observations,
-                             Overviews& overviews, Time /*now*/) {
+                             Overviews& overviews, requests::Time /*now*/) {
     note_addresses(listed);
     overview_->set_members(own_members(listed));
     const Findings found{seeds(), listed, observations, overviews, {}, {}};
@@ -107,8 +107,8 @@ bool MembersOfSeeds::examine(Census& listed, roster::Observations& observations,
 
 /// A member without a key counts while it responds, because its responses show when it has reached
 /// the DCS again. Another cluster may get an address.
-Addresses MembersOfSeeds::own_members(const Census& listed) const {
-    Addresses own = members();
+requests::Addresses MembersOfSeeds::own_members(const Census& listed) const {
+    requests::Addresses own = members();
     if (listed.seed_overview) {
         for (const GoneMember& gone : listed.seed_overview->gone) {
             if (contacts().at(gone.api).response() != nullptr) {
@@ -127,4 +127,4 @@ Addresses MembersOfSeeds::own_members(const Census& listed) const {
     return own;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

@@ -23,9 +23,9 @@ Error no_such_cluster(const StatusReport& report, const std::string& scope) {
         others.insert(cluster.scope);
     }
     if (!others.empty()) {
-        error.message += ", only " + topology::some_scopes({others.begin(), others.end()});
+        error.message += ", only " + observe::some_scopes({others.begin(), others.end()});
     }
-    if (std::ranges::any_of(report.problems, topology::hides_container)) {
+    if (std::ranges::any_of(report.problems, report::hides_container)) {
         error.message += ". Some containers do not respond, and may belong to it";
     }
     error.message += ". To see all clusters, omit the name";

@@ -14,29 +14,29 @@
 namespace patroni {
 namespace {
 
-topology::StatusResult result_at(const RosterEntry& member, const topology::Observation& seen) {
+observe::StatusResult result_at(const RosterEntry& member, const observe::Observation& seen) {
     if (!seen.answer) {
-        return topology::status_result(seen.answer.error(), seen.at, member.memory.silent_since);
+        return observe::status_result(seen.answer.error(), seen.at, member.memory.silent_since);
     }
     const bool is_other_member =
         !codec::identity_mismatch(*seen.answer, member.scope.value_or(""), member.name.value_or(""),
                                   member.memory.system_identifier)
              .empty();
-    return is_other_member ? topology::StatusResult()
-                           : topology::status_result(*seen.answer, seen.at);
+    return is_other_member ? observe::StatusResult()
+                           : observe::status_result(*seen.answer, seen.at);
 }
 
 /// Without the lock, the list would have no leader.
-bool can_name_leader(const topology::Observation& seen) {
-    return seen.answer && topology::has_cluster_route(*seen.answer) &&
-           !topology::sees_no_lock(*seen.answer);
+bool can_name_leader(const observe::Observation& seen) {
+    return seen.answer && observe::has_cluster_route(*seen.answer) &&
+           !observe::sees_no_lock(*seen.answer);
 }
 
 /// A member from a configuration file has no address of PostgreSQL. A member that does not respond
 /// may be the leader.
-bool may_be_listed_leader(const RosterEntry& member, const topology::Observation& seen) {
+bool may_be_listed_leader(const RosterEntry& member, const observe::Observation& seen) {
     return published_postgres(member.api, member.postgres) &&
-           (!seen.answer || topology::runs_as_leader(*seen.answer));
+           (!seen.answer || observe::runs_as_leader(*seen.answer));
 }
 
 }  // namespace
@@ -54,12 +54,12 @@ std::optional<std::size_t> member_to_list_others(const RosterState& known,
         if (std::ranges::any_of(members, may_be_leader)) {
             continue;
         }
-        std::vector<topology::StatusResult> results;
+        std::vector<observe::StatusResult> results;
         for (const std::size_t index : members) {
             results.push_back(result_at(known.members[index], observations[index]));
         }
         const auto config = known.configs.find(scope);
-        const topology::Recipients recipients = topology::choose_recipients(
+        const observe::Recipients recipients = observe::choose_recipients(
             results, config != known.configs.end() ? config->second : Value(), true);
         for (const std::size_t recipient : recipients.members) {
             if (can_name_leader(observations[members[recipient]])) {

@@ -8,23 +8,23 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 namespace {
 
-using topology::Contact;
-using topology::Contacts;
-using topology::k_late_response;
+using observe::Contact;
+using observe::Contacts;
+using observe::k_late_response;
 
 /// Within this time, a search usually finds the new primary without an overview.
-constexpr Duration k_promotion_time{4000};
+constexpr requests::Duration k_promotion_time{4000};
 /// A running client must have the member free for its next probe.
-constexpr Duration k_time_between_probes{3500};
+constexpr requests::Duration k_time_between_probes{3500};
 
 }  // namespace
 
 // Changes
 
-void OverviewNeeds::on_contacts(const Contacts& contacts, Time now) {
+void OverviewNeeds::on_contacts(const Contacts& contacts, requests::Time now) {
     const std::uint64_t before = last_contact_;
     for (const auto& [api, postgres] : members_) {
         const Contact& contact = contacts.at(api);
@@ -35,7 +35,7 @@ void OverviewNeeds::on_contacts(const Contacts& contacts, Time now) {
     }
 }
 
-void OverviewNeeds::on_new_container(Time now) {
+void OverviewNeeds::on_new_container(requests::Time now) {
     if (last_) {
         last_->on_new_container(now);
     }
@@ -43,7 +43,8 @@ void OverviewNeeds::on_new_container(Time now) {
 
 // Needs
 
-std::optional<Need> OverviewNeeds::update(const Contacts& contacts, const Facts& facts, Time now) {
+std::optional<requests::Need> OverviewNeeds::update(const Contacts& contacts, const Facts& facts,
+                                                    requests::Time now) {
     if (std::holds_alternative<Unused>(phase_)) {
         phase_ = Starting{now};
     }
@@ -63,21 +64,22 @@ std::optional<Need> OverviewNeeds::update(const Contacts& contacts, const Facts&
     if (!need) {
         return std::nullopt;
     }
-    need->interval = k_while_stated;
+    need->interval = requests::k_while_stated;
     need->postgres = members_.at(need->server);
-    if (!facts.lacks_leader && need->query != Query::status) {
+    if (!facts.lacks_leader && need->query != requests::Query::status) {
         need->timeout = k_time_between_probes;
     }
     return need;
 }
 
-std::optional<Need> OverviewNeeds::choose(const Contacts& contacts, const Facts& facts,
-                                          Time now) const {
+std::optional<requests::Need> OverviewNeeds::choose(const Contacts& contacts, const Facts& facts,
+                                                    requests::Time now) const {
     if (is_suspended_) {
         return std::nullopt;
     }
     if (last_ && !config_read_ && has_member(last_->sender())) {
-        return Need{.server = last_->sender(), .query = Query::config};  // It is in the cache now.
+        return requests::Need{.server = last_->sender(),
+                              .query = requests::Query::config};  // It is in the cache now.
     }
     const auto api = recipient(contacts);
     if (!api) {
@@ -86,32 +88,36 @@ std::optional<Need> OverviewNeeds::choose(const Contacts& contacts, const Facts&
     const Contact& member = contacts.at(api);
     if (member.response() == nullptr) {  // Without a status, only the first read is worth the risk.
         const bool is_due = !last_ && (!failure_ || now >= failure_->retry_at);
-        return is_due ? std::optional(Need{.server = *api, .query = Query::overview})
+        return is_due ? std::optional(
+                            requests::Need{.server = *api, .query = requests::Query::overview})
                       : std::nullopt;
     }
-    if (!topology::has_cluster_route(*member.response())) {
+    if (!observe::has_cluster_route(*member.response())) {
         return std::nullopt;
     }
     if (now - member.ended_at >= k_late_response) {
         // A cluster can be selected long after the source has found it.
         const bool is_first_try = std::holds_alternative<Starting>(phase_) && !failure_;
-        return is_first_try ? std::optional(Need{.server = *api}) : std::nullopt;
+        return is_first_try ? std::optional(requests::Need{.server = *api}) : std::nullopt;
     }
     if (const auto caution = wanted(member, facts, now);
         caution && is_recent_enough(member, *caution)) {
-        return Need{.server = *api, .query = Query::overview};
+        return requests::Need{.server = *api, .query = requests::Query::overview};
     }
     // A member that sees the lock has the configuration in its cache, so this cannot block.
-    if (needs_config(facts, now) && !topology::sees_no_lock(*member.response())) {
-        return Need{.server = *api, .query = Query::config};
+    if (needs_config(facts, now) && !observe::sees_no_lock(*member.response())) {
+        return requests::Need{.server = *api, .query = requests::Query::config};
     }
     return std::nullopt;
 }
 
 /// Returns nullopt if no overview is needed now.
 std::optional<OverviewNeeds::Caution> OverviewNeeds::wanted(const Contact& member,
-                                                            const Facts& facts, Time now) const {
-    const auto has_come = [now](std::optional<Time> time) { return time && *time <= now; };
+                                                            const Facts& facts,
+                                                            requests::Time now) const {
+    const auto has_come = [now](std::optional<requests::Time> time) {
+        return time && *time <= now;
+    };
     if (failure_) {
         const bool may_block_thread = failure_->error.kind == ErrorKind::timeout;
         if (now < failure_->retry_at || (may_block_thread && !member.has_new_dcs_contact)) {
@@ -124,7 +130,7 @@ std::optional<OverviewNeeds::Caution> OverviewNeeds::wanted(const Contact& membe
     if (last_->lacks_standby() && facts.lock_read_due) {  // It decides whether writes must wait.
         return Caution::reaches_dcs;
     }
-    if (topology::sees_no_lock(*member.response()) && leaderless_since_) {
+    if (observe::sees_no_lock(*member.response()) && leaderless_since_) {
         return std::nullopt;  // It could name no leader.
     }
     if (has_come(facts.lock_read_due) && last_->read_at() < *facts.lock_read_due) {
@@ -153,14 +159,14 @@ std::optional<OverviewNeeds::Caution> OverviewNeeds::wanted(const Contact& membe
 
 bool OverviewNeeds::is_recent_enough(const Contact& member, Caution caution) {
     if (caution == Caution::just_now &&
-        topology::dcs_silence(*member.response(), member.seen.at) > k_late_response) {
+        observe::dcs_silence(*member.response(), member.seen.at) > k_late_response) {
         return false;
     }
     return caution == Caution::reaches_dcs || member.has_new_dcs_contact;
 }
 
 /// When the leader's Patroni stops, the configuration decides when its lock can expire.
-bool OverviewNeeds::needs_config(const Facts& facts, Time now) const {
+bool OverviewNeeds::needs_config(const Facts& facts, requests::Time now) const {
     if (!last_) {
         return false;
     }
@@ -177,7 +183,7 @@ std::optional<Origin> OverviewNeeds::recipient(const Contacts& contacts) const {
     for (const auto& [api, postgres] : members_) {
         apis.push_back(api);
     }
-    const topology::Recipients recipients = topology::choose_recipients(contacts, apis, config_);
+    const observe::Recipients recipients = observe::choose_recipients(contacts, apis, config_);
     if (!recipients.members.empty()) {
         return apis[recipients.members.front()];
     }
@@ -193,7 +199,7 @@ const MemberStatus* OverviewNeeds::responding_leader(const Contacts& contacts) c
     const Contact* best = nullptr;
     for (const auto& [api, postgres] : members_) {
         const Contact& contact = contacts.at(api);
-        if (contact.response() != nullptr && topology::runs_as_leader(*contact.response()) &&
+        if (contact.response() != nullptr && observe::runs_as_leader(*contact.response()) &&
             (best == nullptr || rank(contact) > rank(*best))) {
             best = &contact;
         }
@@ -213,11 +219,12 @@ bool OverviewNeeds::may_find_leader(const Contacts& contacts) const {
 // Results
 
 void OverviewNeeds::on_overview(const Origin& member, Result<ClusterOverview> overview,
-                                const Contacts& contacts, Time now) {
+                                const Contacts& contacts, requests::Time now) {
     open_until_ = now;
     if (!overview) {
-        const Duration delay =
-            failure_ ? std::min(2 * failure_->retry_delay, k_follow_up_time) : k_search_interval;
+        const requests::Duration delay = failure_
+                                             ? std::min(2 * failure_->retry_delay, k_follow_up_time)
+                                             : requests::k_search_interval;
         failure_ = FailedRead{std::move(overview).error(), delay, now + with_jitter(delay)};
         return;
     }
@@ -227,7 +234,7 @@ void OverviewNeeds::on_overview(const Origin& member, Result<ClusterOverview> ov
     last_.emplace(member, *std::move(overview), responding_leader(contacts), follows_change, now);
 }
 
-void OverviewNeeds::on_config(const Result<Value>& config, Time now) {
+void OverviewNeeds::on_config(const Result<Value>& config, requests::Time now) {
     const bool is_final = config || config.error().kind == ErrorKind::not_found;
     open_until_ = now;
     config_read_ = ConfigRead{now, now + with_jitter(is_final ? k_refresh_time : k_change_spread)};
@@ -236,7 +243,7 @@ void OverviewNeeds::on_config(const Result<Value>& config, Time now) {
     }
 }
 
-std::optional<Time> OverviewNeeds::awaited_until(Time now) const {
+std::optional<requests::Time> OverviewNeeds::awaited_until(requests::Time now) const {
     const auto* starting = std::get_if<Starting>(&phase_);
     if (starting != nullptr && now < starting->since + k_late_response) {
         return starting->since + k_late_response;
@@ -248,8 +255,8 @@ std::optional<Error> OverviewNeeds::error() const {
     return failure_ ? std::optional(failure_->error) : std::nullopt;
 }
 
-topology::OverviewFacts OverviewNeeds::facts() const {
-    topology::OverviewFacts facts{config_, std::nullopt, nullptr, last_ && last_->lacks_standby()};
+observe::OverviewFacts OverviewNeeds::facts() const {
+    observe::OverviewFacts facts{config_, std::nullopt, nullptr, last_ && last_->lacks_standby()};
     if (last_ && last_->is_current()) {
         facts.read_at = last_->read_at();
         facts.leader = last_->overview().leader();
@@ -257,4 +264,4 @@ topology::OverviewFacts OverviewNeeds::facts() const {
     return facts;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

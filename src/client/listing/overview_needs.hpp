@@ -12,7 +12,7 @@
 #include <optional>
 #include <variant>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 
 /// States when a Monitor without a DCS needs `GET /cluster` and `GET /config` for one cluster, and
 /// keeps their results. observe/dcs_contact.hpp says why `GET /cluster` is dangerous.
@@ -25,37 +25,38 @@ public:
         bool is_observed = false;
         bool lacks_leader = true;  ///< No member is writable, or its PostgreSQL cannot be reached.
         bool is_split = false;     ///< Writes wait until the lock holder is known.
-        std::optional<Time> lock_read_due = std::nullopt;  ///< See LockExpiry.
+        std::optional<requests::Time> lock_read_due = std::nullopt;  ///< See LockExpiry.
     };
 
     /// `config` is that of an earlier run, or null.
     explicit OverviewNeeds(Value config = {}) : config_(std::move(config)) {}
 
     /// The addresses at which members of this cluster may respond.
-    void set_members(Addresses members) { members_ = std::move(members); }
+    void set_members(requests::Addresses members) { members_ = std::move(members); }
     /// While it is suspended, it needs nothing.
     void set_suspended(bool is_suspended) { is_suspended_ = is_suspended; }
     /// Notes what has changed since the last read. Call it before `last` or `facts`.
-    void on_contacts(const topology::Contacts& contacts, Time now);
+    void on_contacts(const observe::Contacts& contacts, requests::Time now);
     /// The cluster has a new container, which may have other addresses than the overview has.
-    void on_new_container(Time now);
+    void on_new_container(requests::Time now);
 
-    std::optional<Need> update(const topology::Contacts& contacts, const Facts& facts, Time now);
+    std::optional<requests::Need> update(const observe::Contacts& contacts, const Facts& facts,
+                                         requests::Time now);
     bool has_member(const Origin& api) const { return members_.contains(api); }
     /// No other member gets a request until this one has ended.
-    void on_sent(Time deadline) { open_until_ = deadline; }
+    void on_sent(requests::Time deadline) { open_until_ = deadline; }
     void on_overview(const Origin& member, Result<ClusterOverview> overview,
-                     const topology::Contacts& contacts, Time now);
-    void on_config(const Result<Value>& config, Time now);
+                     const observe::Contacts& contacts, requests::Time now);
+    void on_config(const Result<Value>& config, requests::Time now);
 
     /// The first read is in progress, and a selection should wait for it until then.
-    std::optional<Time> awaited_until(Time now) const;
+    std::optional<requests::Time> awaited_until(requests::Time now) const;
 
     /// nullptr until a read has succeeded.
     const KnownOverview* last() const noexcept { return last_ ? &*last_ : nullptr; }
     /// Why the last read has failed.
     std::optional<Error> error() const;
-    topology::OverviewFacts facts() const;
+    observe::OverviewFacts facts() const;
 
 private:
     /// How recent the member's contact with the DCS must be.
@@ -69,37 +70,37 @@ private:
     struct Unused {};
     /// The first reads are in progress, or may begin in a moment. Selections wait for them.
     struct Starting {
-        Time since;
+        requests::Time since;
     };
     /// The first reads have ended, or are not possible.
     struct Running {};
 
     struct FailedRead {
         Error error;
-        Duration retry_delay;  ///< It doubles with each failure.
-        Time retry_at;
+        requests::Duration retry_delay;  ///< It doubles with each failure.
+        requests::Time retry_at;
     };
     struct ConfigRead {
-        Time at;
-        Time next_due;
+        requests::Time at;
+        requests::Time next_due;
     };
 
-    std::optional<Need> choose(const topology::Contacts& contacts, const Facts& facts,
-                               Time now) const;
-    std::optional<Caution> wanted(const topology::Contact& member, const Facts& facts,
-                                  Time now) const;
-    static bool is_recent_enough(const topology::Contact& member, Caution caution);
-    bool needs_config(const Facts& facts, Time now) const;
-    const MemberStatus* responding_leader(const topology::Contacts& contacts) const;
-    bool may_find_leader(const topology::Contacts& contacts) const;
-    std::optional<Origin> recipient(const topology::Contacts& contacts) const;
+    std::optional<requests::Need> choose(const observe::Contacts& contacts, const Facts& facts,
+                                         requests::Time now) const;
+    std::optional<Caution> wanted(const observe::Contact& member, const Facts& facts,
+                                  requests::Time now) const;
+    static bool is_recent_enough(const observe::Contact& member, Caution caution);
+    bool needs_config(const Facts& facts, requests::Time now) const;
+    const MemberStatus* responding_leader(const observe::Contacts& contacts) const;
+    bool may_find_leader(const observe::Contacts& contacts) const;
+    std::optional<Origin> recipient(const observe::Contacts& contacts) const;
 
-    Addresses members_;
+    requests::Addresses members_;
     bool is_suspended_ = false;
     std::uint64_t last_contact_ = 0;  ///< `Contact::number`.
-    std::optional<Time> leaderless_since_;
+    std::optional<requests::Time> leaderless_since_;
     std::variant<Unused, Starting, Running> phase_ = Unused{};
-    Time open_until_{};  ///< The deadline of the request in progress.
+    requests::Time open_until_{};  ///< The deadline of the request in progress.
 
     std::optional<KnownOverview> last_;
     std::optional<FailedRead> failure_;  ///< Since `last_`.
@@ -107,4 +108,4 @@ private:
     std::optional<ConfigRead> config_read_;  ///< The last one, even if it has failed.
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

@@ -70,23 +70,23 @@ std::set<std::string> state_of(const OverviewSchedule::Responses& responses) {
 }
 
 bool has_overview(const Response& response) {
-    return response.status != nullptr && topology::has_cluster_route(*response.status);
+    return response.status != nullptr && observe::has_cluster_route(*response.status);
 }
 
-topology::StatusResult result_of(const Response& response, WallTime clock) {
+observe::StatusResult result_of(const Response& response, WallTime clock) {
     if (has_overview(response)) {
-        return topology::status_result(*response.status, clock);
+        return observe::status_result(*response.status, clock);
     }
     return {.slowness = response.slowness};
 }
 
 /// Only a member without its DCS or a slow one keeps the request from all others.
 Error overview_not_requested(const OverviewSchedule::Responses& responses,
-                             const topology::Recipients& recipients, WallTime clock) {
+                             const observe::Recipients& recipients, WallTime clock) {
     if (recipients.without_dcs) {
         const Response& lost = responses[*recipients.without_dcs];
-        return topology::cluster_not_requested(lost.api,
-                                               topology::dcs_contact_of(*lost.status, clock));
+        return observe::cluster_not_requested(lost.api,
+                                              observe::dcs_contact_of(*lost.status, clock));
     }
     const auto slow = std::ranges::find_if(
         responses, [](const Response& response) { return response.slowness.has_value(); });
@@ -107,12 +107,12 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
         interval_ = milliseconds(0);
     }
     const bool is_current = last_ && interval_.count() > 0;
-    std::vector<topology::StatusResult> results;
+    std::vector<observe::StatusResult> results;
     results.reserve(responses.size());
     for (const Response& response : responses) {
         results.push_back(result_of(response, clock));
     }
-    const auto recipients = topology::choose_recipients(results, config_, is_repeated);
+    const auto recipients = observe::choose_recipients(results, config_, is_repeated);
     Responses usable;
     usable.reserve(recipients.members.size());
     for (const std::size_t index : recipients.members) {
@@ -121,7 +121,7 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
     if (is_current) {
         const bool is_overdue = now >= due_at_ + interval_ / 2;
         std::erase_if(usable, [&](const Response& one) {
-            const auto silence = topology::dcs_silence(*one.status, clock);
+            const auto silence = observe::dcs_silence(*one.status, clock);
             return now < due_at_ || (!is_overdue && silence > k_recent_dcs_contact);
         });
         return {.candidates = choose_candidates(std::move(usable))};

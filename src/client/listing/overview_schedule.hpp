@@ -38,7 +38,7 @@ public:
         std::size_t member = 0;  ///< The caller's index.
         Origin api;
         const MemberStatus* status = nullptr;  ///< nullptr: it has failed.
-        std::optional<topology::Slowness> slowness = {};
+        std::optional<observe::Slowness> slowness = {};
     };
     using Responses = std::vector<Response>;
 
@@ -48,7 +48,7 @@ public:
         std::optional<Error> error = {};           ///< Why the cluster cannot be read now.
     };
 
-    /// `is_repeated`: the caller will try again; see `topology::has_lost_dcs`.
+    /// `is_repeated`: the caller will try again; see `observe::has_lost_dcs`.
     Decision decide(const Responses& responses, Time now, WallTime clock, bool is_repeated);
     void on_read(OverviewRead read, const Responses& responses, Time now);
     void on_failure(Error error, Time now);

@@ -9,11 +9,11 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::listing {
 namespace {
 
-using topology::Contact;
-using topology::Contacts;
+using observe::Contact;
+using observe::Contacts;
 
 enum class SeedUse { none, spare, member };
 
@@ -69,7 +69,7 @@ SeedUse use_of(const Contact& seed, const roster::Members& published, const Cont
         return SeedUse::spare;
     }
     // A second request would only add to the load of a slow member.
-    if (!own.failing_since || own.sign == topology::LifeSign::hung) {
+    if (!own.failing_since || own.sign == observe::LifeSign::hung) {
         return SeedUse::none;
     }
     // An earlier response says nothing about a member that has failed in the meantime.
@@ -117,4 +117,4 @@ SeedList list_by_seeds(const Seeds& seeds, const OverviewNeeds& overview, const 
     return list;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::listing

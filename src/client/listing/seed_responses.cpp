@@ -12,7 +12,7 @@
 namespace patroni {
 namespace {
 
-using topology::Observation;
+using observe::Observation;
 using Indices = std::vector<std::size_t>;
 
 /// A clone with the same name has another start time.
@@ -120,7 +120,7 @@ private:
         if (leader == nullptr || leader->name != member.name) {
             return status.role == Role::replica;
         }
-        return topology::runs_as_leader(status) && status.timeline == leader->timeline;
+        return observe::runs_as_leader(status) && status.timeline == leader->timeline;
     }
 
     void assign(std::size_t seed, std::size_t index) {
@@ -204,7 +204,7 @@ bool needs_seed_responses(const Census& census, const std::vector<Observation>& 
             return false;  // See `has_role_of`.
         }
         if (!seen.answer && !seen.notes.is_postgres_hung &&
-            topology::is_unreached(seen.answer.error())) {
+            observe::is_unreached(seen.answer.error())) {
             has_unreached_member = true;
         }
     }

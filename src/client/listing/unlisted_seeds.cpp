@@ -7,15 +7,15 @@
 namespace patroni {
 
 void UnlistedSeeds::note(const std::vector<Origin>& seeds, const std::vector<RosterEntry>& members,
-                         const std::vector<topology::Observation>& observations) {
-    std::map<topology::Server, const RosterEntry*> listed;
+                         const std::vector<observe::Observation>& observations) {
+    std::map<observe::Server, const RosterEntry*> listed;
     std::set<std::optional<Origin>> failed;  // The seed may be the only way to such a member.
     for (std::size_t index = 0; index < members.size(); ++index) {
-        const topology::Observation& seen = observations[index];
+        const observe::Observation& seen = observations[index];
         if (!seen.answer && !seen.notes.is_postgres_hung) {
             failed.insert(members[index].api);
         }
-        if (const auto server = topology::server_of(seen); server && members[index].name) {
+        if (const auto server = observe::server_of(seen); server && members[index].name) {
             listed.emplace(*server, &members[index]);
         }
     }
@@ -29,7 +29,7 @@ void UnlistedSeeds::note(const std::vector<Origin>& seeds, const std::vector<Ros
             continue;
         }
         const auto index = static_cast<std::size_t>(member - members.begin());
-        const auto server = topology::server_of(observations[index]);
+        const auto server = observe::server_of(observations[index]);
         if (const auto same = server ? listed.find(*server) : listed.end(); same != listed.end()) {
             known = {same->second->api, same->second->postgres};
         }

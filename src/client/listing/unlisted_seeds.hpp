@@ -20,7 +20,7 @@ class UnlistedSeeds {
 public:
     /// `observations` has one element for each member.
     void note(const std::vector<Origin>& seeds, const std::vector<RosterEntry>& members,
-              const std::vector<topology::Observation>& observations);
+              const std::vector<observe::Observation>& observations);
 
     /// True if the seed's server has last responded at one of these addresses too.
     bool is_alias(const Origin& seed, const std::set<Origin>& listed) const;

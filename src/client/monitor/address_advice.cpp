@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 /// True if a contact with this member says nothing about its published addresses.
@@ -27,7 +27,7 @@ bool has_only_forwarded_api(const TopologyMember& member) {
 }
 
 std::vector<const TopologyMember*> members_to_compare(const Topology& cluster,
-                                                      const topology::Contacts& contacts) {
+                                                      const observe::Contacts& contacts) {
     const TopologyMember* leader = cluster.lock_holder();
     if (leader == nullptr || leader->round_trip || !contacts.at(leader->api).failing_since) {
         return {};
@@ -42,7 +42,7 @@ std::vector<const TopologyMember*> members_to_compare(const Topology& cluster,
 }
 
 bool needs_address_advice(const Topology& cluster, const roster::Members& published,
-                          const topology::Contacts& contacts) {
+                          const observe::Contacts& contacts) {
     if (std::ranges::none_of(cluster.members, &TopologyMember::unreachable)) {
         return false;
     }
@@ -55,7 +55,7 @@ bool needs_address_advice(const Topology& cluster, const roster::Members& publis
         if (member.round_trip) {
             is_explained_by_address = true;
         }
-        const topology::Contact& contact = contacts.at(member.api);
+        const observe::Contact& contact = contacts.at(member.api);
         const bool has_failed = member.unreachable || (contact.failing_since && !member.round_trip);
         if (!has_failed || has_mapped_postgres(member.api)) {
             continue;
@@ -69,4 +69,4 @@ bool needs_address_advice(const Topology& cluster, const roster::Members& publis
     return unreachable > 1 || (unreachable == 1 && is_explained_by_address);
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

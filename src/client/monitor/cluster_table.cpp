@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 template <class Clusters>
@@ -146,39 +146,40 @@ void ClusterTable::set_default_scope(const std::string& scope) {
     default_scope_ = scope;
 }
 
-bool ClusterTable::add_interest(const std::string& scope, Interest interest) {
+bool ClusterTable::add_interest(const std::string& scope, requests::Interest interest) {
     has_selection_ = has_selection_ || interest.is_selected;
-    Interest& known = interests_[scope];
-    const Interest before = std::exchange(known, known | interest);
+    requests::Interest& known = interests_[scope];
+    const requests::Interest before = std::exchange(known, known | interest);
     return known != before;
 }
 
-Interest ClusterTable::interest_in(const Topology& cluster) const {
+requests::Interest ClusterTable::interest_in(const Topology& cluster) const {
     const auto stated_for = [this](const std::string& scope) {
         const auto found = interests_.find(scope);
-        return found != interests_.end() ? found->second : Interest();
+        return found != interests_.end() ? found->second : requests::Interest();
     };
-    Interest interest = stated_for(cluster.scope);
+    requests::Interest interest = stated_for(cluster.scope);
     const auto* usual = find_in(clusters_, or_implied(""), std::nullopt);
     if (usual != nullptr && usual->first.first == cluster.scope) {
-        interest = interest | stated_for("") | Interest{.is_selected = true};
+        interest = interest | stated_for("") | requests::Interest{.is_selected = true};
     }
     if (interest.is_selected) {
-        return interest | Interest{.is_observed = observes_all_};
+        return interest | requests::Interest{.is_observed = observes_all_};
     }
     // A program that selects nothing can only want the topologies. One that selects must not turn
     // to the members of all clusters when the DCS fails.
-    return interest |
-           Interest{.is_observed = !has_selection_ || (observes_all_ && !cluster.store_lost)};
+    return interest | requests::Interest{.is_observed = !has_selection_ ||
+                                                        (observes_all_ && !cluster.store_lost)};
 }
 
-void ClusterTable::publish(const topology::LiveCluster& cluster) {
+void ClusterTable::publish(const routing::LiveCluster& cluster) {
     const auto& now = cluster.topology();
     const std::lock_guard lock(mutex_);
     newest_[{now->scope, now->group}] = {now, WritePermission(cluster)};
 }
 
-Duration ClusterTable::write_permission(const std::string& scope, std::optional<int> group) const {
+requests::Duration ClusterTable::write_permission(const std::string& scope,
+                                                  std::optional<int> group) const {
     const auto* found = find_in(newest_, or_implied(scope), group);
     return (found != nullptr ? found->second.permission : WritePermission()).from_now();
 }
@@ -202,4 +203,4 @@ std::shared_ptr<const Topology> ClusterTable::topology(const std::string& scope,
     return found != nullptr ? found->second.cluster : nullptr;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 using Name = std::pair<std::string, std::optional<int>>;  ///< Scope and Citus group.
 
@@ -57,18 +57,18 @@ public:
     void set_default_scope(const std::string& scope);
 
     /// Returns false if nothing has changed.
-    bool add_interest(const std::string& scope, Interest interest);
+    bool add_interest(const std::string& scope, requests::Interest interest);
     /// For a program that listens to the events of all clusters.
     void set_observes_all(bool observes_all) { observes_all_ = observes_all; }
     bool has_selection() const noexcept { return has_selection_; }
-    Interest interest_in(const Topology& cluster) const;
+    requests::Interest interest_in(const Topology& cluster) const;
 
-    void publish(const topology::LiveCluster& cluster);
+    void publish(const routing::LiveCluster& cluster);
     /// Thread-safe.
     std::shared_ptr<const Topology> topology(const std::string& scope,
                                              std::optional<int> group) const;
     /// See `WritePermission::from_now`.
-    Duration write_permission(const std::string& scope, std::optional<int> group) const;
+    requests::Duration write_permission(const std::string& scope, std::optional<int> group) const;
     /// False while the cluster has never had a permission. Thread-safe.
     bool has_lost_write_permission(const std::string& scope, std::optional<int> group) const;
     void renew_write_permissions();
@@ -76,7 +76,7 @@ public:
     const std::optional<Renewal>& last_renewal() const noexcept { return last_renewal_; }
 
     /// Without a DCS, a choice outlives its cluster, so that no other one takes its place.
-    std::map<Name, topology::ClusterChoice> choices;
+    std::map<Name, observe::ClusterChoice> choices;
 
 private:
     struct Published {
@@ -90,7 +90,7 @@ private:
 
     Factory make_;
     std::map<Name, std::unique_ptr<WatchedCluster>> clusters_;
-    std::map<std::string, Interest> interests_;  ///< By scope.
+    std::map<std::string, requests::Interest> interests_;  ///< By scope.
     bool observes_all_ = false;
     bool has_selection_ = false;
 
@@ -101,4 +101,4 @@ private:
     std::optional<Renewal> last_renewal_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

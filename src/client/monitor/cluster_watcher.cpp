@@ -14,8 +14,8 @@
 namespace patroni {
 namespace {
 
-using monitoring::Answer;
-using monitoring::text_of;
+using monitor::text_of;
+using requests::Answer;
 using std::chrono::milliseconds;
 
 /// Detecting a hung DCS takes seconds. Known members are queried earlier.
@@ -34,7 +34,7 @@ bool has_older_leader(const Cluster& stored, const Topology& now) {
 
 ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Backend* store,
                                std::shared_ptr<const TlsSettings> member_tls, Discovery known,
-                               topology::LiveCluster::Options options)
+                               routing::LiveCluster::Options options)
     : http_(http),
       seeds_(std::move(seeds)),
       store_(store),
@@ -43,10 +43,10 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
       source_(store_ ? Source::store : Source::members),
       store_timer_(http.context()),
       store_warning_(http.context(), [this] { return has_found_cluster(); }),
-      dispatcher_(std::make_shared<monitoring::Dispatcher>(http, store, member_tls)),
-      source_check_(std::make_shared<monitoring::SourceCheck>(*dispatcher_, seeds_, member_tls,
-                                                              roster_->known())),
-      witness_(std::make_shared<monitoring::MemberWitness>(
+      dispatcher_(std::make_shared<requests::Dispatcher>(http, store, member_tls)),
+      source_check_(std::make_shared<monitor::SourceCheck>(*dispatcher_, seeds_, member_tls,
+                                                           roster_->known())),
+      witness_(std::make_shared<monitor::MemberWitness>(
           *dispatcher_, std::move(member_tls), std::bind_front(&ClusterWatcher::members_on, this))),
       clusters_(std::bind_front(&ClusterWatcher::make_cluster, this)),
       renewal_timer_(http.context(), transport::LoopTimer::Kind::background) {}
@@ -155,7 +155,7 @@ void ClusterWatcher::on_store_lost(std::optional<Error> error) {
 void ClusterWatcher::on_store_read() {
     has_read_store_ = true;
     for (const std::string& scope : roster_->scopes()) {
-        if (!clusters_.contains(monitoring::name_of(scope, seeds_))) {
+        if (!clusters_.contains(monitor::name_of(scope, seeds_))) {
             roster_->on_cluster_removed(scope);
         }
     }
@@ -183,9 +183,9 @@ void ClusterWatcher::on_cluster_changed(const Name& name,
         missing_in_store_.clear();
         roster_->on_cluster(*stored, wall_now());
         clusters_.set_leftover(
-            name, topology::is_leftover(*stored) && roster_->members_of(text_of(name)).empty());
-        clusters_.choices.insert_or_assign(
-            name, topology::ClusterChoice(stored->initialize.value_or("")));
+            name, observe::is_leftover(*stored) && roster_->members_of(text_of(name)).empty());
+        clusters_.choices.insert_or_assign(name,
+                                           observe::ClusterChoice(stored->initialize.value_or("")));
     } else if (store_) {
         roster_->on_cluster_removed(text_of(name));
         clusters_.choices.erase(name);
@@ -233,7 +233,7 @@ void ClusterWatcher::set_source(Source source) {
 /// When the cluster does not exist, the discovery error lists those that do.
 void ClusterWatcher::find_missing_reason() {
     const auto owner =
-        dispatcher_->add_owner([this](const monitoring::Request& request, const Answer& answer) {
+        dispatcher_->add_owner([this](const requests::Request& request, const Answer& answer) {
             const auto* found = std::get_if<Result<Discovery>>(&answer);
             if (found == nullptr) {
                 return;
@@ -243,27 +243,27 @@ void ClusterWatcher::find_missing_reason() {
                 missing_in_store_ = found->error().message;
             }
         });
-    dispatcher_->set_demand(owner, {.needs = {{.query = monitoring::Query::listing,
+    dispatcher_->set_demand(owner, {.needs = {{.query = requests::Query::listing,
                                                .since = steady_now(),
                                                .source = std::make_shared<const Seeds>(seeds_)}}});
 }
 
 // The members
 
-void ClusterWatcher::on_answer(const Name& name, const monitoring::Request& request,
+void ClusterWatcher::on_answer(const Name& name, const requests::Request& request,
                                const Answer& answer) {
     const auto self = shared_from_this();  // A callback may destroy the Monitor.
-    if (source_ != Source::store && request.need.query != monitoring::Query::connect) {
+    if (source_ != Source::store && request.need.query != requests::Query::connect) {
         members_->on_answer(name, request, answer);
     }
     if (is_stopped_ || !clusters_.contains(name)) {
         return;
     }
     WatchedCluster& cluster = clusters_.entry(name);
-    if (std::holds_alternative<monitoring::Sent>(answer)) {
+    if (std::holds_alternative<requests::Sent>(answer)) {
         return cluster.state_needs();
     }
-    if (const auto* connected = std::get_if<monitoring::Connected>(&answer)) {
+    if (const auto* connected = std::get_if<requests::Connected>(&answer)) {
         const auto topology = cluster.live.topology();
         for (const TopologyMember& member : topology->members) {
             if (member.postgres != request.need.server.address) {
@@ -299,9 +299,8 @@ void ClusterWatcher::drop_unused_contacts() {
 }
 
 /// A proxy resolves the name itself, so its members prove nothing about an address.
-std::vector<monitoring::MemberWitness::Expected> ClusterWatcher::members_on(
-    const std::string& host) {
-    std::vector<monitoring::MemberWitness::Expected> found;
+std::vector<monitor::MemberWitness::Expected> ClusterWatcher::members_on(const std::string& host) {
+    std::vector<monitor::MemberWitness::Expected> found;
     clusters_.for_each([&](const Name& name, WatchedCluster& cluster) {
         const Topology& now = *cluster.live.topology();
         const auto choice = clusters_.choices.find(name);
@@ -323,8 +322,8 @@ std::vector<monitoring::MemberWitness::Expected> ClusterWatcher::members_on(
 
 // Clusters
 
-std::unique_ptr<monitoring::WatchedCluster> ClusterWatcher::make_cluster(const Name& name) {
-    topology::LiveCluster live(name.first, name.second, options_);
+std::unique_ptr<monitor::WatchedCluster> ClusterWatcher::make_cluster(const Name& name) {
+    routing::LiveCluster live(name.first, name.second, options_);
     if (seeds_.kind == Seeds::Kind::kubernetes) {
         live.use_pods();
     }
@@ -343,7 +342,7 @@ std::unique_ptr<monitoring::WatchedCluster> ClusterWatcher::make_cluster(const N
                                             on_due);
 }
 
-void ClusterWatcher::add_interest(const std::string& scope, monitoring::Interest interest) {
+void ClusterWatcher::add_interest(const std::string& scope, requests::Interest interest) {
     const bool is_first_selection = interest.is_selected && !clusters_.has_selection();
     if (!clusters_.add_interest(scope, interest)) {
         return;
@@ -360,10 +359,10 @@ void ClusterWatcher::renew_write_permissions() {
     const auto self = shared_from_this();  // A callback may destroy the Monitor.
     const auto& last = clusters_.last_renewal();
     const milliseconds pause = last ? last->age() : milliseconds(0);
-    if (pause >= monitoring::k_min_write_permission) {
+    if (pause >= monitor::k_min_write_permission) {
         clusters_.for_each([&](const Name&, WatchedCluster& cluster) {
             if (cluster.interest().is_selected &&
-                pause >= monitoring::WritePermission(cluster.live).longest()) {
+                pause >= monitor::WritePermission(cluster.live).longest()) {
                 cluster.live.on_thawed(steady_now());
                 publish_changes(cluster);
             }
@@ -371,7 +370,7 @@ void ClusterWatcher::renew_write_permissions() {
     }
     if (!is_stopped_ && clusters_.has_selection()) {
         clusters_.renew_write_permissions();
-        renewal_timer_.start(monitoring::k_renewal_interval, [this] { renew_write_permissions(); });
+        renewal_timer_.start(monitor::k_renewal_interval, [this] { renew_write_permissions(); });
     }
 }
 
@@ -422,7 +421,7 @@ void ClusterWatcher::publish_changes(WatchedCluster& cluster) {
 }
 
 void ClusterWatcher::state_needs(WatchedCluster& cluster) {
-    using monitoring::Awaited;
+    using monitor::Awaited;
     const Topology& topology = *cluster.live.topology();
     const Name name{topology.scope, topology.group};
     cluster.awaited = Awaited::nothing;
@@ -540,7 +539,7 @@ void ClusterWatcher::report(const Selector& pool, const HostPort& postgres, Func
     }
     WatchedCluster& cluster = **found;
     const auto topology = cluster.live.topology();
-    if (const TopologyMember* member = topology::member_at(*topology, postgres)) {
+    if (const TopologyMember* member = routing::member_at(*topology, postgres)) {
         function(cluster, member->name);
         publish_changes(cluster);
     }

@@ -35,8 +35,8 @@ Error cluster_forgotten();
 /// The work of a Monitor on its event loop: passes the events of the DCS and the answers of the
 /// members to each cluster, and its changes to the listeners and selections. Callbacks may call any
 /// function, even `stop`.
-class ClusterWatcher final : public monitoring::MemberWatcher::Host,
-                             public monitoring::SourceCheck::Host,
+class ClusterWatcher final : public monitor::MemberWatcher::Host,
+                             public monitor::SourceCheck::Host,
                              public std::enable_shared_from_this<ClusterWatcher> {
 public:
     using Listener = Callback<void(const TopologyEvent&)>;
@@ -49,7 +49,7 @@ public:
     /// `store` is nullptr if the seeds name members. `http` must outlive this object.
     ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Backend* store,
                    std::shared_ptr<const TlsSettings> member_tls, Discovery known,
-                   topology::LiveCluster::Options options);
+                   routing::LiveCluster::Options options);
 
     /// `log` gets the warnings about clusters that are awaited.
     void start(Log log = {});
@@ -69,7 +69,7 @@ public:
     std::string resolve(const std::string& scope) const { return clusters_.resolve(scope); }
 
     /// What the program uses decides which requests are sent. A selection does this itself.
-    void add_interest(const std::string& scope, monitoring::Interest interest);
+    void add_interest(const std::string& scope, requests::Interest interest);
 
     /// Errors of a program's own connections to PostgreSQL; see PoolGuard.
     void report_refused(const Selector& pool, const HostPort& postgres, ErrorKind kind);
@@ -79,13 +79,13 @@ public:
     /// While a server is hung, a member that was reported as refusing stays unreachable.
     void report_hung(const Selector& pool, const HostPort& postgres, bool is_hung);
     void report_hung_pooler(const HostPort& pooler, bool is_hung);
-    const monitoring::HungPoolers& hung_poolers() const noexcept { return hung_poolers_; }
+    const monitor::HungPoolers& hung_poolers() const noexcept { return hung_poolers_; }
     /// Reads prefer other members for a while. Writes are not affected.
     void report_full(const Selector& pool, const HostPort& postgres);
 
     /// For the open connections of a pool. Also measures members that could take some of them, but
     /// runs no callback.
-    monitoring::Destinations destinations(const Topology& topology, const Selector& selector);
+    monitor::Destinations destinations(const Topology& topology, const Selector& selector);
 
     /// Thread-safe.
     std::shared_ptr<const Topology> topology(const std::string& scope,
@@ -107,14 +107,14 @@ public:
     /// Thread-safe.
     const std::shared_ptr<roster::Roster>& roster() const noexcept { return roster_; }
 
-    monitoring::StoreWarning& store_warning() noexcept { return store_warning_; }
-    monitoring::Dispatcher& dispatcher() const noexcept { return *dispatcher_; }
+    monitor::StoreWarning& store_warning() noexcept { return store_warning_; }
+    requests::Dispatcher& dispatcher() const noexcept { return *dispatcher_; }
     /// The Dispatcher calls it for the requests of a cluster.
-    void on_answer(const monitoring::Name& name, const monitoring::Request& request,
-                   const monitoring::Answer& answer);
+    void on_answer(const monitor::Name& name, const requests::Request& request,
+                   const requests::Answer& answer);
     /// nullptr if it is not watched.
-    const topology::LiveCluster* live_cluster(const std::string& scope,
-                                              std::optional<int> group) const {
+    const routing::LiveCluster* live_cluster(const std::string& scope,
+                                             std::optional<int> group) const {
         const WatchedCluster* cluster = clusters_.find(scope, group);
         return cluster != nullptr ? &cluster->live : nullptr;
     }
@@ -126,14 +126,14 @@ public:
     /// Receives the RestApiWarnings, and those about reads that go to the leader.
     void set_warning_log(Log log) { warning_log_ = std::move(log); }
     /// Returns nullptr if the cluster is not known yet.
-    Result<monitoring::WatchedCluster*> find_cluster(const Selector& selector);
+    Result<monitor::WatchedCluster*> find_cluster(const Selector& selector);
     std::optional<Error> doubt_of_scope(const Selector& selector) const;
 
 private:
-    using Time = monitoring::Time;
-    using Name = monitoring::Name;
-    using WatchedCluster = monitoring::WatchedCluster;
-    using Source = topology::RouteRules::Source;
+    using Time = requests::Time;
+    using Name = monitor::Name;
+    using WatchedCluster = monitor::WatchedCluster;
+    using Source = routing::RouteRules::Source;
 
     struct PendingSelection {
         Selector selector;
@@ -160,7 +160,7 @@ private:
     void on_cluster_unlisted(const Name& name) override { on_cluster_changed(name, nullptr); }
     void drop_unused_contacts();
     void warn_of_rest_apis(const Topology& now);
-    std::vector<monitoring::MemberWitness::Expected> members_on(const std::string& host);
+    std::vector<monitor::MemberWitness::Expected> members_on(const std::string& host);
 
     // Clusters
     std::unique_ptr<WatchedCluster> make_cluster(const Name& name);
@@ -184,7 +184,7 @@ private:
     std::optional<Result<Selection>> select(PendingSelection& pending);
     const TopologyMember* choose(WatchedCluster& cluster, const Topology& usable,
                                  PendingSelection& pending);
-    monitoring::ReadChoice& read_choice(const Topology& topology);
+    monitor::ReadChoice& read_choice(const Topology& topology);
     void note_awaited_clusters();
     bool has_found_cluster() override;
     std::optional<Error> why_awaited(const std::string& scope) override;
@@ -198,30 +198,30 @@ private:
     Seeds seeds_;
     dcs::Backend* store_;
     const std::shared_ptr<roster::Roster> roster_;
-    std::map<std::string, topology::LiveCluster::Addresses> known_addresses_;  ///< By cluster.
-    topology::LiveCluster::Options options_;
+    std::map<std::string, routing::LiveCluster::Addresses> known_addresses_;  ///< By cluster.
+    routing::LiveCluster::Options options_;
     Source source_;
     bool is_stopped_ = false;
     std::optional<Error> watch_error_;  ///< The DCS rejected the watch for good.
 
     std::shared_ptr<StoreWatcher> watch_;
     transport::LoopTimer store_timer_;  ///< Waits for the first data after a start or a loss.
-    monitoring::StoreWarning store_warning_;
+    monitor::StoreWarning store_warning_;
     std::string store_endpoint_;
     bool has_read_store_ = false;
     bool is_catching_up_ = false;  ///< The members may have reported more than the DCS has.
     std::optional<Error> store_error_;
     std::string missing_in_store_;  ///< Why the requested cluster is missing.
 
-    std::shared_ptr<monitoring::Dispatcher> dispatcher_;
-    std::shared_ptr<monitoring::SourceCheck> source_check_;
-    std::shared_ptr<monitoring::MemberWitness> witness_;  ///< nullptr after `stop`.
-    monitoring::ClusterTable clusters_;
+    std::shared_ptr<requests::Dispatcher> dispatcher_;
+    std::shared_ptr<monitor::SourceCheck> source_check_;
+    std::shared_ptr<monitor::MemberWitness> witness_;  ///< nullptr after `stop`.
+    monitor::ClusterTable clusters_;
     transport::LoopTimer renewal_timer_;
-    std::optional<monitoring::MemberWatcher> members_;  ///< From `start` on.
+    std::optional<monitor::MemberWatcher> members_;  ///< From `start` on.
     std::size_t kept_contacts_ = 0;
     Log warning_log_;
-    monitoring::RestApiWarnings rest_api_warnings_;
+    monitor::RestApiWarnings rest_api_warnings_;
     bool is_complete_ = false;  ///< The initial state of all clusters is known.
 
     bool refuses_selections_ = false;
@@ -229,8 +229,8 @@ private:
     std::map<int, std::shared_ptr<Listener>> listeners_;
     std::set<int> observers_;  ///< Among the listeners.
     std::map<int, PendingSelection> selections_;
-    std::map<Name, monitoring::ReadChoice> read_choices_;
-    monitoring::HungPoolers hung_poolers_;
+    std::map<Name, monitor::ReadChoice> read_choices_;
+    monitor::HungPoolers hung_poolers_;
 };
 
 }  // namespace patroni

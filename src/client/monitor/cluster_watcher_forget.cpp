@@ -18,7 +18,7 @@ void ClusterWatcher::forget(const std::string& requested) {
     end_selections_of(scope);
     // Pools must also hear of a cluster that the source has already removed.
     if (clusters_.find(scope, std::nullopt) == nullptr) {
-        notify_forgotten(topology::LiveCluster(scope, std::nullopt).topology());
+        notify_forgotten(routing::LiveCluster(scope, std::nullopt).topology());
     }
     std::map<Name, std::shared_ptr<const Cluster>> still_stored;
     clusters_.for_each_of(scope, [&](const Name& name, WatchedCluster& cluster) {
@@ -60,14 +60,14 @@ void ClusterWatcher::notify_forgotten(const std::shared_ptr<const Topology>& las
     empty.version = last->version + 1;
     empty.scope = last->scope;
     empty.group = last->group;
-    empty.why_not_writable = topology::k_forgotten_reason;
+    empty.why_not_writable = routing::k_forgotten_reason;
     notify_listeners({TopologyEvent::Kind::forgotten, last,
                       std::make_shared<const Topology>(std::move(empty)), "", ""});
 }
 
 void ClusterWatcher::forget_members_of(const std::string& scope) {
     for (const std::string& cluster : roster_->scopes()) {
-        if (monitoring::name_of(cluster, seeds_).first == scope) {
+        if (monitor::name_of(cluster, seeds_).first == scope) {
             known_addresses_.erase(cluster);
             members_->forget(cluster);
         }

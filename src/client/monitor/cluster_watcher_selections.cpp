@@ -20,15 +20,15 @@
 namespace patroni {
 namespace {
 
-monitoring::ReadChoice::Facts choice_facts(const monitoring::WatchedCluster& cluster,
-                                           const Topology& usable) {
+monitor::ReadChoice::Facts choice_facts(const monitor::WatchedCluster& cluster,
+                                        const Topology& usable) {
     return {usable, [&cluster](const TopologyMember& member) { return cluster.can_return(member); },
             steady_now()};
 }
 
 /// One slow response must not exclude a member for long.
-void measure_unused(monitoring::WatchedCluster& cluster, monitoring::ReadChoice& choice,
-                    const Selector& selector, const monitoring::ReadChoice::Facts& facts) {
+void measure_unused(monitor::WatchedCluster& cluster, monitor::ReadChoice& choice,
+                    const Selector& selector, const monitor::ReadChoice::Facts& facts) {
     for (const TopologyMember* member : choice.members_to_measure(selector, facts)) {
         cluster.measure_again(*member, facts.now);
         cluster.state_needs();
@@ -37,8 +37,8 @@ void measure_unused(monitoring::WatchedCluster& cluster, monitoring::ReadChoice&
 
 /// Registrator and Patroni's keys can show a cluster whose members have all failed from the start.
 std::optional<Error> error_of_all_members(const Topology& cluster,
-                                          const topology::Contacts& contacts) {
-    return cluster.writable ? std::nullopt : monitoring::error_of_rest_apis(cluster, contacts);
+                                          const observe::Contacts& contacts) {
+    return cluster.writable ? std::nullopt : monitor::error_of_rest_apis(cluster, contacts);
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ std::optional<Error> error_of_all_members(const Topology& cluster,
 int ClusterWatcher::add(Selector selector, std::chrono::milliseconds timeout,
                         SelectionCallback done) {
     renew_write_permissions();  // After a freeze, this call can precede the timer.
-    add_interest(selector.scope, monitoring::interest_of(selector));
+    add_interest(selector.scope, requests::interest_of(selector));
     if (is_stopped_) {  // A listener has destroyed the Monitor.
         return 0;
     }
@@ -151,7 +151,7 @@ std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pendin
         return std::nullopt;
     }
     const auto topology = (*cluster)->live.topology();
-    if (!topology::may_match_later(*topology, selector)) {
+    if (!routing::may_match_later(*topology, selector)) {
         return Error{.kind = ErrorKind::unsupported, .message = topology->why_not_writable};
     }
     for (const std::string& name : selector.names) {
@@ -171,7 +171,7 @@ std::optional<Result<Selection>> ClusterWatcher::select(PendingSelection& pendin
     return Selection{.member = *member,
                      .postgres = *member->postgres,
                      .topology = topology,
-                     .address = topology::session_address(*member, selector)};
+                     .address = routing::session_address(*member, selector)};
 }
 
 const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, const Topology& usable,
@@ -179,15 +179,15 @@ const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, const Topo
     const Selector& selector = pending.selector;
     const auto facts = choice_facts(cluster, usable);
     if (selector.target == Selector::Target::primary) {
-        const auto primary = topology::matching_members(facts.cluster, selector);
+        const auto primary = routing::matching_members(facts.cluster, selector);
         cluster.measure(primary);
         for (const TopologyMember* other :
-             monitoring::members_to_compare(facts.cluster, dispatcher_->contacts())) {
+             monitor::members_to_compare(facts.cluster, dispatcher_->contacts())) {
             cluster.measure({other});
         }
         return !primary.empty() && cluster.can_return(*primary.front()) ? primary.front() : nullptr;
     }
-    monitoring::ReadChoice& choice = read_choice(*cluster.live.topology());
+    monitor::ReadChoice& choice = read_choice(*cluster.live.topology());
     const auto candidates = choice.candidates(selector, facts);
     cluster.measure(candidates);
     if (const auto until = choice.awaited_until(candidates, facts);
@@ -206,21 +206,21 @@ const TopologyMember* ClusterWatcher::choose(WatchedCluster& cluster, const Topo
     return chosen;
 }
 
-monitoring::Destinations ClusterWatcher::destinations(const Topology& topology,
-                                                      const Selector& selector) {
+monitor::Destinations ClusterWatcher::destinations(const Topology& topology,
+                                                   const Selector& selector) {
     WatchedCluster* cluster = clusters_.find(topology.scope, topology.group);
     if (cluster == nullptr || refuses_selections_ || !cluster->is_ready_for(selector)) {
         return {};
     }
     const auto usable = hung_poolers_.applied_to(cluster->live.topology(), selector);
     const auto facts = choice_facts(*cluster, *usable);
-    monitoring::ReadChoice& choice = read_choice(*cluster->live.topology());
-    monitoring::Destinations found = choice.destinations(selector, facts);
+    monitor::ReadChoice& choice = read_choice(*cluster->live.topology());
+    monitor::Destinations found = choice.destinations(selector, facts);
     measure_unused(*cluster, choice, selector, facts);
     // If the leader's Patroni hangs later, its first measurement would delay the fallback.
-    if (topology::has_fallback(selector)) {
-        const Selector fallback = topology::fallback_of(selector, *usable);
-        cluster->measure(topology::matching_members(*usable, fallback));
+    if (routing::has_fallback(selector)) {
+        const Selector fallback = routing::fallback_of(selector, *usable);
+        cluster->measure(routing::matching_members(*usable, fallback));
     }
     return found;
 }
@@ -234,18 +234,18 @@ void ClusterWatcher::report_hung_pooler(const HostPort& pooler, bool is_hung) {
 
 void ClusterWatcher::report_full(const Selector& pool, const HostPort& postgres) {
     const auto cluster = clusters_.topology(pool.scope, pool.group);
-    if (cluster && topology::member_at(*cluster, postgres) != nullptr) {
+    if (cluster && routing::member_at(*cluster, postgres) != nullptr) {
         read_choice(*cluster).on_full(postgres, steady_now());
     }
 }
 
-monitoring::ReadChoice& ClusterWatcher::read_choice(const Topology& topology) {
+monitor::ReadChoice& ClusterWatcher::read_choice(const Topology& topology) {
     const Name name{topology.scope, topology.group};
     if (!read_choices_.contains(name)) {
         std::erase_if(read_choices_,
                       [this](const auto& entry) { return !clusters_.contains(entry.first); });
     }
-    monitoring::ReadChoice& choice = read_choices_[name];
+    monitor::ReadChoice& choice = read_choices_[name];
     choice.distances.update(topology, dispatcher_->contacts());
     return choice;
 }
@@ -268,7 +268,7 @@ Result<ClusterWatcher::WatchedCluster*> ClusterWatcher::find_cluster(const Selec
     if (found != nullptr || !selector.scope.empty() || !clusters_.default_scope().empty()) {
         return nullptr;
     }
-    if (auto only = topology::only_scope(clusters_.scopes()); !only) {
+    if (auto only = observe::only_scope(clusters_.scopes()); !only) {
         return std::move(only).error();
     }
     return nullptr;
@@ -347,7 +347,7 @@ std::string ClusterWatcher::missing_cluster_text(const Selector& selector) const
         clusters_.default_scope().empty() ? seeds_.scope : clusters_.default_scope();
     const std::string& scope = selector.scope.empty() ? usual : selector.scope;
     const std::string name =
-        scope.empty() ? "" : " " + in_quotes(monitoring::text_of({scope, selector.group}));
+        scope.empty() ? "" : " " + in_quotes(monitor::text_of({scope, selector.group}));
     const std::string text = "no cluster" + name + " found";
     std::set<std::string> others = clusters_.scopes();
     others.erase(scope);
@@ -356,7 +356,7 @@ std::string ClusterWatcher::missing_cluster_text(const Selector& selector) const
                " have not reported their leader yet. Run patctl status";
     }
     if (!others.empty()) {
-        return text + ", only " + topology::some_scopes({others.begin(), others.end()}) +
+        return text + ", only " + observe::some_scopes({others.begin(), others.end()}) +
                ". Check its name";
     }
     return store_ ? text + ". Check the namespace" + label_hint() : text;
@@ -376,15 +376,15 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
     if (is_known) {
         const Topology& now = *(*cluster)->live.topology();
         const auto usable = hung_poolers_.applied_to((*cluster)->live.topology(), selector);
-        error.message = topology::no_match_reason(*usable, selector);
+        error.message = routing::no_match_reason(*usable, selector);
         for (const TopologyMember& member : now.members) {
             if (const auto problem = hung_poolers_.problem_of(member, selector); !problem.empty()) {
                 error.message += "\n  " + problem;
             }
         }
-        const auto published = roster_->members_of(monitoring::text_of({now.scope, now.group}));
-        if (monitoring::needs_address_advice(now, published, dispatcher_->contacts())) {
-            error.message += "\n  " + topology::address_advice();
+        const auto published = roster_->members_of(monitor::text_of({now.scope, now.group}));
+        if (monitor::needs_address_advice(now, published, dispatcher_->contacts())) {
+            error.message += "\n  " + observe::address_advice();
         }
     } else {
         error.endpoint =

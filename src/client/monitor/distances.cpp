@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 constexpr std::size_t k_kept_round_trips = 8;
@@ -14,7 +14,7 @@ constexpr std::chrono::milliseconds k_max_measurement_interval = std::chrono::mi
 
 }  // namespace
 
-void Distances::update(const Topology& cluster, const topology::Contacts& contacts) {
+void Distances::update(const Topology& cluster, const observe::Contacts& contacts) {
     std::erase_if(members_,
                   [&](const auto& entry) { return cluster.find(entry.first) == nullptr; });
     for (const TopologyMember& member : cluster.members) {
@@ -59,4 +59,4 @@ bool Distances::schedule_measurement(const std::string& member, Time now) {
     return true;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

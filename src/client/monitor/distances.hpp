@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// How far the members of one cluster are. A handshake or a busy host only lengthens a round trip,
 /// so the distance is the shortest of the last ones. No I/O and no clock.
@@ -19,7 +19,7 @@ public:
     using Time = std::chrono::steady_clock::time_point;
 
     /// Takes the new round trips, and forgets former members.
-    void update(const Topology& cluster, const topology::Contacts& contacts);
+    void update(const Topology& cluster, const observe::Contacts& contacts);
     void on_round_trip(const std::string& member, std::chrono::microseconds time, Time ended_at);
 
     /// `member` must have a `round_trip`, which is the result if its REST API has never responded.
@@ -40,4 +40,4 @@ private:
     std::map<std::string, Member> members_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

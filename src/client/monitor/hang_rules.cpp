@@ -30,7 +30,7 @@ constexpr std::chrono::seconds k_recheck_interval{2};
 }  // namespace
 
 KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool has_dcs,
-                      const std::optional<topology::PodEvidence>& pods) {
+                      const std::optional<routing::PodEvidence>& pods) {
     const TopologyMember* member = listed_member(cluster, postgres);
     if (member == nullptr) {
         return KeyState::missing;
@@ -39,8 +39,8 @@ KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool ha
         return KeyState::unknown;
     }
     // The last leader remains a member after its key has expired.
-    const bool has_key = member->holds_lock || topology::is_replica(member->role);
-    if (!has_key || !topology::serves_queries(member->state)) {
+    const bool has_key = member->holds_lock || observe::is_replica(member->role);
+    if (!has_key || !observe::serves_queries(member->state)) {
         return KeyState::unknown;
     }
     if (!pods) {

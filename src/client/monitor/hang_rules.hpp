@@ -23,7 +23,7 @@ enum class KeyState : std::uint8_t {
 
 /// `has_dcs`: the source of the Monitor is a DCS. `pods`: only in Kubernetes.
 KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool has_dcs,
-                      const std::optional<topology::PodEvidence>& pods = std::nullopt);
+                      const std::optional<routing::PodEvidence>& pods = std::nullopt);
 
 /// Decides when a server with read connections is probed, and whether it is hung.
 /// docs/operations/load.md has the cost of the probes.

@@ -17,8 +17,8 @@ constexpr std::chrono::milliseconds k_review_interval{1000};
 constexpr std::chrono::milliseconds k_port_connect_timeout{2500};
 constexpr std::chrono::milliseconds k_port_response_timeout{3000};
 
-monitoring::Need probe_of(const HostPort& endpoint, PortRequest request, monitoring::Time now) {
-    using monitoring::Query;
+requests::Need probe_of(const HostPort& endpoint, PortRequest request, requests::Time now) {
+    using requests::Query;
     return {.server = Origin{false, endpoint},
             .query = request == PortRequest::gss ? Query::probe_gss : Query::probe_tls,
             .since = now,
@@ -32,7 +32,7 @@ HangWatch::HangWatch(boost::asio::io_context& context, std::shared_ptr<ClusterWa
                      bool has_dcs)
     : watcher_(std::move(watcher)), has_dcs_(has_dcs), timer_(context) {
     owner_ = watcher_->dispatcher().add_owner(
-        [this](const monitoring::Request& request, const monitoring::Answer& answer) {
+        [this](const requests::Request& request, const requests::Answer& answer) {
             if (const auto* response = std::get_if<PortResponse>(&answer)) {
                 shared_from_this()->on_response(request.need.server.address, *response);
             }
@@ -122,7 +122,7 @@ void HangWatch::forget_unused(const std::map<HostPort, Use>& used) {
 }
 
 void HangWatch::state_needs() {
-    monitoring::Demand demand;
+    requests::Demand demand;
     for (const auto& [endpoint, server] : servers_) {
         if (server.probe) {
             demand.needs.push_back(*server.probe);
@@ -160,7 +160,7 @@ void HangWatch::report(const Listener& listener, const HostPort& endpoint, bool 
     const Selector& pool = listener.pool;
     watcher_->report_hung(pool, endpoint, is_hung);
     const auto cluster = watcher_->topology(pool.scope, pool.group);
-    const TopologyMember* member = cluster ? topology::member_at(*cluster, endpoint) : nullptr;
+    const TopologyMember* member = cluster ? routing::member_at(*cluster, endpoint) : nullptr;
     if (is_hung && member != nullptr && !member->unreachable) {
         watcher_->report_refused(pool, endpoint, ErrorKind::timeout);
     }
@@ -179,7 +179,7 @@ KeyState HangWatch::key_of(const Listener& listener, const HostPort& endpoint) c
         return KeyState::unknown;  // Patroni renews the member key without it.
     }
     const Selector& pool = listener.pool;
-    const topology::LiveCluster* live = watcher_->live_cluster(pool.scope, pool.group);
+    const routing::LiveCluster* live = watcher_->live_cluster(pool.scope, pool.group);
     return live != nullptr ? key_state_of(*live->topology(), endpoint, has_dcs_, live->pods())
                            : KeyState::unknown;
 }

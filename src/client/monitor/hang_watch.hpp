@@ -26,7 +26,7 @@ public:
     virtual const Selector& selector() const noexcept = 0;
     /// Clears the connections that have become stale, and returns the servers of the pool.
     virtual std::vector<ServerUse> review(const Topology& cluster,
-                                          const monitoring::ReadMoves::FindDestinations& find) = 0;
+                                          const monitor::ReadMoves::FindDestinations& find) = 0;
     /// Called again and again, also for the servers and poolers of other pools.
     virtual void set_hung(const HostPort& address, bool is_hung) = 0;
 };
@@ -56,7 +56,7 @@ private:
     struct Server {
         Listener listener;
         HangRules rules;
-        std::optional<monitoring::Need> probe;  ///< The last one.
+        std::optional<requests::Need> probe;  ///< The last one.
     };
     struct Use {
         Listener listener;
@@ -74,7 +74,7 @@ private:
     KeyState key_of(const Listener& listener, const HostPort& endpoint) const;
 
     std::shared_ptr<ClusterWatcher> watcher_;
-    monitoring::OwnerId owner_;
+    requests::OwnerId owner_;
     bool has_dcs_;
     bool is_stopped_ = false;
     transport::LoopTimer timer_;

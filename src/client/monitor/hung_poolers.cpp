@@ -2,7 +2,7 @@
 
 #include "routing/member_address.hpp"
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 void HungPoolers::set(const HostPort& pooler, bool is_hung) {
     if (is_hung) {
@@ -28,17 +28,17 @@ std::shared_ptr<const Topology> HungPoolers::applied_to(std::shared_ptr<const To
 }
 
 std::string HungPoolers::problem_of(const TopologyMember& member, const Selector& selector) const {
-    return blocks(member, selector) ? hung_pooler_text(topology::session_address(member, selector))
+    return blocks(member, selector) ? hung_pooler_text(routing::session_address(member, selector))
                                     : "";
 }
 
 bool HungPoolers::blocks(const TopologyMember& member, const Selector& selector) const {
     return selector.target != Selector::Target::primary && member.postgres &&
-           poolers_.contains(topology::session_address(member, selector));
+           poolers_.contains(routing::session_address(member, selector));
 }
 
 std::string hung_pooler_text(const HostPort& pooler) {
     return "the pooler at " + pooler.text() + " is not responding";
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// The poolers that a HangWatch has found hung. Their members are healthy, so only the reads that
 /// would pass through such a pooler avoid them. Writes have no other member to go to.
@@ -30,4 +30,4 @@ private:
 
 std::string hung_pooler_text(const HostPort& pooler);
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

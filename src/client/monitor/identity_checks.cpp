@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 /// SQL returns a signed number, but Patroni reports the same bits without a sign.
@@ -27,11 +27,12 @@ Error wrong_server(const HostPort& postgres, std::string message) {
 IdentityChecks::IdentityChecks(boost::asio::io_context& context,
                                std::shared_ptr<ClusterWatcher> watcher, Log log)
     : watcher_(std::move(watcher)), log_(std::move(log)), timer_(context) {
-    owner_ = watcher_->dispatcher().add_owner([this](const Request&, const Answer& answer) {
-        if (std::holds_alternative<NewContact>(answer)) {
-            review();
-        }
-    });
+    owner_ = watcher_->dispatcher().add_owner(
+        [this](const requests::Request&, const requests::Answer& answer) {
+            if (std::holds_alternative<requests::NewContact>(answer)) {
+                review();
+            }
+        });
 }
 
 void IdentityChecks::add(ConnectedServer server, Done done) {
@@ -66,7 +67,7 @@ std::optional<Result<void>> IdentityChecks::judge(Check& check) {
     const auto found = watcher_->find_cluster(server.pool);
     WatchedCluster* cluster = found ? *found : nullptr;
     const auto now = cluster != nullptr ? cluster->live.topology() : nullptr;
-    const TopologyMember* member = now ? topology::member_at(*now, server.postgres) : nullptr;
+    const TopologyMember* member = now ? routing::member_at(*now, server.postgres) : nullptr;
     if (member == nullptr) {
         return wrong_server(server.postgres, "the server has left the cluster. Run patctl status");
     }
@@ -97,7 +98,7 @@ std::optional<Result<void>> IdentityChecks::judge(Check& check) {
 }
 
 void IdentityChecks::state_needs() {
-    Demand demand;
+    requests::Demand demand;
     for (const Check& check : waiting_) {
         demand.needs.push_back({.server = check.api, .since = check.connected_at});
     }
@@ -116,4 +117,4 @@ void IdentityChecks::warn(const std::string& message) {
     }
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

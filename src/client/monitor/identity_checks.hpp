@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// What a new connection knows about its server.
 struct ConnectedServer {
@@ -37,7 +37,7 @@ public:
 private:
     struct Check {
         ConnectedServer server;
-        Time connected_at;
+        requests::Time connected_at;
         Done done;
         Origin api = {};  ///< Set while it waits.
     };
@@ -50,10 +50,10 @@ private:
     std::shared_ptr<ClusterWatcher> watcher_;
     Log log_;
     transport::LoopTimer timer_;
-    OwnerId owner_;
+    requests::OwnerId owner_;
     bool is_stopped_ = false;
     std::list<Check> waiting_;  ///< The oldest comes first.
     std::string last_warning_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -5,7 +5,7 @@
 #include "codec/member_decoder.hpp"
 #include "routing/selection.hpp"
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 /// Limits the requests while a server keeps ending sessions, for example after wrong passwords.
@@ -22,7 +22,7 @@ bool has_timed_out(const IdentityRules::Facts& facts) {
     return !has_fresh_result(facts) || (!result && result.error().kind == ErrorKind::timeout);
 }
 
-bool awaits_rest_api(const IdentityRules::Facts& facts, Time now) {
+bool awaits_rest_api(const IdentityRules::Facts& facts, requests::Time now) {
     return facts.member.api && !has_fresh_result(facts) &&
            now < IdentityRules::due(facts.connected_at);
 }
@@ -38,7 +38,7 @@ std::string stranger_at_rest_api(const IdentityRules::Facts& facts) {
 
 }  // namespace
 
-IdentityRules::Verdict IdentityRules::judge(const Facts& facts, Time now) {
+IdentityRules::Verdict IdentityRules::judge(const Facts& facts, requests::Time now) {
     if (facts.server_identifier.empty() || facts.cluster_identifier.empty() ||
         is_simulated_identifier(facts.cluster_identifier)) {
         return check_with_rest_api(facts, now);
@@ -51,7 +51,7 @@ IdentityRules::Verdict IdentityRules::judge(const Facts& facts, Time now) {
     return {Verdict::Kind::accepted};
 }
 
-IdentityRules::Verdict IdentityRules::check_with_rest_api(const Facts& facts, Time now) {
+IdentityRules::Verdict IdentityRules::check_with_rest_api(const Facts& facts, requests::Time now) {
     Address& address = addresses_[*facts.member.postgres];
     const std::string stranger = stranger_at_rest_api(facts);
     if (stranger.empty() && (!address.failed_at || now < address.trusted_until)) {
@@ -71,18 +71,18 @@ IdentityRules::Verdict IdentityRules::check_with_rest_api(const Facts& facts, Ti
     return {Verdict::Kind::accepted};
 }
 
-void IdentityRules::on_refused(const HostPort& postgres, Time now) {
+void IdentityRules::on_refused(const HostPort& postgres, requests::Time now) {
     addresses_[postgres] = {.failed_at = now};
 }
 
-void IdentityRules::on_dropped(const HostPort& postgres, Time now) {
+void IdentityRules::on_dropped(const HostPort& postgres, requests::Time now) {
     addresses_[postgres].failed_at = now;
 }
 
 void IdentityRules::keep_only_members(const Topology& cluster) {
     std::erase_if(addresses_, [&](const auto& entry) {
-        return topology::member_at(cluster, entry.first) == nullptr;
+        return routing::member_at(cluster, entry.first) == nullptr;
     });
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -34,7 +34,7 @@ bool has_same_members(const Topology& left, const Topology& right) {
 class KnownMembersWriter {
 public:
     KnownMembersWriter(Runtime& runtime, const Monitor& monitor, Seeds source,
-                       config::Environment environment)
+                       client_config::Environment environment)
         : monitor_(monitor),
           source_(std::move(source)),
           environment_(std::move(environment)),
@@ -61,13 +61,13 @@ private:
     void write() {
         is_due_ = false;
         written_at_ = steady_now();
-        config::save_known_members(source_, monitor_.known(), environment_);
+        client_config::save_known_members(source_, monitor_.known(), environment_);
         timer_.start(written_at_ + k_refresh_interval, [this] { write(); });
     }
 
     const Monitor& monitor_;
     Seeds source_;
-    config::Environment environment_;
+    client_config::Environment environment_;
     std::map<std::pair<std::string, std::optional<int>>, std::shared_ptr<const Topology>> clusters_;
     transport::LoopTimer timer_;
     std::chrono::steady_clock::time_point written_at_{};
@@ -77,7 +77,7 @@ private:
 }  // namespace
 
 Operation keep_known_members(Runtime& runtime, Monitor& monitor, Seeds source,
-                             config::Environment environment) {
+                             client_config::Environment environment) {
     ClusterWatcher::Listener listener = [writer = std::make_shared<KnownMembersWriter>(
                                              runtime, monitor, std::move(source),
                                              std::move(environment))](const TopologyEvent& event) {

@@ -13,6 +13,6 @@ namespace patroni {
 /// change. So the next process finds the primary while the DCS is down, even if this one was
 /// killed. `monitor` runs on `runtime`. It ends with the monitor, or when the result is cancelled.
 Operation keep_known_members(Runtime& runtime, Monitor& monitor, Seeds source,
-                             config::Environment environment);
+                             client_config::Environment environment);
 
 }  // namespace patroni

@@ -9,59 +9,62 @@
 
 #include <algorithm>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
-using topology::Contact;
-using topology::ProbeReason;
-using Source = topology::RouteRules::Source;
+using observe::Contact;
+using routing::ProbeReason;
+using Source = routing::RouteRules::Source;
 
 /// 500 clients then use two thirds of a member that serves 150 requests a second.
-constexpr Duration k_routine_interval{5000};
+constexpr requests::Duration k_routine_interval{5000};
 /// A last probe finds a Patroni that was restarted in time.
-constexpr Duration k_time_for_last_probe{700};
+constexpr requests::Duration k_time_for_last_probe{700};
 /// PostgreSQL usually accepts writes 70 to 200 ms after Patroni acquires the lock. If Patroni was
 /// killed, its replicas stop following it 300 ms after the lock expires.
-constexpr Duration k_quick_probe{100};
-constexpr Duration k_slowest_quick_probe{600};
+constexpr requests::Duration k_quick_probe{100};
+constexpr requests::Duration k_slowest_quick_probe{600};
 /// Patroni's REST API accepts a queue of five, and TCP repeats a dropped SYN only after a second.
-constexpr Duration k_quick_connect_timeout{250};
+constexpr requests::Duration k_quick_connect_timeout{250};
 /// All clients begin a search at about the same time, and an election may be near.
-constexpr Duration k_search_spread{3000};
+constexpr requests::Duration k_search_spread{3000};
 /// All clients see the member key that shows too much lag at the same time.
-constexpr Duration k_second_sample_spread{4000};
+constexpr requests::Duration k_second_sample_spread{4000};
 /// Three SYNs, so that a busy member does not look absent.
-constexpr Duration k_patient_connect_timeout{3500};
-constexpr Duration k_poll_interval_per_member{7000};
+constexpr requests::Duration k_patient_connect_timeout{3500};
+constexpr requests::Duration k_poll_interval_per_member{7000};
 /// Between the connections to a port, and between the measurements of a member.
-constexpr Duration k_recheck_interval{2000};
+constexpr requests::Duration k_recheck_interval{2000};
 
-Need status_of(const Origin& api, const std::optional<HostPort>& postgres, Time since) {
-    Need need{.server = api, .query = Query::status, .since = since, .postgres = postgres};
+requests::Need status_of(const Origin& api, const std::optional<HostPort>& postgres,
+                         requests::Time since) {
+    requests::Need need{
+        .server = api, .query = requests::Query::status, .since = since, .postgres = postgres};
     if (is_behind_proxy(api)) {  // Its silence must count as a firewall in time.
-        need.timeout = k_short_connect_timeout;
+        need.timeout = requests::k_short_connect_timeout;
     }
     return need;
 }
 
 /// For the members beside the leader.
-Need patient_status_of(const Addresses::value_type& member, Time since) {
-    Need need = status_of(member.first, member.second, since);
+requests::Need patient_status_of(const requests::Addresses::value_type& member,
+                                 requests::Time since) {
+    requests::Need need = status_of(member.first, member.second, since);
     need.connect_timeout = k_patient_connect_timeout;
     need.checks_port = true;
     return need;
 }
 
-bool has_result_since(const Contact& contact, Time since) {
+bool has_result_since(const Contact& contact, requests::Time since) {
     return contact.has_result() && contact.sent_at >= since;
 }
 
-const TopologyMember* probed_member(const topology::LiveCluster& live) {
+const TopologyMember* probed_member(const routing::LiveCluster& live) {
     const auto probe = live.probe();
     return probe ? find_by_own_name(*live.topology(), probe->member) : nullptr;
 }
 
-Duration poll_interval_of(const Addresses& addresses) {
+requests::Duration poll_interval_of(const requests::Addresses& addresses) {
     return k_poll_interval_per_member * std::max(static_cast<int>(addresses.size()), 1);
 }
 
@@ -72,7 +75,7 @@ bool has_working_leader(const Topology& topology) {
     return topology.writable || (holder != nullptr && holder->role == Role::standby_leader);
 }
 
-std::vector<Need> MemberNeeds::update(const Facts& facts, Time now) {
+std::vector<requests::Need> MemberNeeds::update(const Facts& facts, requests::Time now) {
     due_.reset();
     awaits_first_samples_ = false;
     if (source_ != facts.live.source()) {
@@ -101,7 +104,7 @@ std::vector<Need> MemberNeeds::update(const Facts& facts, Time now) {
     return needs;
 }
 
-void MemberNeeds::measure(const TopologyMember& member, Time now) {
+void MemberNeeds::measure(const TopologyMember& member, requests::Time now) {
     const auto [last, is_first] = measured_from_.try_emplace(member.name, now);
     if (!is_first && now - last->second >= k_recheck_interval) {
         last->second = now;
@@ -116,12 +119,12 @@ void MemberNeeds::set_hung(const HostPort& postgres, bool is_hung) {
     }
 }
 
-void MemberNeeds::on_source_changed(Source source, Time now) {
+void MemberNeeds::on_source_changed(Source source, requests::Time now) {
     // A watch that fails again and again must not postpone the probes.
     if (source_ && source != Source::store && now - changed_at_ >= k_routine_interval) {
         lost_at_ = now;
     }
-    changed_at_ = source_ ? now : Time();
+    changed_at_ = source_ ? now : requests::Time();
     source_ = source;
     search_from_.reset();
     polls_from_ = {};
@@ -131,13 +134,13 @@ void MemberNeeds::on_source_changed(Source source, Time now) {
 
 // The leader
 
-void MemberNeeds::add_probes(const Facts& facts, Time now, Needs& needs) {
+void MemberNeeds::add_probes(const Facts& facts, requests::Time now, Needs& needs) {
     const TopologyMember* member = probed_member(facts.live);
     if (member == nullptr) {
         probe_.reset();
         return;
     }
-    const topology::Probe wanted = *facts.live.probe();
+    const routing::Probe wanted = *facts.live.probe();
     if (!probe_ || probe_->member != wanted.member || probe_->reason != wanted.reason) {
         probe_ = wanted;
         reason_since_ = now;
@@ -159,22 +162,23 @@ void MemberNeeds::add_probes(const Facts& facts, Time now, Needs& needs) {
         // A reader's polls can have used up the budget when a second primary makes writes wait.
         if (!is_watched() && wanted.reason == ProbeReason::promotion &&
             !has_result_since(facts.contacts.at(member->api), reason_since_)) {
-            needs.back().pace = Pace::punctual;
+            needs.back().pace = requests::Pace::punctual;
         }
     }
 }
 
-Need MemberNeeds::probe_after_event(const TopologyMember& member, Time now) const {
-    Need need = status_of(*member.api, member.postgres, probe_->since);
-    need.pace = Pace::leader;
-    const auto waited = std::chrono::ceil<Duration>(now - reason_since_);
+requests::Need MemberNeeds::probe_after_event(const TopologyMember& member,
+                                              requests::Time now) const {
+    requests::Need need = status_of(*member.api, member.postgres, probe_->since);
+    need.pace = requests::Pace::leader;
+    const auto waited = std::chrono::ceil<requests::Duration>(now - reason_since_);
     need.interval = std::clamp(waited / 3, k_quick_probe, k_slowest_quick_probe);
     if (!is_watched()) {
-        need.interval = k_search_interval;  // The search needs the rest of the budget.
-    } else if (waited < k_short_connect_timeout) {
+        need.interval = requests::k_search_interval;  // The search needs the rest of the budget.
+    } else if (waited < requests::k_short_connect_timeout) {
         const auto round_trip = member.round_trip.value_or(std::chrono::microseconds(0));
-        need.connect_timeout =
-            std::max(k_quick_connect_timeout, 3 * std::chrono::ceil<Duration>(round_trip));
+        need.connect_timeout = std::max(k_quick_connect_timeout,
+                                        3 * std::chrono::ceil<requests::Duration>(round_trip));
     }
     switch (probe_->reason) {
         case ProbeReason::promotion:
@@ -196,7 +200,7 @@ Need MemberNeeds::probe_after_event(const TopologyMember& member, Time now) cons
 /// Writes depend on these, so nothing delays them.
 void MemberNeeds::add_routine_probes(const Facts& facts, const TopologyMember& leader,
                                      Needs& needs) const {
-    Need routine = status_of(*leader.api, leader.postgres, lost_at_);
+    requests::Need routine = status_of(*leader.api, leader.postgres, lost_at_);
     routine.spread = k_routine_interval;  // All clients lose the DCS at the same time.
     routine.interval = k_routine_interval;
     needs.push_back(std::move(routine));
@@ -207,7 +211,7 @@ void MemberNeeds::add_routine_probes(const Facts& facts, const TopologyMember& l
 
 // The other members
 
-void MemberNeeds::add_search(const Facts& facts, Time now, Needs& needs) {
+void MemberNeeds::add_search(const Facts& facts, requests::Time now, Needs& needs) {
     auto doubted_from = facts.live.lock_expiry().doubted_from();
     if (!has_working_leader(*facts.live.topology())) {
         doubted_from = now;
@@ -223,15 +227,15 @@ void MemberNeeds::add_search(const Facts& facts, Time now, Needs& needs) {
         if (leader != nullptr && leader->api == member.first) {
             continue;
         }
-        Need need = patient_status_of(member, *search_from_);
+        requests::Need need = patient_status_of(member, *search_from_);
         need.spread = k_search_spread;
-        need.interval = k_search_interval;
-        need.pace = Pace::search;
+        need.interval = requests::k_search_interval;
+        need.pace = requests::Pace::search;
         needs.push_back(std::move(need));
     }
 }
 
-void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
+void MemberNeeds::add_poll(const Facts& facts, requests::Time now, Needs& needs) {
     if (!facts.interest.is_observed || facts.addresses.empty()) {
         if (poll_ && now >= poll_->next_at) {  // Until then, a new observer needs no new poll.
             poll_.reset();
@@ -248,9 +252,9 @@ void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
         poll.is_routine = false;
     } else if (!poll.leader_from &&
                (!facts.interest.reads || !poll.is_routine || facts.is_awaited)) {
-        Time due = poll.next_at;
+        requests::Time due = poll.next_at;
         if (facts.is_awaited) {
-            due = std::min(due, poll.others_from.value_or(lost_at_) + k_search_interval);
+            due = std::min(due, poll.others_from.value_or(lost_at_) + requests::k_search_interval);
         }
         due = std::max(due, facts.poll_affordable_at);
         if (due <= now) {
@@ -267,9 +271,9 @@ void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
             needs.push_back(status_of(*leader_api, leader->postgres, *poll.leader_from));
         } else {
             // The first poll accepts the responses with which the source has found the cluster.
-            const Time from = poll.others_from ? now : *poll.leader_from;
+            const requests::Time from = poll.others_from ? now : *poll.leader_from;
             poll = {std::nullopt, from, now + with_jitter(poll_interval_of(facts.addresses)), true};
-            due_ = earlier(due_, std::optional(now + k_search_interval));
+            due_ = earlier(due_, std::optional(now + requests::k_search_interval));
         }
     }
     // The responses of the replicas mean little without the position of the leader.
@@ -279,7 +283,8 @@ void MemberNeeds::add_poll(const Facts& facts, Time now, Needs& needs) {
         if (poll.others_from && member.first != leader_api &&
             !has_result_since(facts.contacts.at(member.first), *poll.others_from)) {
             needs.push_back(patient_status_of(member, *poll.others_from));
-            needs.back().pace = first_poll_until_ ? Pace::punctual : Pace::search;
+            needs.back().pace =
+                first_poll_until_ ? requests::Pace::punctual : requests::Pace::search;
             is_complete = false;
         }
     }
@@ -295,12 +300,12 @@ void MemberNeeds::add_routine_polls_of_reader(const Facts& facts, Needs& needs) 
         return;
     }
     for (const auto& member : facts.addresses) {
-        needs.push_back(patient_status_of(member, Time()));
+        needs.push_back(patient_status_of(member, requests::Time()));
         needs.back().interval = poll_interval_of(facts.addresses);
     }
 }
 
-void MemberNeeds::start_polls(const Facts& facts, Time now) {
+void MemberNeeds::start_polls(const Facts& facts, requests::Time now) {
     poll_ = Poll();
     // The DCS has just described the members.
     if (source_ == Source::store_lost && now - changed_at_ < k_routine_interval) {
@@ -308,62 +313,64 @@ void MemberNeeds::start_polls(const Facts& facts, Time now) {
             now + k_routine_interval + random_part_of(poll_interval_of(facts.addresses));
         return;
     }
-    poll_->leader_from = now - topology::k_late_response;
+    poll_->leader_from = now - observe::k_late_response;
     polls_from_ = *poll_->leader_from;
-    first_poll_until_ = now + k_time_for_all_members;
+    first_poll_until_ = now + requests::k_time_for_all_members;
 }
 
-void MemberNeeds::add_samples(const Facts& facts, Time now, Needs& needs) {
-    const topology::LiveReplicas& replicas = facts.live.replicas();
+void MemberNeeds::add_samples(const Facts& facts, requests::Time now, Needs& needs) {
+    const observe::LiveReplicas& replicas = facts.live.replicas();
     due_ = earlier(due_, replicas.due());
     for (const TopologyMember& member : facts.live.topology()->members) {
-        if (!member.api || !topology::serves_reads(member)) {
+        if (!member.api || !routing::serves_reads(member)) {
             continue;
         }
         const Contact& contact = facts.contacts.at(member.api);
         if (replicas.lacks_first_sample(member) && !contact.has_result()) {
-            needs.push_back(status_of(*member.api, member.postgres, Time()));
+            needs.push_back(status_of(*member.api, member.postgres, requests::Time()));
             // A member whose key was missing has lost its results, but not its past requests.
-            needs.back().interval = k_while_stated;
+            needs.back().interval = requests::k_while_stated;
             if (!contact.is_late(now)) {
                 awaits_first_samples_ = true;
                 due_ = earlier(due_, std::optional(contact.open_since.value_or(now) +
-                                                   topology::k_late_response));
+                                                   observe::k_late_response));
             }
             continue;
         }
         if (const auto second = replicas.second_sample_due(member)) {
             needs.push_back(patient_status_of({*member.api, member.postgres}, *second));
-            needs.back().pace = Pace::search;
-            needs.back().spread = is_watched() ? k_second_sample_spread : Duration(0);
+            needs.back().pace = requests::Pace::search;
+            needs.back().spread = is_watched() ? k_second_sample_spread : requests::Duration(0);
         }
         const auto due = replicas.sample_due(member);
         if (!due) {
             continue;
         }
-        const auto sample_after = [&](Duration pause, Pace pace) {
-            Need need = patient_status_of({*member.api, member.postgres},
-                                          std::max({*due, contact.ended_at + pause, lost_at_}));
+        const auto sample_after = [&](requests::Duration pause, requests::Pace pace) {
+            requests::Need need =
+                patient_status_of({*member.api, member.postgres},
+                                  std::max({*due, contact.ended_at + pause, lost_at_}));
             need.pace = pace;
             // All clients see a key, or lose the DCS, at the same time.
-            if ((is_watched() && (need.since == *due || pace == Pace::search)) ||
+            if ((is_watched() && (need.since == *due || pace == requests::Pace::search)) ||
                 need.since == lost_at_) {
-                need.spread = topology::k_sample_interval;
+                need.spread = observe::k_sample_interval;
             }
             return need;
         };
-        needs.push_back(sample_after(replicas.max_sample_interval(), Pace::punctual));
+        needs.push_back(sample_after(replicas.max_sample_interval(), requests::Pace::punctual));
         if (facts.poll_affordable_at > now) {  // A failover needs the rest of the budget.
             due_ = earlier(due_, std::optional(facts.poll_affordable_at));
         } else {
-            needs.push_back(sample_after(topology::k_sample_interval, Pace::search));
+            needs.push_back(sample_after(observe::k_sample_interval, requests::Pace::search));
         }
     }
 }
 
-void MemberNeeds::add_measurements(const Facts& facts, Time now, Needs& needs) {
-    std::erase_if(measured_from_,
-                  [now](const auto& entry) { return now - entry.second > k_request_timeout; });
+void MemberNeeds::add_measurements(const Facts& facts, requests::Time now, Needs& needs) {
+    std::erase_if(measured_from_, [now](const auto& entry) {
+        return now - entry.second > requests::k_request_timeout;
+    });
     for (const auto& [name, since] : measured_from_) {
         const TopologyMember* member = find_by_own_name(*facts.live.topology(), name);
         if (member == nullptr || member->unreachable) {
@@ -383,8 +390,8 @@ void MemberNeeds::add_measurements(const Facts& facts, Time now, Needs& needs) {
 // PostgreSQL
 
 /// If the REST API fails or is late, only the port shows whether PostgreSQL is running.
-void MemberNeeds::add_port_check(const Facts& facts, const TopologyMember& member, Time since,
-                                 Needs& needs) const {
+void MemberNeeds::add_port_check(const Facts& facts, const TopologyMember& member,
+                                 requests::Time since, Needs& needs) const {
     const Contact& contact = facts.contacts.at(member.api);
     if (contact.seen.notes.is_postgres_hung) {
         return;
@@ -394,7 +401,7 @@ void MemberNeeds::add_port_check(const Facts& facts, const TopologyMember& membe
     } else if (contact.failing_since && contact.ended_at >= since) {
         add_connection(member, {.since = contact.ended_at}, needs);
     } else if (contact.open_since) {
-        const Time late_at = *contact.open_since + topology::k_late_response;
+        const requests::Time late_at = *contact.open_since + observe::k_late_response;
         add_connection(member, {.since = std::max(since, late_at)}, needs);
     }
 }
@@ -403,21 +410,22 @@ void MemberNeeds::add_port_check(const Facts& facts, const TopologyMember& membe
 /// and in Kubernetes it remains a member.
 void MemberNeeds::add_recheck(const Facts& facts, const TopologyMember& member,
                               Needs& needs) const {
-    if (facts.live.pods() && topology::is_replica(member.role) && member.api &&
+    if (facts.live.pods() && observe::is_replica(member.role) && member.api &&
         facts.contacts.at(member.api).seen.notes.is_postgres_hung) {
-        needs.push_back(status_of(*member.api, member.postgres, Time()));
+        needs.push_back(status_of(*member.api, member.postgres, requests::Time()));
         needs.back().interval = k_recheck_interval;
     } else {
         add_connection(member, {.interval = k_recheck_interval}, needs);
     }
 }
 
-void MemberNeeds::add_connection(const TopologyMember& member, Need need, Needs& needs) const {
+void MemberNeeds::add_connection(const TopologyMember& member, requests::Need need,
+                                 Needs& needs) const {
     if (member.postgres && !hung_.contains(*member.postgres)) {
         need.server = Origin{false, *member.postgres};
-        need.query = Query::connect;
+        need.query = requests::Query::connect;
         needs.push_back(std::move(need));
     }
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

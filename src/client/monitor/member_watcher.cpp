@@ -9,11 +9,11 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
-using topology::ObservedCluster;
-using topology::ObservedClusters;
+using observe::ObservedCluster;
+using observe::ObservedClusters;
 
 /// A report covers all members of the source. This time between two reports limits their share of
 /// the processor. With three members it rounds to zero.
@@ -37,15 +37,15 @@ std::string only_scope_with(const std::string& system_identifier, const Observed
 }
 
 /// False if a report would show nothing new, as after most probes of the leader.
-bool is_news(const topology::Contact& contact, const WatchedCluster& cluster) {
+bool is_news(const observe::Contact& contact, const WatchedCluster& cluster) {
     const MemberStatus* response = contact.response();
-    if (contact.change != topology::Contact::Change::none) {
+    if (contact.change != observe::Contact::Change::none) {
         return true;
     }
     if (response == nullptr) {
         return false;
     }
-    if (topology::runs_as_leader(*response)) {
+    if (observe::runs_as_leader(*response)) {
         const Topology& topology = *cluster.live.topology();
         const TopologyMember* holder = topology.lock_holder();
         return !has_working_leader(topology) || holder == nullptr ||
@@ -56,8 +56,9 @@ bool is_news(const topology::Contact& contact, const WatchedCluster& cluster) {
     return shows_free_lock || cluster.interest().is_observed;  // Its lag has changed.
 }
 
-Addresses addresses_of(const topology::Namesakes& clusters, const Addresses& spare) {
-    Addresses addresses;
+requests::Addresses addresses_of(const observe::Namesakes& clusters,
+                                 const requests::Addresses& spare) {
+    requests::Addresses addresses;
     for (const ObservedCluster* cluster : clusters) {
         for (const MemberHealth& member : cluster->members) {
             if (member.discovered.api) {
@@ -72,7 +73,7 @@ Addresses addresses_of(const topology::Namesakes& clusters, const Addresses& spa
 }  // namespace
 
 MemberWatcher::MemberWatcher(std::weak_ptr<Host> host, Seeds& seeds, roster::Roster& roster,
-                             ClusterTable& clusters, Dispatcher& dispatcher,
+                             ClusterTable& clusters, requests::Dispatcher& dispatcher,
                              boost::asio::io_context& context)
     : host_(std::move(host)),
       seeds_(seeds),
@@ -83,12 +84,13 @@ MemberWatcher::MemberWatcher(std::weak_ptr<Host> host, Seeds& seeds, roster::Ros
 
 void MemberWatcher::start(std::optional<Error> store_error) {
     if (!list_) {
-        list_ = MemberList::make(seeds_, roster_, dispatcher_.contacts(),
-                                 std::bind_front(&MemberWatcher::is_wanted, this));
-        owner_ = dispatcher_.add_owner([this](const Request& request, const Answer& answer) {
-            const auto host = host_.lock();  // A callback may destroy the Monitor.
-            on_own_answer(request, answer);
-        });
+        list_ = listing::MemberList::make(seeds_, roster_, dispatcher_.contacts(),
+                                          std::bind_front(&MemberWatcher::is_wanted, this));
+        owner_ = dispatcher_.add_owner(
+            [this](const requests::Request& request, const requests::Answer& answer) {
+                const auto host = host_.lock();  // A callback may destroy the Monitor.
+                on_own_answer(request, answer);
+            });
     }
     if (store_error) {
         list_->on_listing(*std::move(store_error), steady_now());
@@ -120,40 +122,43 @@ void MemberWatcher::list_again() {
 
 // Answers
 
-void MemberWatcher::on_own_answer(const Request& request, const Answer& answer) {
+void MemberWatcher::on_own_answer(const requests::Request& request,
+                                  const requests::Answer& answer) {
     if (const auto* found = std::get_if<Result<Discovery>>(&answer)) {
-        if (request.need.query == Query::listing) {
+        if (request.need.query == requests::Query::listing) {
             list_->on_listing(*found, steady_now());
         } else {
             list_->on_keys(*found);
         }
         state_needs();
-    } else if (request.need.query != Query::status && list_->overview_of_seeds() != nullptr) {
+    } else if (request.need.query != requests::Query::status &&
+               list_->overview_of_seeds() != nullptr) {
         pass_to_overview(*list_->overview_of_seeds(), request, answer);
         state_needs();
     } else if (const auto* overview = std::get_if<Result<ClusterOverview>>(&answer)) {
         list_->on_other_members(request.need.server, *overview, steady_now());
         state_needs();
-    } else if (std::holds_alternative<NewContact>(answer) &&
-               ++own_results_ % (MemberList::k_max_first_needs / 2) == 0) {
+    } else if (std::holds_alternative<requests::NewContact>(answer) &&
+               ++own_results_ % (listing::MemberList::k_max_first_needs / 2) == 0) {
         state_needs();
     }
-    if (report_due_ || !std::holds_alternative<Sent>(answer)) {
+    if (report_due_ || !std::holds_alternative<requests::Sent>(answer)) {
         request_report();
     }
 }
 
-void MemberWatcher::on_answer(const Name& name, const Request& request, const Answer& answer) {
+void MemberWatcher::on_answer(const Name& name, const requests::Request& request,
+                              const requests::Answer& answer) {
     WatchedCluster& cluster = clusters_.entry(name);
-    if (request.need.query != Query::status) {
+    if (request.need.query != requests::Query::status) {
         for (const auto& overview : cluster.overviews) {
             if (overview->has_member(request.need.server)) {
                 pass_to_overview(*overview, request, answer);
             }
         }
     }
-    if (std::holds_alternative<Sent>(answer) ||
-        (request.need.query == Query::status &&
+    if (std::holds_alternative<requests::Sent>(answer) ||
+        (request.need.query == requests::Query::status &&
          !is_news(dispatcher_.contacts().at(request.need.server), cluster))) {
         return;
     }
@@ -164,8 +169,9 @@ void MemberWatcher::on_answer(const Name& name, const Request& request, const An
     }
 }
 
-void MemberWatcher::pass_to_overview(OverviewNeeds& overview, const Request& request,
-                                     const Answer& answer) {
+void MemberWatcher::pass_to_overview(listing::OverviewNeeds& overview,
+                                     const requests::Request& request,
+                                     const requests::Answer& answer) {
     const Origin& member = request.need.server;
     if (const auto* read = std::get_if<Result<ClusterOverview>>(&answer)) {
         const bool lists_nothing =
@@ -174,7 +180,7 @@ void MemberWatcher::pass_to_overview(OverviewNeeds& overview, const Request& req
                              dispatcher_.contacts(), steady_now());
     } else if (const auto* config = std::get_if<Result<Value>>(&answer)) {
         overview.on_config(*config, steady_now());
-    } else if (std::holds_alternative<Sent>(answer)) {
+    } else if (std::holds_alternative<requests::Sent>(answer)) {
         overview.on_sent(request.deadline());
     }
 }
@@ -205,10 +211,11 @@ void MemberWatcher::state_needs() {
         return;
     }
     std::erase_if(leaderless_, [this](const Name& name) { return !clusters_.contains(name); });
-    auto progress = MemberList::Progress::no_cluster;
+    auto progress = listing::MemberList::Progress::no_cluster;
     if (has_cluster_) {
         const bool is_settled = leaderless_.empty() && !awaits_cluster_;
-        progress = is_settled ? MemberList::Progress::leader : MemberList::Progress::no_leader;
+        progress = is_settled ? listing::MemberList::Progress::leader
+                              : listing::MemberList::Progress::no_leader;
     }
     dispatcher_.set_demand(
         owner_, {.needs = list_->needs(progress, steady_now()),
@@ -220,12 +227,12 @@ void MemberWatcher::state_needs() {
 
 void MemberWatcher::request_report() {
     const auto gap = k_report_gap_per_member * static_cast<int>(list_->size());
-    report_due_ = updated_at_ + std::chrono::floor<Duration>(gap);
+    report_due_ = updated_at_ + std::chrono::floor<requests::Duration>(gap);
     update();
 }
 
 void MemberWatcher::update() {
-    const Time now = steady_now();
+    const requests::Time now = steady_now();
     if (report_due_ && *report_due_ <= now) {
         report_due_ = list_->complete_at();
         if (*report_due_ <= now) {
@@ -253,7 +260,7 @@ void MemberWatcher::make_report() {
         if (is_first && !has_leader(*report, seeds_.scope)) {
             list_->recheck_skipped(steady_now());
         }
-        if (const Time complete_at = list_->complete_at(); complete_at > steady_now()) {
+        if (const requests::Time complete_at = list_->complete_at(); complete_at > steady_now()) {
             report_due_ = complete_at;
             return;
         }
@@ -270,17 +277,16 @@ void MemberWatcher::on_report(const ObservedClusters& report) {
     }
     error_.reset();
     doubt_.reset();
-    std::map<Name, topology::Namesakes> by_name;
+    std::map<Name, observe::Namesakes> by_name;
     for (const ObservedCluster& observed : report.clusters) {
         const Name name = name_of(observed.scope, seeds_);
         // An unreachable member cannot be assigned to a cluster.
-        if (name.first.empty() && !clusters_.contains(name) &&
-            topology::has_no_response(observed)) {
+        if (name.first.empty() && !clusters_.contains(name) && observe::has_no_response(observed)) {
             error_ = observed.members.empty() ? std::nullopt : observed.members.front().error;
         } else if (is_followed(observed)) {
             by_name[name].push_back(&observed);
             if (seeds_.scope.empty() && !doubt_) {
-                doubt_ = topology::doubt_of_only_scope(observed);
+                doubt_ = observe::doubt_of_only_scope(observed);
             }
         }
     }
@@ -321,13 +327,13 @@ void MemberWatcher::on_report(const ObservedClusters& report) {
 }
 
 /// Returns false if none of the clusters is the one that this Monitor follows.
-bool MemberWatcher::on_namesakes(const Name& name, const topology::Namesakes& namesakes) {
+bool MemberWatcher::on_namesakes(const Name& name, const observe::Namesakes& namesakes) {
     WatchedCluster& cluster = clusters_.entry(name);
     if (awaits_overview(cluster, namesakes)) {
         return true;
     }
     cluster.addresses = addresses_of(namesakes, list_->spare_seeds());
-    topology::ClusterChoice& choice =
+    observe::ClusterChoice& choice =
         clusters_.choices.try_emplace(name, seeds_.system_identifier).first->second;
     const ObservedCluster* observed = choice.choose(namesakes);
     cluster.live.set_outlived(choice.is_outlived());
@@ -337,8 +343,7 @@ bool MemberWatcher::on_namesakes(const Name& name, const topology::Namesakes& na
     if (observed != nullptr) {
         check_unlisted_members(*observed);
         const auto overview = list_->overview_of(*observed);
-        cluster.live.on_observed(*observed,
-                                 overview ? overview->facts() : topology::OverviewFacts(),
+        cluster.live.on_observed(*observed, overview ? overview->facts() : observe::OverviewFacts(),
                                  dispatcher_.contacts(), steady_now());
     }
     if (!cluster.live.has_events()) {  // A program may wait for `writable` after `current`.
@@ -350,7 +355,7 @@ bool MemberWatcher::on_namesakes(const Name& name, const topology::Namesakes& na
 }
 
 /// Gives the cluster its overviews. Its first status waits for them, because they can rename it.
-bool MemberWatcher::awaits_overview(WatchedCluster& cluster, const topology::Namesakes& namesakes) {
+bool MemberWatcher::awaits_overview(WatchedCluster& cluster, const observe::Namesakes& namesakes) {
     cluster.overviews.clear();
     for (const ObservedCluster* observed : namesakes) {
         auto overview = list_->overview_of(*observed);
@@ -381,7 +386,7 @@ bool MemberWatcher::is_followed(const ObservedCluster& observed) const {
         return false;
     }
     return !seeds_.scope.empty() || clusters_.contains(name_of(observed.scope, seeds_)) ||
-           !topology::has_only_missing_containers(observed);
+           !observe::has_only_missing_containers(observed);
 }
 
 /// A member reports its own cluster, even if the seeds name another scope.
@@ -417,25 +422,25 @@ std::string MemberWatcher::why_missing(const ObservedClusters& report) const {
                                         : seeds_.system_identifier;
     if (!identifier.empty()) {
         return "the source has no cluster with the system identifier " + shown_word(identifier) +
-               ". If that cluster was replaced, " + topology::k_replaced_cluster_remedy;
+               ". If that cluster was replaced, " + observe::k_replaced_cluster_remedy;
     }
     if (seeds_.scope.empty()) {
         return {};
     }
     return "the source has no cluster " + in_quotes(seeds_.scope) + ", only " +
-           topology::some_scopes(std::move(scopes));
+           observe::some_scopes(std::move(scopes));
 }
 
 // After the loss of a DCS
 
 void MemberWatcher::on_store_lost(WatchedCluster& cluster) {
-    topology::Contacts& contacts = dispatcher_.contacts();
+    observe::Contacts& contacts = dispatcher_.contacts();
     for (const TopologyMember& member : cluster.live.topology()->members) {
         if (!member.api) {
             continue;
         }
         cluster.addresses.emplace(*member.api, member.postgres);
-        if (steady_now() - contacts.at(*member.api).ended_at >= topology::k_leader_silence) {
+        if (steady_now() - contacts.at(*member.api).ended_at >= observe::k_leader_silence) {
             contacts.forget(*member.api);  // The keys are newer.
         }
     }
@@ -453,20 +458,20 @@ void MemberWatcher::report_without_list(const Name& name, WatchedCluster& cluste
                                  .postgres = member.postgres,
                                  .registrator = {}});
     }
-    const auto observations = observations_of(known.members, dispatcher_.contacts());
-    const ObservedClusters report = topology::observe_clusters(known, observations);
-    topology::Namesakes namesakes;
+    const auto observations = listing::observations_of(known.members, dispatcher_.contacts());
+    const ObservedClusters report = observe::observe_clusters(known, observations);
+    observe::Namesakes namesakes;
     for (const ObservedCluster& observed : report.clusters) {
         namesakes.push_back(&observed);
     }
     if (namesakes.empty()) {
         return;
     }
-    topology::ClusterChoice& choice = clusters_.choices.try_emplace(name).first->second;
+    observe::ClusterChoice& choice = clusters_.choices.try_emplace(name).first->second;
     if (const ObservedCluster* observed = choice.choose(namesakes)) {
         cluster.live.on_observed(*observed, {}, dispatcher_.contacts(), steady_now());
     }
     cluster.live.set_outlived(choice.is_outlived());
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

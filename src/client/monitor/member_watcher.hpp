@@ -11,7 +11,7 @@
 #include <set>
 #include <string>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// Keeps the clusters of a Monitor current from the members' own responses, while no DCS responds.
 class MemberWatcher {
@@ -29,7 +29,8 @@ public:
 
     /// `host` owns this object and the other arguments.
     MemberWatcher(std::weak_ptr<Host> host, Seeds& seeds, roster::Roster& roster,
-                  ClusterTable& clusters, Dispatcher& dispatcher, boost::asio::io_context& context);
+                  ClusterTable& clusters, requests::Dispatcher& dispatcher,
+                  boost::asio::io_context& context);
 
     /// Begins to list the members. For a DCS that was never read, pass its error.
     void start(std::optional<Error> store_error = std::nullopt);
@@ -39,7 +40,8 @@ public:
     /// The members of this cluster are the last ones that the DCS had.
     void on_store_lost(WatchedCluster& cluster);
     /// For the requests of a cluster.
-    void on_answer(const Name& name, const Request& request, const Answer& answer);
+    void on_answer(const Name& name, const requests::Request& request,
+                   const requests::Answer& answer);
     void note_leader(const Name& name, const WatchedCluster& cluster);
     /// A selection waits for a cluster that is not known.
     void set_awaits_cluster(bool awaits);
@@ -57,34 +59,35 @@ public:
     std::set<Origin> addresses() const { return list_ ? list_->addresses() : std::set<Origin>(); }
 
 private:
-    void on_own_answer(const Request& request, const Answer& answer);
-    void pass_to_overview(OverviewNeeds& overview, const Request& request, const Answer& answer);
+    void on_own_answer(const requests::Request& request, const requests::Answer& answer);
+    void pass_to_overview(listing::OverviewNeeds& overview, const requests::Request& request,
+                          const requests::Answer& answer);
     void request_report();
     void update();
     void state_needs();
     void make_report();
-    void on_report(const topology::ObservedClusters& report);
+    void on_report(const observe::ObservedClusters& report);
     void report_without_list(const Name& name, WatchedCluster& cluster);
     bool is_wanted(const std::string& scope, const std::string& system_identifier) const;
-    bool is_followed(const topology::ObservedCluster& observed) const;
+    bool is_followed(const observe::ObservedCluster& observed) const;
     bool has_other_scope(const std::string& scope) const;
-    bool awaits_overview(WatchedCluster& cluster, const topology::Namesakes& namesakes);
-    bool on_namesakes(const Name& name, const topology::Namesakes& namesakes);
-    void check_unlisted_members(const topology::ObservedCluster& observed);
-    std::string why_missing(const topology::ObservedClusters& report) const;
+    bool awaits_overview(WatchedCluster& cluster, const observe::Namesakes& namesakes);
+    bool on_namesakes(const Name& name, const observe::Namesakes& namesakes);
+    void check_unlisted_members(const observe::ObservedCluster& observed);
+    std::string why_missing(const observe::ObservedClusters& report) const;
 
     std::weak_ptr<Host> host_;
     Seeds& seeds_;
     roster::Roster& roster_;
     ClusterTable& clusters_;
-    Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     transport::LoopTimer timer_;
 
-    OwnerId owner_ = 0;
+    requests::OwnerId owner_ = 0;
     std::size_t own_results_ = 0;
-    std::unique_ptr<MemberList> list_;  ///< nullptr while it is stopped.
-    std::optional<Time> report_due_;
-    Time updated_at_{};
+    std::unique_ptr<listing::MemberList> list_;  ///< nullptr while it is stopped.
+    std::optional<requests::Time> report_due_;
+    requests::Time updated_at_{};
     bool has_cluster_ = false;  ///< In the last report.
     bool awaits_cluster_ = false;
     std::set<Name> leaderless_;               ///< Among the selected clusters.
@@ -94,4 +97,4 @@ private:
     std::string missing_reason_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 /// Longer than the time between two probes of a leader.
@@ -23,7 +23,8 @@ bool shows_member(const MemberStatus& status, const MemberWitness::Expected& mem
 
 }  // namespace
 
-MemberWitness::MemberWitness(Dispatcher& dispatcher, std::shared_ptr<const TlsSettings> member_tls,
+MemberWitness::MemberWitness(requests::Dispatcher& dispatcher,
+                             std::shared_ptr<const TlsSettings> member_tls,
                              FindMembers find_members)
     : dispatcher_(dispatcher),
       member_tls_(std::move(member_tls)),
@@ -56,10 +57,10 @@ bool MemberWitness::is_recent(const Check& check, const std::string& host,
     if (!check.address) {
         return steady_now() - check.ended_at < k_failure_lifetime;
     }
-    Time confirmed_at = check.ended_at;
-    Time doubted_at{};
+    requests::Time confirmed_at = check.ended_at;
+    requests::Time doubted_at{};
     for (const Expected& member : members) {
-        const topology::Contact& contact = dispatcher_.contacts().at(member.api);
+        const observe::Contact& contact = dispatcher_.contacts().at(member.api);
         if (member.api.address.host != host || contact.ended_at <= check.ended_at) {
             continue;
         }
@@ -81,14 +82,14 @@ void MemberWitness::send(const transport::DeniedHost& host, const std::vector<Ex
     const rest::MemberAccess access{
         .origin = member.api,
         .tls = member_tls_,
-        .deadlines = {.total = steady_now() + topology::k_late_response}};
+        .deadlines = {.total = steady_now() + observe::k_late_response}};
     // The lookup of another name could be waiting for its own confirmation.
     std::optional<HostPort> postgres;
     if (member.postgres && member.postgres->host == host.name) {
         postgres = HostPort{member.api.ip, member.postgres->port};
     }
     dispatcher_.observe_by_address(
-        postgres, access, [this, name = host.name, member](const topology::Observation& seen) {
+        postgres, access, [this, name = host.name, member](const observe::Observation& seen) {
             const bool is_confirmed = seen.answer && shows_member(*seen.answer, member);
             finish(name, is_confirmed ? std::optional(member.api.ip) : std::nullopt);
         });
@@ -106,4 +107,4 @@ void MemberWitness::finish(const std::string& host, const std::optional<std::str
     }
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// Confirms the last address of a host name while the REST API there shows a member that a Monitor
 /// expects on that host.
@@ -31,7 +31,7 @@ public:
     using FindMembers = std::function<std::vector<Expected>(const std::string& host)>;
 
     /// Stop `dispatcher` when this object ends.
-    MemberWitness(Dispatcher& dispatcher, std::shared_ptr<const TlsSettings> member_tls,
+    MemberWitness(requests::Dispatcher& dispatcher, std::shared_ptr<const TlsSettings> member_tls,
                   FindMembers find_members);
 
     bool knows(const std::string& host) override { return !find_members_(host).empty(); }
@@ -40,9 +40,9 @@ public:
 private:
     /// What is known about a host since its name was reported as missing.
     struct Check {
-        Time denied_since{};
+        requests::Time denied_since{};
         std::optional<std::string> address = std::nullopt;  ///< The last request has confirmed it.
-        Time ended_at{};
+        requests::Time ended_at{};
         std::size_t failures = 0;
         std::vector<Done> waiting = {};  ///< Not empty while a request is running.
     };
@@ -53,10 +53,10 @@ private:
               std::size_t failures);
     void finish(const std::string& host, const std::optional<std::string>& address);
 
-    Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     std::shared_ptr<const TlsSettings> member_tls_;
     FindMembers find_members_;
     std::map<std::string, Check> checks_;  ///< By host name.
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -68,12 +68,12 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
         loop_.http(), std::move(seeds), store_.get(),
         std::make_shared<const TlsSettings>(std::move(options.member_tls)),
         std::move(options.known),
-        topology::LiveCluster::Options{{options.lock_grace, options.early_hold},
-                                       {options.planned_hold, options.hold_limit}});
+        routing::LiveCluster::Options{{options.lock_grace, options.early_hold},
+                                      {options.planned_hold, options.hold_limit}});
     hang_watch_ = std::make_shared<HangWatch>(loop_.http().context(), watcher_, store_ != nullptr);
     identity_checks_ =
-        std::make_shared<monitoring::IdentityChecks>(loop_.http().context(), watcher_, loop_.log());
-    status_calls_ = std::make_shared<monitoring::StatusCalls>(
+        std::make_shared<monitor::IdentityChecks>(loop_.http().context(), watcher_, loop_.log());
+    status_calls_ = std::make_shared<monitor::StatusCalls>(
         loop_, watcher_->dispatcher(), store_.get(), source_.seeds, source_.member_tls, roster());
     if (options.log.is_enabled(LogLevel::warning)) {  // A trace is only about requests.
         const Log log = log_until(user_detached(), options.log);
@@ -83,14 +83,14 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     Log warnings = log_until(user_detached(), options.log);
     warnings.write = user_callback(runtime_, std::move(warnings.write));
     store_log_ =
-        std::make_shared<monitoring::StoreWarning::Listener>([warnings](const std::string& text) {
+        std::make_shared<monitor::StoreWarning::Listener>([warnings](const std::string& text) {
             if (!text.empty()) {
                 write_log(warnings, LogLevel::warning, text);
             }
         });
     watcher_->store_warning().add(store_log_);
     watcher_->set_warning_log(warnings);
-    notice_log_ = std::make_shared<monitoring::NoticeLog>(warnings);
+    notice_log_ = std::make_shared<monitor::NoticeLog>(warnings);
     post([warnings](ClusterWatcher& watcher) { watcher.start(warnings); });
     if (own_) {
         own_->impl().on_discarded_exception = [this, is_logging = false]() mutable {
@@ -171,7 +171,7 @@ void Monitor::Impl::forget(std::string scope) {
     observed_.clear();  // The next call of `observe` states its interest again.
 }
 
-void Monitor::Impl::log_notice(const HostPort& postgres, monitoring::Notice notice) const {
+void Monitor::Impl::log_notice(const HostPort& postgres, monitor::Notice notice) const {
     if (notice_log_->admit(notice)) {
         post([log = notice_log_, server = postgres.text(),
               notice = std::move(notice)](ClusterWatcher&) { log->write(server, notice); });
@@ -187,7 +187,7 @@ void Monitor::Impl::report_session_opened(const HostPort& postgres) const {
 template <class Start>
 Operation Monitor::Impl::start_on_loop(Start start) const {
     const auto running = std::make_shared<Operation>();
-    const std::weak_ptr<monitoring::StatusCalls> weak = status_calls_;
+    const std::weak_ptr<monitor::StatusCalls> weak = status_calls_;
     runtime_.post([weak, running, start = std::move(start)]() mutable {
         if (const auto calls = weak.lock()) {
             *running = start(*calls);
@@ -210,7 +210,7 @@ Operation Monitor::Impl::start_status(std::string scope, std::chrono::millisecon
                                       Callback<void(Result<StatusReport>)> done) const {
     return start_on_loop(
         [scope = std::move(scope), limit = or_default(timeout, Client::default_timeout),
-         done = user_callback(runtime_, std::move(done))](monitoring::StatusCalls& calls) mutable {
+         done = user_callback(runtime_, std::move(done))](monitor::StatusCalls& calls) mutable {
             return calls.status(std::move(scope), limit, std::move(done));
         });
 }
@@ -219,7 +219,7 @@ Operation Monitor::Impl::start_discover(std::chrono::milliseconds timeout,
                                         Callback<void(Result<Discovery>)> done) const {
     return start_on_loop(
         [limit = or_default(timeout, Client::default_timeout),
-         done = user_callback(runtime_, std::move(done))](monitoring::StatusCalls& calls) mutable {
+         done = user_callback(runtime_, std::move(done))](monitor::StatusCalls& calls) mutable {
             return calls.discover(limit, std::move(done));
         });
 }
@@ -249,7 +249,7 @@ void Monitor::Impl::watch_for_hangs(std::weak_ptr<ReadPool> pool) const {
     });
 }
 
-void Monitor::Impl::start_identity_check(monitoring::ConnectedServer server,
+void Monitor::Impl::start_identity_check(monitor::ConnectedServer server,
                                          Callback<void(Result<void>)> done) const {
     runtime_.post([weak = std::weak_ptr(identity_checks_), server = std::move(server),
                    done = user_callback(runtime_, std::move(done))]() mutable {
@@ -315,7 +315,7 @@ bool Monitor::Impl::await_write_permission(const Selector& pool) const {
     if (runtime_.running_in_this_thread()) {
         return false;
     }
-    constexpr std::chrono::milliseconds k_wait = topology::k_late_response;
+    constexpr std::chrono::milliseconds k_wait = observe::k_late_response;
     const auto blocked = std::make_shared<BlockedCall<void>>();
     add(pool, k_wait,
         ClusterWatcher::SelectionCallback([blocked](const auto&) { blocked->end({}); }));

@@ -93,12 +93,12 @@ public:
 
     /// Finds out whether a new connection may be used, within two seconds. After an Error, close
     /// it and select again. `done` is called on the loop, unless the monitor ends. Thread-safe.
-    void start_identity_check(monitoring::ConnectedServer server,
+    void start_identity_check(monitor::ConnectedServer server,
                               Callback<void(Result<void>)> done) const;
     /// For a program that wants only the warnings of these checks. Call it before the loop runs.
     void set_identity_log(Log log) { identity_checks_->set_log(std::move(log)); }
     /// Passes a notice of this server to the log. Thread-safe.
-    void log_notice(const HostPort& postgres, monitoring::Notice notice) const;
+    void log_notice(const HostPort& postgres, monitor::Notice notice) const;
     /// See `NoticeLog::on_session_opened`. Thread-safe.
     void report_session_opened(const HostPort& postgres) const;
     /// See `ClusterWatcher::report_dropped`. Thread-safe.
@@ -125,10 +125,10 @@ private:
     std::unique_ptr<dcs::Backend> store_;  ///< nullptr if the seeds name members.
     std::shared_ptr<ClusterWatcher> watcher_;
     std::shared_ptr<HangWatch> hang_watch_;
-    std::shared_ptr<monitoring::IdentityChecks> identity_checks_;
-    std::shared_ptr<monitoring::StatusCalls> status_calls_;
-    std::shared_ptr<monitoring::StoreWarning::Listener> store_log_;
-    std::shared_ptr<monitoring::NoticeLog> notice_log_;
+    std::shared_ptr<monitor::IdentityChecks> identity_checks_;
+    std::shared_ptr<monitor::StatusCalls> status_calls_;
+    std::shared_ptr<monitor::StoreWarning::Listener> store_log_;
+    std::shared_ptr<monitor::NoticeLog> notice_log_;
     std::stop_source closed_;  ///< Ends blocked selections, even if the loop is not running.
     std::mutex observed_mutex_;
     std::set<std::string, std::less<>> observed_;  ///< Scopes.

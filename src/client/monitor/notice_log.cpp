@@ -7,7 +7,7 @@
 #include <mutex>
 #include <set>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 constexpr int k_max_pending_notices = 10'000;
@@ -79,4 +79,4 @@ void NoticeRoute::deliver(const void* key, Notice notice) {
     });
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

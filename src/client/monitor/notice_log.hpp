@@ -11,7 +11,7 @@
 #include <string>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// A message of PostgreSQL that is not the result of a statement.
 struct Notice {
@@ -55,4 +55,4 @@ private:
     const std::function<void(Notice)> receive_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 /// Members whose round trip is this much longer than the shortest one count as equally near, as in
@@ -49,16 +49,16 @@ const TopologyMember* ReadChoice::choose(const Selector& selector, const Facts& 
     if (!members.empty()) {
         keep_only(*rotation.supplied, members);
     } else if (with_room(rotation, selector, facts).empty()) {
-        members = nearest(topology::matching_members(facts.cluster, selector), rotation, facts);
+        members = nearest(routing::matching_members(facts.cluster, selector), rotation, facts);
     }
     return members.empty() ? nullptr : members[rotation.turn++ % members.size()];
 }
 
 std::string ReadChoice::note_choice(const Selector& selector, const TopologyMember& chosen,
                                     const Facts& facts) {
-    const bool is_fallback = topology::has_fallback(selector) && topology::is_leader(chosen.role);
+    const bool is_fallback = routing::has_fallback(selector) && observe::is_leader(chosen.role);
     const std::string reason =
-        is_fallback ? topology::outranked_replica(facts.cluster, selector) : "";
+        is_fallback ? routing::outranked_replica(facts.cluster, selector) : "";
     const bool was_reported =
         std::exchange(rotation_of(selector, facts.now).has_left_replicas, !reason.empty());
     if (was_reported || reason.empty()) {
@@ -75,7 +75,7 @@ Destinations ReadChoice::destinations(const Selector& selector, const Facts& fac
     for (const TopologyMember* member : update(rotation, selector, facts)) {
         found.servers.insert(*member->postgres);
     }
-    for (const TopologyMember* member : topology::matching_members(facts.cluster, selector)) {
+    for (const TopologyMember* member : routing::matching_members(facts.cluster, selector)) {
         found.matching.insert(*member->postgres);
         found.has_full_server = found.has_full_server || is_full(*member, facts.now);
     }
@@ -142,7 +142,7 @@ ReadChoice::Members ReadChoice::update(Rotation& rotation, const Selector& selec
     rotation.nearest.clear();
     for (const TopologyMember* member : members) {
         rotation.nearest.insert(member->name);
-        if (topology::is_leader(member->role)) {
+        if (observe::is_leader(member->role)) {
             rotation.on_primary_at = facts.now;
         }
     }
@@ -164,7 +164,7 @@ ReadChoice::Members ReadChoice::update(Rotation& rotation, const Selector& selec
 /// the primary too, and block writes. So it only takes back reads that have just left it.
 ReadChoice::Members ReadChoice::with_room(const Rotation& rotation, const Selector& selector,
                                           const Facts& facts) const {
-    Members matching = topology::matching_members(facts.cluster, selector);
+    Members matching = routing::matching_members(facts.cluster, selector);
     if (std::ranges::none_of(matching, [&](const auto* one) { return is_full(*one, facts.now); })) {
         return matching;
     }
@@ -176,10 +176,10 @@ ReadChoice::Members ReadChoice::with_room(const Rotation& rotation, const Select
     next.or_primary = selector.or_primary && rotation.on_primary_at > facts.now - k_move_time;
     // A full server is no reason to read older data.
     const bool accepts_old =
-        topology::read_rank(*matching.front(), selector) > topology::ReadRank::leader;
+        routing::read_rank(*matching.front(), selector) > routing::ReadRank::leader;
     matching.clear();
-    for (const TopologyMember* copy : topology::matching_members(rest, next)) {
-        const bool is_old = topology::read_rank(*copy, selector) > topology::ReadRank::leader;
+    for (const TopologyMember* copy : routing::matching_members(rest, next)) {
+        const bool is_old = routing::read_rank(*copy, selector) > routing::ReadRank::leader;
         if (!is_full(*copy, facts.now) && (accepts_old || !is_old)) {
             matching.push_back(facts.cluster.find(copy->name));
         }
@@ -206,4 +206,4 @@ bool ReadChoice::is_full(const TopologyMember& member, Time now) const {
     return found != full_.end() && found->second.until > now;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// Orders the selectors of one cluster.
 struct SelectorOrder {
@@ -88,4 +88,4 @@ private:
     std::optional<Time> first_response_at_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 /// By then, each earlier selection has its generation, and a short disturbance is over.
@@ -42,17 +42,17 @@ bool has_wrong_data(const Topology& cluster, const TopologyMember& member,
     if (selector.target == Selector::Target::sync && member.role == Role::replica) {
         return cluster.writable.has_value();
     }
-    if (selector.max_lag_seconds && topology::is_outdated(member, selector)) {
+    if (selector.max_lag_seconds && routing::is_outdated(member, selector)) {
         return true;
     }
-    return topology::is_standby(member.role) && selector.max_lag_bytes &&
+    return observe::is_standby(member.role) && selector.max_lag_bytes &&
            member.lag > selector.max_lag_bytes;
 }
 
 /// Empty if the member matches.
 std::string mismatch_text(const Topology& cluster, const TopologyMember& member,
                           const Selector& selector) {
-    const std::string reason = topology::mismatch_reason(cluster, member, selector);
+    const std::string reason = routing::mismatch_reason(cluster, member, selector);
     return reason.empty() ? "" : shown_word(member.name) + " " + reason;
 }
 
@@ -200,4 +200,4 @@ std::uint64_t ReadMoves::Server::remaining() const {
     return std::max({last_to_leave, last_to_renew, last_stale}) - last_stale;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// Decides when the connections of one read pool become stale. No I/O and no clock.
 ///
@@ -73,4 +73,4 @@ private:
     std::optional<Time> next_step_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

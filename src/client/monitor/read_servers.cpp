@@ -15,7 +15,7 @@ constexpr std::chrono::minutes k_last_statement_time{5};
 }  // namespace
 
 const TopologyMember* listed_member(const Topology& cluster, const HostPort& endpoint) {
-    const TopologyMember* member = topology::member_at(cluster, endpoint);
+    const TopologyMember* member = routing::member_at(cluster, endpoint);
     return member != nullptr && member->role != Role::gone ? member : nullptr;
 }
 

@@ -41,7 +41,7 @@ void start_cluster_status(const Monitor::Impl& monitor, const RecordName& name,
                              if (!report) {
                                  return done(std::move(report).error());
                              }
-                             done(topology::select_cluster(report->clusters, cluster));
+                             done(observe::select_cluster(report->clusters, cluster));
                          });
 }
 
@@ -136,7 +136,7 @@ void RecordReader::read_store(const RecordName& name, Callback<void(Result<Clust
                 return done(std::move(groups).error());
             }
             const bool is_citus = !groups->empty() && groups->back().group;
-            Cluster cluster = topology::pick_cluster(
+            Cluster cluster = observe::pick_cluster(
                 *std::move(groups), name.scope,
                 is_citus ? std::optional(name.group.value_or(0)) : name.group);
             if (cluster.keys.empty()) {

@@ -4,13 +4,13 @@
 
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 std::optional<Error> error_of_rest_apis(const Topology& cluster,
-                                        const topology::Contacts& contacts) {
+                                        const observe::Contacts& contacts) {
     std::optional<Error> last;
     for (const TopologyMember& member : cluster.members) {
-        const topology::Contact& contact = contacts.at(member.api);
+        const observe::Contact& contact = contacts.at(member.api);
         if (contact.last_response) {
             return std::nullopt;
         }
@@ -22,7 +22,7 @@ std::optional<Error> error_of_rest_apis(const Topology& cluster,
 }
 
 /// Without a writable primary, the cluster may simply be down.
-std::string RestApiWarnings::review(const Topology& cluster, const topology::Contacts& contacts,
+std::string RestApiWarnings::review(const Topology& cluster, const observe::Contacts& contacts,
                                     bool has_watch) {
     if (!cluster.writable) {
         return {};
@@ -42,13 +42,13 @@ std::string RestApiWarnings::review(const Topology& cluster, const topology::Con
 
 /// The warning is repeated only after each member has responded again.
 std::string RestApiWarnings::review_certificates(const Topology& cluster,
-                                                 const topology::Contacts& contacts) {
+                                                 const observe::Contacts& contacts) {
     const Error* rejection = nullptr;
     bool has_failure = false;
     for (const TopologyMember& member : cluster.members) {
-        const topology::Contact& contact = contacts.at(member.api);
+        const observe::Contact& contact = contacts.at(member.api);
         has_failure = has_failure || contact.failing_since;
-        if (contact.sign == topology::LifeSign::running &&
+        if (contact.sign == observe::LifeSign::running &&
             contact.seen.answer.error().kind == ErrorKind::tls) {
             rejection = &contact.seen.answer.error();
         }
@@ -65,4 +65,4 @@ std::string RestApiWarnings::review_certificates(const Topology& cluster,
            to_line(*rejection);
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -6,17 +6,17 @@
 
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 using Cure = discovery::Advice::Cure;
 using transport::LoopTimer;
 
 /// A check only reads the state of the Monitor. A diagnosis can send requests.
-constexpr Duration k_check_interval{250};
-constexpr Duration k_diagnosis_interval{20'000};
-constexpr Duration k_min_diagnosis_gap{2000};
-constexpr Duration k_warning_delay{2000};
+constexpr requests::Duration k_check_interval{250};
+constexpr requests::Duration k_diagnosis_interval{20'000};
+constexpr requests::Duration k_min_diagnosis_gap{2000};
+constexpr requests::Duration k_warning_delay{2000};
 constexpr std::size_t k_max_warnings = 1000;
 
 /// A selection reports a missing cluster as a timeout, and a Client as `not_found`.
@@ -29,10 +29,10 @@ Error symptom_of(Error error) {
 
 }  // namespace
 
-SourceCheck::SourceCheck(monitoring::Dispatcher& dispatcher, Seeds source,
+SourceCheck::SourceCheck(requests::Dispatcher& dispatcher, Seeds source,
                          std::shared_ptr<const TlsSettings> member_tls, const RosterState& known)
     : dispatcher_(dispatcher),
-      request_{std::move(source), std::move(member_tls), Time::max()},
+      request_{std::move(source), std::move(member_tls), requests::Time::max()},
       has_known_members_(!known.members.empty()),
       timer_(dispatcher.http().context()) {}
 
@@ -63,7 +63,7 @@ void SourceCheck::check() {
     if (symptom.kind != symptom_) {
         diagnosis_.reset();
     }
-    const Duration gap = diagnosis_ ? k_diagnosis_interval : k_min_diagnosis_gap;
+    const requests::Duration gap = diagnosis_ ? k_diagnosis_interval : k_min_diagnosis_gap;
     if (symptom.kind != ErrorKind::timeout && (!symptom_ || steady_now() >= diagnosed_at_ + gap)) {
         diagnose(symptom);
     }
@@ -72,15 +72,15 @@ void SourceCheck::check() {
 void SourceCheck::diagnose(const Error& symptom) {
     symptom_ = symptom.kind;
     diagnosed_at_ = steady_now();
-    discovery::diagnose_source(dispatcher_, request_, symptom,
-                               [weak = weak_from_this()](discovery::Diagnosis diagnosis) {
-                                   if (const auto self = weak.lock()) {
-                                       self->on_diagnosis(std::move(diagnosis));
-                                   }
-                               });
+    status::diagnose_source(dispatcher_, request_, symptom,
+                            [weak = weak_from_this()](status::Diagnosis diagnosis) {
+                                if (const auto self = weak.lock()) {
+                                    self->on_diagnosis(std::move(diagnosis));
+                                }
+                            });
 }
 
-void SourceCheck::on_diagnosis(discovery::Diagnosis diagnosis) {
+void SourceCheck::on_diagnosis(status::Diagnosis diagnosis) {
     const auto host = host_.lock();
     if (!host || !symptom_) {
         return;
@@ -121,14 +121,14 @@ void SourceCheck::read_other_api(const std::string& scope) {
     }
     other_api_ = {};
     other_api_expires_at_ = steady_now() + k_diagnosis_interval;
-    discovery::diagnose_source(dispatcher_, request_, *symptom,
-                               [weak = weak_from_this()](discovery::Diagnosis diagnosis) {
-                                   const auto self = weak.lock();
-                                   if (const auto host = self ? self->host_.lock() : nullptr) {
-                                       self->other_api_ = std::move(diagnosis.advice);
-                                       host->retry_selections();
-                                   }
-                               });
+    status::diagnose_source(dispatcher_, request_, *symptom,
+                            [weak = weak_from_this()](status::Diagnosis diagnosis) {
+                                const auto self = weak.lock();
+                                if (const auto host = self ? self->host_.lock() : nullptr) {
+                                    self->other_api_ = std::move(diagnosis.advice);
+                                    host->retry_selections();
+                                }
+                            });
 }
 
 /// Returns the error of a Client if the DCS has been read, and has only other clusters.
@@ -185,4 +185,4 @@ void SourceCheck::warn(const std::string& scope) {
     }
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

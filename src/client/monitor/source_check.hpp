@@ -12,7 +12,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// Diagnoses the source of a Monitor until it has led to a cluster, and warns once of each cluster
 /// that is awaited. Such a cluster is also looked for in etcd's other API. It does not change what
@@ -29,7 +29,7 @@ public:
     };
 
     /// `http` must outlive this object. `known` are the members of an earlier run.
-    SourceCheck(monitoring::Dispatcher& dispatcher, Seeds source,
+    SourceCheck(requests::Dispatcher& dispatcher, Seeds source,
                 std::shared_ptr<const TlsSettings> member_tls, const RosterState& known);
 
     void start(std::weak_ptr<Host> host, Log log);
@@ -46,13 +46,13 @@ public:
 private:
     void check();
     void diagnose(const Error& symptom);
-    void on_diagnosis(discovery::Diagnosis diagnosis);
+    void on_diagnosis(status::Diagnosis diagnosis);
     bool has_diagnosis_for(const std::string& scope) const;
     void read_other_api(const std::string& scope);
     std::optional<Error> missing_in_this_api(const std::string& scope) const;
     void warn(const std::string& scope);
 
-    monitoring::Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     discovery::Request request_;
     bool has_known_members_;
     std::weak_ptr<Host> host_;
@@ -60,13 +60,13 @@ private:
 
     transport::LoopTimer timer_;
     std::optional<ErrorKind> symptom_;  ///< Of the last diagnosis. nullopt once the source works.
-    Time diagnosed_at_{};
-    std::optional<discovery::Diagnosis> diagnosis_;
+    requests::Time diagnosed_at_{};
+    std::optional<status::Diagnosis> diagnosis_;
     /// About the clusters in etcd's other API, while this one has clusters too.
     discovery::Advice other_api_;
-    Time other_api_expires_at_{};
+    requests::Time other_api_expires_at_{};
     /// By scope. The empty one is for the source itself.
     std::map<std::string, transport::LoopTimer> warnings_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 /// A caller waits for a running report for at most this part of its time.
@@ -16,15 +16,16 @@ constexpr std::size_t k_max_readers = 10'000;
 
 }  // namespace
 
-StatusCalls::SharedStatus::SharedStatus(std::string of_scope, Duration with_timeout,
+StatusCalls::SharedStatus::SharedStatus(std::string of_scope, requests::Duration with_timeout,
                                         boost::asio::io_context& context)
     : scope(std::move(of_scope)),
       timeout(with_timeout),
       deadline(deadline_after(timeout)),
       start(context) {}
 
-StatusCalls::StatusCalls(CallLoop& loop, Dispatcher& dispatcher, dcs::Backend* store, Seeds seeds,
-                         const TlsSettings& member_tls, std::shared_ptr<roster::Roster> roster)
+StatusCalls::StatusCalls(CallLoop& loop, requests::Dispatcher& dispatcher, dcs::Backend* store,
+                         Seeds seeds, const TlsSettings& member_tls,
+                         std::shared_ptr<roster::Roster> roster)
     : loop_(loop),
       dispatcher_(dispatcher),
       store_(store),
@@ -32,11 +33,12 @@ StatusCalls::StatusCalls(CallLoop& loop, Dispatcher& dispatcher, dcs::Backend* s
       roster_(std::move(roster)),
       discoverer_(loop, std::move(seeds), options_, roster_) {}
 
-Operation StatusCalls::discover(Duration timeout, Callback<void(Result<Discovery>)> done) {
+Operation StatusCalls::discover(requests::Duration timeout,
+                                Callback<void(Result<Discovery>)> done) {
     return discoverer_.discover({dispatcher_, store_, deadline_after(timeout)}, std::move(done));
 }
 
-Operation StatusCalls::status(std::string scope, Duration timeout,
+Operation StatusCalls::status(std::string scope, requests::Duration timeout,
                               Callback<void(Result<StatusReport>)> done) {
     if (scope.empty()) {
         scope = discoverer_.seeds().scope;
@@ -47,7 +49,7 @@ Operation StatusCalls::status(std::string scope, Duration timeout,
             find(scope, timeout, SharedStatus::State::running) != statuses_.end();
         shared =
             statuses_.emplace(statuses_.end(), std::move(scope), timeout, loop_.http().context());
-        shared->start.start(follows_another ? timeout / k_gathering_share : Duration(0),
+        shared->start.start(follows_another ? timeout / k_gathering_share : requests::Duration(0),
                             [this, shared] { run(shared); });
     }
     const Caller& caller =
@@ -60,7 +62,7 @@ Operation StatusCalls::status(std::string scope, Duration timeout,
     });
 }
 
-StatusCalls::Entry StatusCalls::find(const std::string& scope, Duration timeout,
+StatusCalls::Entry StatusCalls::find(const std::string& scope, requests::Duration timeout,
                                      SharedStatus::State state) {
     return std::ranges::find_if(statuses_, [&](const SharedStatus& shared) {
         return shared.state == state && shared.timeout == timeout && shared.scope == scope;
@@ -92,7 +94,7 @@ void StatusCalls::run(Entry shared) {
         {dispatcher_, store_, shared->deadline}, nullptr,
         [this, shared](Result<StatusReport> report) {
             // A reader must not end within its own steps, and a caller may destroy the Monitor.
-            shared->start.start(Duration(0), [this, shared, report = std::move(report)] {
+            shared->start.start(requests::Duration(0), [this, shared, report = std::move(report)] {
                 on_report(shared, report);
             });
         });
@@ -150,4 +152,4 @@ void StatusCalls::on_cluster_forgotten(const std::string& scope) {
     }
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

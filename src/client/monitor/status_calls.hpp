@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// Answers a Monitor's `status` and `discover` with its roster and its Dispatcher.
 ///
@@ -18,15 +18,15 @@ namespace patroni::monitoring {
 class StatusCalls : public std::enable_shared_from_this<StatusCalls> {
 public:
     /// The references and `store` must outlive this object.
-    StatusCalls(CallLoop& loop, Dispatcher& dispatcher, dcs::Backend* store, Seeds seeds,
+    StatusCalls(CallLoop& loop, requests::Dispatcher& dispatcher, dcs::Backend* store, Seeds seeds,
                 const TlsSettings& member_tls, std::shared_ptr<roster::Roster> roster);
 
     /// Call it before the first status.
     void set_options(ClientOptions options) { options_ = std::move(options); }
 
-    Operation discover(Duration timeout, Callback<void(Result<Discovery>)> done);
+    Operation discover(requests::Duration timeout, Callback<void(Result<Discovery>)> done);
     /// An empty `scope` means that of the seeds, or else all clusters.
-    Operation status(std::string scope, Duration timeout,
+    Operation status(std::string scope, requests::Duration timeout,
                      Callback<void(Result<StatusReport>)> done);
     /// The running reports begin again, because they would bring the cluster back to the roster.
     void on_cluster_forgotten(const std::string& scope);
@@ -39,11 +39,12 @@ private:
     struct SharedStatus {
         enum class State { gathering, running, outdated };
 
-        SharedStatus(std::string of_scope, Duration with_timeout, boost::asio::io_context& context);
+        SharedStatus(std::string of_scope, requests::Duration with_timeout,
+                     boost::asio::io_context& context);
 
         std::string scope;
-        Duration timeout;
-        Time deadline;             ///< That of its first caller.
+        requests::Duration timeout;
+        requests::Time deadline;   ///< That of its first caller.
         bool is_extended = false;  ///< After it was outdated. That happens at most once.
         State state = State::gathering;
         std::vector<Caller> callers;
@@ -53,7 +54,7 @@ private:
     };
     using Entry = std::list<SharedStatus>::iterator;
 
-    Entry find(const std::string& scope, Duration timeout, SharedStatus::State state);
+    Entry find(const std::string& scope, requests::Duration timeout, SharedStatus::State state);
     std::shared_ptr<StatusReader> reader_of(const std::string& scope);
     void run(Entry shared);
     void run_again(Entry shared);
@@ -61,7 +62,7 @@ private:
     void on_report(Entry shared, const Result<StatusReport>& report);
 
     CallLoop& loop_;
-    Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     dcs::Backend* store_;
     ClientOptions options_;
     std::shared_ptr<roster::Roster> roster_;
@@ -70,4 +71,4 @@ private:
     std::list<SharedStatus> statuses_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -2,7 +2,7 @@
 
 #include <chrono>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 constexpr std::chrono::milliseconds k_wait_for_reason{2000};
@@ -67,4 +67,4 @@ void StoreWarning::notify() const {
     }
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 /// The one warning that a Monitor works without its DCS. The first error of an outage is usually
 /// only the end of the watch, so the warning waits for the errors of the next attempts. It changes
@@ -46,4 +46,4 @@ private:
     std::vector<std::weak_ptr<Listener>> listeners_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

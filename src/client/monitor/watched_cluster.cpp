@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 /// Round trips are measured again when they are older than this and a selection has a choice.
@@ -15,8 +15,9 @@ constexpr std::chrono::seconds k_round_trip_lifetime{30};
 
 }  // namespace
 
-WatchedCluster::WatchedCluster(topology::LiveCluster rules, boost::asio::io_context& context,
-                               Dispatcher& dispatcher, Dispatcher::Receiver on_answer,
+WatchedCluster::WatchedCluster(routing::LiveCluster rules, boost::asio::io_context& context,
+                               requests::Dispatcher& dispatcher,
+                               requests::Dispatcher::Receiver on_answer,
                                std::function<void()> on_due)
     : live(std::move(rules)),
       dispatcher_(dispatcher),
@@ -28,7 +29,7 @@ WatchedCluster::~WatchedCluster() {
     dispatcher_.remove_owner(owner_);
 }
 
-void WatchedCluster::set_interest(Interest interest) {
+void WatchedCluster::set_interest(requests::Interest interest) {
     if (interest.is_selected && !interest_.is_selected) {
         interest_.is_selected = true;
         live.protect_writes(steady_now());
@@ -41,7 +42,7 @@ void WatchedCluster::set_interest(Interest interest) {
 }
 
 void WatchedCluster::state_needs() {
-    const Time now = steady_now();
+    const requests::Time now = steady_now();
     const Topology& topology = *live.topology();
     RequestBudget& budget = dispatcher_.budget(owner_);
     if (const TopologyMember* holder = topology.lock_holder();
@@ -49,7 +50,7 @@ void WatchedCluster::state_needs() {
         lock_holder_ = holder != nullptr ? holder->name : "";
         budget.refill();
     }
-    std::vector<Need> needs = needs_.update(
+    std::vector<requests::Need> needs = needs_.update(
         {.live = live,
          .contacts = dispatcher_.contacts(),
          .addresses = addresses,
@@ -76,7 +77,7 @@ void WatchedCluster::state_needs() {
     }
 }
 
-OverviewNeeds::Facts WatchedCluster::overview_facts() const {
+listing::OverviewNeeds::Facts WatchedCluster::overview_facts() const {
     const Topology& topology = *live.topology();
     const TopologyMember* holder = topology.lock_holder();
     const bool may_have_moved = holder != nullptr && (!holder->postgres || holder->unreachable);
@@ -88,7 +89,7 @@ OverviewNeeds::Facts WatchedCluster::overview_facts() const {
 
 /// Without a watch, the polls keep the round trips current.
 void WatchedCluster::measure(const std::vector<const TopologyMember*>& matching) {
-    const Time now = steady_now();
+    const requests::Time now = steady_now();
     const bool measures_all =
         matching.size() > 1 && addresses.empty() && now - measured_at_ >= k_round_trip_lifetime;
     if (measures_all) {
@@ -106,8 +107,8 @@ void WatchedCluster::measure(const std::vector<const TopologyMember*>& matching)
     }
 }
 
-std::optional<Time> WatchedCluster::overview_awaited_until() const {
-    std::optional<Time> until;
+std::optional<requests::Time> WatchedCluster::overview_awaited_until() const {
+    std::optional<requests::Time> until;
     for (const auto& overview : overviews) {
         until = std::max(until, overview->awaited_until(steady_now()));
     }
@@ -121,10 +122,10 @@ bool WatchedCluster::is_ready_for(const Selector& selector) const {
     if (selector.target == Selector::Target::primary) {
         return true;
     }
-    if (topology::LagLimits::of(selector).is_strict() && needs_.awaits_first_samples()) {
+    if (observe::LagLimits::of(selector).is_strict() && needs_.awaits_first_samples()) {
         Selector without_primary = selector;
         without_primary.or_primary = false;
-        if (topology::matching_members(*live.topology(), without_primary).empty()) {
+        if (routing::matching_members(*live.topology(), without_primary).empty()) {
             return false;
         }
     }
@@ -137,4 +138,4 @@ bool WatchedCluster::can_return(const TopologyMember& member) const {
     return member.round_trip && is_recent;
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -5,31 +5,32 @@
 
 #include <algorithm>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 
 Renewal Renewal::now() {
     return {steady_now(), wall_now()};
 }
 
-Duration Renewal::age() const {
-    return std::max(std::chrono::floor<Duration>(steady_now() - steady),
-                    std::chrono::floor<Duration>(wall_now() - wall));
+requests::Duration Renewal::age() const {
+    return std::max(std::chrono::floor<requests::Duration>(steady_now() - steady),
+                    std::chrono::floor<requests::Duration>(wall_now() - wall));
 }
 
-WritePermission::WritePermission(const topology::LiveCluster& cluster)
+WritePermission::WritePermission(const routing::LiveCluster& cluster)
     : hold_at_(cluster.lock_expiry().due()), is_suspended_(cluster.awaits_confirmation()) {
-    const topology::LockTiming timing = cluster.lock_expiry().timing();
-    longest_ = std::max<Duration>(timing.ttl - 2 * timing.loop_wait, k_min_write_permission);
+    const routing::LockTiming timing = cluster.lock_expiry().timing();
+    longest_ =
+        std::max<requests::Duration>(timing.ttl - 2 * timing.loop_wait, k_min_write_permission);
 }
 
-Duration WritePermission::from_now() const {
+requests::Duration WritePermission::from_now() const {
     if (is_suspended_) {
         return {};
     }
     if (!hold_at_) {
         return longest_;
     }
-    return std::clamp(std::chrono::floor<Duration>(*hold_at_ - steady_now()),
+    return std::clamp(std::chrono::floor<requests::Duration>(*hold_at_ - steady_now()),
                       k_min_write_permission, longest_);
 }
 
@@ -37,4 +38,4 @@ bool WritePermission::is_valid(const Renewal& last) const {
     return !is_suspended_ && last.age() < longest_ && (!hold_at_ || steady_now() < *hold_at_);
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 /// A scope, and a member name or system identifier in it.
@@ -162,4 +162,4 @@ std::optional<Census> set_names_by_address(const Census& discovery,
     return named;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

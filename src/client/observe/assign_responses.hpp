@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// Identifies a running server: its member name and the start time of its postmaster. A clone with
 /// the same name has another start time. It points into the Observation.
@@ -31,4 +31,4 @@ std::optional<Census> set_names_by_address(const Census& discovery,
                                            const std::vector<Observation>& observations,
                                            const std::map<Origin, std::string>& names);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 /// Two clusters of one scope usually have the same names for their members, too.
@@ -337,12 +337,12 @@ void ClusterChoice::note_members(const ObservedCluster& chosen, const Namesakes&
     members_ = std::move(members);
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe
 
 const patroni::ClusterStatus* patroni::StatusReport::find(std::string_view scope) const {
-    return topology::find_cluster(clusters, scope).value_or(nullptr);
+    return observe::find_cluster(clusters, scope).value_or(nullptr);
 }
 
 const patroni::ClusterStatus& patroni::StatusReport::cluster(std::string_view scope) const {
-    return *topology::find_cluster(clusters, scope).value();
+    return *observe::find_cluster(clusters, scope).value();
 }

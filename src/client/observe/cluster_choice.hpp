@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// The clusters of one source that have the same scope.
 using Namesakes = std::vector<const ObservedCluster*>;
@@ -101,4 +101,4 @@ private:
     std::set<std::string> excluded_;  ///< System identifiers.
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -8,7 +8,7 @@
 #include <functional>
 #include <tuple>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 /// Another member may have lost the DCS at `lost_at`, and so may all. Each one finds that out in
@@ -19,7 +19,7 @@ namespace {
 bool has_outlasted(const DcsContact& contact, std::optional<WallTime> lost_at,
                    const Value& config) {
     const auto reached_at = contact.reached_at();
-    return !reached_at || *reached_at - settings::loop_wait(config) > lost_at;
+    return !reached_at || *reached_at - cluster_settings::loop_wait(config) > lost_at;
 }
 
 std::optional<std::size_t> last_resort(std::span<const StatusResult> results, const Value& config) {
@@ -183,4 +183,4 @@ bool may_try_next_member(const Error& error, std::chrono::steady_clock::duration
     return error.delivery == Delivery::not_sent || !may_have_waited;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -17,7 +17,7 @@
 #include <span>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 // Chooses the members that may get a request that needs the DCS, such as `GET /cluster`, after they
 // have been sent `GET /patroni`. dcs_contact.hpp says why such a request is dangerous. The caller
@@ -76,4 +76,4 @@ Result<Origin> choose_recipient(const ClusterStatus& cluster);
 /// False if the request may have waited for the DCS. It would block the next member too.
 bool may_try_next_member(const Error& error, std::chrono::steady_clock::duration elapsed);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 /// Covers the time over which the clients spread their requests.
@@ -46,4 +46,4 @@ std::optional<SampleTime> ConfirmedLag::due() const {
     return excess_->second_sample_due + k_wait_for_second_sample;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// Keeps one sample of a replica's lag from moving its reads. During a bulk load, a replica that
 /// keeps pace is above a small limit for a moment, and all clients see the same member key.
@@ -42,4 +42,4 @@ private:
     std::optional<Excess> excess_;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

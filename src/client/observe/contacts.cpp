@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 bool is_backup_tool(const ReplicationConnection& connection) {
@@ -131,4 +131,4 @@ void Contacts::keep_only(const std::set<Origin>& apis) {
     });
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

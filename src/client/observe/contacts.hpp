@@ -15,7 +15,7 @@
 #include <set>
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// A response is late after this time. One Patroni waits as long for another.
 inline constexpr std::chrono::seconds k_late_response{2};
@@ -89,4 +89,4 @@ private:
     std::uint64_t last_number_ = 0;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 /// `dcs_last_seen` has whole seconds, and clocks that differ by two seconds are not corrected.
@@ -55,7 +55,8 @@ DcsContact dcs_contact_of(const MemberStatus& status, WallTime seen_at) {
 }
 
 bool has_lost_dcs(const DcsContact& contact, const Value& config, bool can_retry) {
-    return contact.silence && *contact.silence - k_clock_margin > settings::loop_wait(config) &&
+    return contact.silence &&
+           *contact.silence - k_clock_margin > cluster_settings::loop_wait(config) &&
            (can_retry || contact.may_have_noticed_loss);
 }
 
@@ -74,4 +75,4 @@ Error cluster_not_requested(const Origin& member, const DcsContact& contact) {
             .delivery = Delivery::answered};
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

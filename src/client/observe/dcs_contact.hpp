@@ -11,7 +11,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 // Without the DCS, `GET /cluster`, `/config` and `/history` each block one of Patroni's five REST
 // threads for `retry_timeout`, even after the client has left. The leader's `POST /failsafe` then
@@ -57,4 +57,4 @@ bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now,
 /// The reason why `GET /cluster` was not sent to this member.
 Error cluster_not_requested(const Origin& member, const DcsContact& contact);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

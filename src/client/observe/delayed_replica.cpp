@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 std::optional<Lsn> end_of_timeline(const std::vector<HistoryEntry>& history,
                                    std::optional<std::int64_t> timeline) {
@@ -41,4 +41,4 @@ bool has_started_after(const std::optional<Timestamp>& start, std::optional<Wall
     return start && time && start->time > time;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -11,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// What can explain why a delayed replica has no stream.
 struct DelayEvidence {
@@ -40,4 +40,4 @@ std::optional<WallTime> replayed_until(const std::optional<Timestamp>& last_comm
 /// False if a time is unknown.
 bool has_started_after(const std::optional<Timestamp>& start, std::optional<WallTime> time);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 /// Points into the member or its response.
@@ -163,4 +163,4 @@ std::vector<Group> group_members(const Census& discovery,
     return groups;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

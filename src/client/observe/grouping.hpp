@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// A member's response to `GET /patroni`, or the error.
 struct Observation {
@@ -48,4 +48,4 @@ std::vector<Group> group_members(const Census& discovery,
                                  const std::vector<Observation>& observations,
                                  bool has_other_clusters = false);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 bool have_different_timelines(const std::optional<std::int64_t>& a,
@@ -82,7 +82,7 @@ bool is_synchronous(const ReplicationConnection& standby) {
 bool may_have_diverged(const MemberHealth& member, std::optional<std::int64_t> leader_timeline) {
     // Without a replication login from its own host, Patroni knows only the timeline of a stream.
     return leader_timeline && !member.timeline && member.role_source == FactSource::live &&
-           tells_replication(member) && !settings::is_archive_replica(member.tags) &&
+           tells_replication(member) && !cluster_settings::is_archive_replica(member.tags) &&
            !notes_of(member).is_waiting;
 }
 
@@ -113,4 +113,4 @@ void fill_lag(MemberHealth& member, const MemberHealth* leader, const PublishedM
     }
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// True if commits on its upstream wait for this connection, alone or as one of a quorum.
 bool is_synchronous(const ReplicationConnection& standby);
@@ -23,4 +23,4 @@ bool may_have_diverged(const MemberHealth& member, std::optional<std::int64_t> l
 void fill_lag(MemberHealth& member, const MemberHealth* leader, const PublishedMember* published,
               const PublishedView& view, const ObservedCluster& cluster);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// PostgreSQL lets a query delay the replay for 30 s by default, so a healthy replica can be that
 /// old.
@@ -40,4 +40,4 @@ struct LagLimits {
     friend bool operator==(const LagLimits&, const LagLimits&) = default;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

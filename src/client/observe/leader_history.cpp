@@ -5,7 +5,7 @@
 
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 void LeaderHistory::on_keys(const Cluster& cluster, Time now) {
     if (const auto key = cluster.keys.find("history");
@@ -88,4 +88,4 @@ std::optional<bool> LeaderHistory::is_foreign(std::optional<std::int64_t> timeli
     return std::nullopt;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// What a Monitor has seen of the timelines of a cluster's leaders. No I/O and no clock.
 class LeaderHistory {
@@ -63,4 +63,4 @@ private:
     std::optional<Time> standbys_changed_at_;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -1,6 +1,6 @@
 #include "observe/life_sign.hpp"
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 constexpr int k_bad_gateway = 502;
@@ -45,4 +45,4 @@ LifeSign life_sign(const Error& error) {
     return LifeSign::none;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

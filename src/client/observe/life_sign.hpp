@@ -2,7 +2,7 @@
 
 #include <patroni/error.hpp>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// What a failed request proves about Patroni. Only `refused` counts as its absence.
 enum class LifeSign {
@@ -20,4 +20,4 @@ constexpr bool may_be_killed(LifeSign sign) {
     return sign == LifeSign::refused || sign == LifeSign::closed;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

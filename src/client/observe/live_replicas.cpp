@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 using std::chrono::milliseconds;
@@ -48,8 +48,8 @@ bool LiveReplicas::Replica::stays_diverged() const {
 // Events
 
 void LiveReplicas::set_config(const Value& config) {
-    loop_wait_ = settings::loop_wait(config);
-    failover_lag_ = settings::maximum_lag_on_failover(config);
+    loop_wait_ = cluster_settings::loop_wait(config);
+    failover_lag_ = cluster_settings::maximum_lag_on_failover(config);
     must_stream_from_upstream_ = must_stream_from_upstream(config);
 }
 
@@ -348,7 +348,7 @@ void LiveReplicas::set_age(TopologyMember& member, Replica& replica, Time now) c
     if (due && *due < overdue && replica.samples.replay_seen_at() < overdue) {
         age.at_most.reset();
     }
-    topology::set_age(member, age);
+    observe::set_age(member, age);
     member.lacks_earlier_wal = age.lacks_earlier_wal;
 }
 
@@ -424,4 +424,4 @@ std::optional<LiveReplicas::Time> LiveReplicas::timestamp_due(const Replica& rep
            (needs_second_sample ? k_pace_time : 2 * loop_wait_);
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -18,7 +18,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// The budget of a client allows about one request in this time beside the probes of the leader.
 inline constexpr std::chrono::milliseconds k_sample_interval{5000};
@@ -121,4 +121,4 @@ private:
     std::optional<Time> due_;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 std::string choose_name(const RosterEntry& member, const Observation& observation,
@@ -228,4 +228,4 @@ bool is_live_standby_leader(const MemberHealth& member) {
            member.state == "running";
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

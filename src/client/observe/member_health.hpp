@@ -7,7 +7,7 @@
 
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// Returns the member's own response, completed by published values. `fill_lag` and `check_health`
 /// add what depends on other members.
@@ -44,4 +44,4 @@ bool has_tls_error(const MemberHealth& member);
 bool is_live_primary(const MemberHealth& member);
 bool is_live_standby_leader(const MemberHealth& member);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

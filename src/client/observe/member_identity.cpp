@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 bool has_only_container_name(const MemberHealth& member) {
@@ -76,4 +76,4 @@ bool is_slot_of_member(const ClusterStatus& cluster, std::string_view slot) {
     });
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

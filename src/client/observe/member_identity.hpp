@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// The name that Patroni uses for the member, if it is known. A list has no names, and registrator
 /// has those of containers. Only this name may be compared with a response.
@@ -49,4 +49,4 @@ bool has_name_of(const ReplicationConnection& standby, const MemberHealth& membe
 /// The problems of such a replication slot are reported with its member.
 bool is_slot_of_member(const ClusterStatus& cluster, std::string_view slot);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

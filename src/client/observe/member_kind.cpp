@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 constexpr std::string_view k_streaming = "streaming";
@@ -60,7 +60,7 @@ WalSource source_by_connections(const MemberHealth& member, const ClusterRef& cl
         return WalSource::unknown;
     }
     // A member that does not respond can be the upstream of a cascading replica.
-    const bool may_cascade = !settings::replicates_from(member.tags).empty() &&
+    const bool may_cascade = !cluster_settings::replicates_from(member.tags).empty() &&
                              !std::ranges::all_of(cluster.members, lists_connections);
     const bool may_have_other_name = member.patroni_name.empty() && !leader->replication.empty();
     if (may_cascade || may_have_other_name) {
@@ -71,7 +71,7 @@ WalSource source_by_connections(const MemberHealth& member, const ClusterRef& cl
 
 /// Patroni follows the leader if the tag names the member itself, or none that exists.
 const MemberHealth* upstream_replica(const MemberHealth& member, const ClusterRef& cluster) {
-    const std::string name = settings::replicates_from(member.tags);
+    const std::string name = cluster_settings::replicates_from(member.tags);
     if (name.empty()) {
         return nullptr;
     }
@@ -163,7 +163,7 @@ MemberKind kind_of(const PublishedMember& member, const Cluster& cluster) {
         return kind;
     }
     kind.wal_source = published_source(member, cluster);
-    const std::string upstream_name = settings::replicates_from(member.tags);
+    const std::string upstream_name = cluster_settings::replicates_from(member.tags);
     if (kind.wal_source != WalSource::leader || upstream_name.empty()) {
         return kind;
     }
@@ -189,4 +189,4 @@ bool lists_connections(const MemberHealth& upstream) {
            *version >= Version{1, 1, 0};
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

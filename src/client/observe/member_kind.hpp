@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// True for a primary or a standby leader.
 bool is_leader(Role role);
@@ -78,4 +78,4 @@ bool tells_replication(const MemberHealth& member);
 /// list, so only its version shows that.
 bool lists_connections(const MemberHealth& upstream);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -5,9 +5,9 @@
 
 namespace patroni {
 
-struct [[gnu::visibility("hidden")]] MemberHealth::Notes : topology::MemberNotes {};
+struct [[gnu::visibility("hidden")]] MemberHealth::Notes : observe::MemberNotes {};
 
-namespace topology {
+namespace observe {
 
 std::optional<std::int64_t> own_timeline(const MemberHealth& member) {
     if (member.notes && member.notes->has_published_timeline) {
@@ -43,5 +43,5 @@ void set_notes(MemberHealth& member, MemberNotes notes) {
     member.notes = std::make_shared<MemberHealth::Notes>(MemberHealth::Notes{std::move(notes)});
 }
 
-}  // namespace topology
+}  // namespace observe
 }  // namespace patroni

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// What the library has learned about a member for its own rules. A new fact belongs here, because
 /// a field of MemberHealth changes the binary interface, and can never be removed.
@@ -47,4 +47,4 @@ MemberNotes notes_of(const MemberHealth& member);
 /// Also fills the public fields.
 void set_notes(MemberHealth& member, MemberNotes notes);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

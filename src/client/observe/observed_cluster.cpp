@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 const MemberHealth* ObservedCluster::find(std::string_view member) const noexcept {
     const auto found = std::ranges::lower_bound(members, member, {}, &MemberHealth::name);
@@ -33,4 +33,4 @@ ClusterRef::ClusterRef(const ClusterStatus& cluster)
       lock_holder(cluster.lock_holder),
       leader(cluster.leader()) {}
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

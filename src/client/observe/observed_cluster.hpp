@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// What the members and the source show of one cluster, without any judgement. Routing decides from
 /// this alone. A report adds the health, the problems and the verdict.
@@ -47,4 +47,4 @@ struct ClusterRef {
     const MemberHealth* leader;  ///< nullptr: none.
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -15,7 +15,7 @@
 #include <tuple>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 /// Empty if no member needs a name.
@@ -312,4 +312,4 @@ ObservedClusters observe_clusters(const Census& census,
     return observed;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -14,7 +14,7 @@
 #include <optional>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 struct OverviewAnswer {
     std::size_t member = 0;  ///< Index into Census::members.
@@ -87,4 +87,4 @@ ObservedClusters observe_clusters(const Census& census,
                                   const std::vector<OverviewAnswer>& overviews = {},
                                   bool has_other_clusters = false);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

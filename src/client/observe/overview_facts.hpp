@@ -7,7 +7,7 @@
 
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// What an ObservedCluster does not show of the last `GET /cluster` and `GET /config`.
 struct OverviewFacts {
@@ -17,4 +17,4 @@ struct OverviewFacts {
     bool lacks_standby = false;  ///< A standby has connected since then, and may be a new member.
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 bool uses_published_api(const MemberHealth& member) {
@@ -74,4 +74,4 @@ std::string address_advice() {
            std::string(k_address_option);
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

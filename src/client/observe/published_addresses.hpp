@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// The addresses that the other servers use for a member; see Redirect.
 inline std::optional<Origin> published_api(const MemberHealth& member) {
@@ -31,4 +31,4 @@ std::string address_advice();
 /// Returns an empty text if a published address works, or a dead member explains the status.
 std::string address_advice(const ClusterStatus& cluster);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

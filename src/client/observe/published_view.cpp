@@ -3,7 +3,7 @@
 #include "base/never_destroyed.hpp"
 #include "observe/member_identity.hpp"
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 PublishedView::PublishedView(FactSource source, const std::vector<PublishedMember>& members)
     : source_(source), members_(&members) {
@@ -85,4 +85,4 @@ const PublishedMember* PublishedView::find(const RosterEntry& member,
     return found == by_api_.end() ? nullptr : found->second;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// The published state of a cluster, from the DCS or from a member's `GET /cluster`. Empty if
 /// default constructed. The source must outlive this object.
@@ -68,4 +68,4 @@ private:
     bool lags_known_ = false;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -4,7 +4,7 @@
 
 #include <cmath>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 std::string text_of(double whole_seconds) {
@@ -25,4 +25,4 @@ std::string age_text(std::optional<double> at_most, double at_least) {
     return (are_close ? "" : "up to ") + text_of(std::ceil(*at_most));
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// How long ago the leader wrote the oldest WAL that a standby has not replayed.
 struct ReplicaAge {
@@ -35,4 +35,4 @@ std::string age_text(const Member& member) {
     return age_text(member.lag_seconds, member.lag_seconds_at_least);
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -3,7 +3,7 @@
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/upstream.hpp"
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 ReplicaProgress judge_step(const WalStep& step, std::uint64_t tolerated_bytes) {
@@ -27,7 +27,7 @@ bool may_read_archive(const ReplicaEvidence& evidence, const Value& tags) {
         return evidence.kind.wal_source == WalSource::archive &&
                !evidence.must_stream_from_upstream;
     }
-    return settings::is_archive_replica(tags);
+    return cluster_settings::is_archive_replica(tags);
 }
 
 bool is_before_switch_point(const DelayEvidence& delay) {
@@ -42,8 +42,9 @@ bool is_before_switch_point(const DelayEvidence& delay) {
 /// Each explanation ends when the replica has replayed its WAL, so it hides no fault for long.
 bool waits_for_delay(const ReplicaEvidence& evidence, const Value& tags,
                      bool is_on_other_timeline) {
-    const bool is_delayed = is_replica(evidence.kind.role) && settings::may_be_delayed(tags) &&
-                            !settings::is_archive_replica(tags);
+    const bool is_delayed = is_replica(evidence.kind.role) &&
+                            cluster_settings::may_be_delayed(tags) &&
+                            !cluster_settings::is_archive_replica(tags);
     if (!is_delayed || is_stream(evidence.kind.wal_source) || evidence.has_foreign_wal == true) {
         return false;
     }
@@ -86,7 +87,8 @@ ReplicaProgress worst_finding(const ReplicaJudgement& found) {
 }  // namespace
 
 bool must_stream_from_upstream(const Value& config) {
-    return !settings::upstream_of(config).empty() && !settings::delays_standby_leader(config);
+    return !cluster_settings::upstream_of(config).empty() &&
+           !cluster_settings::delays_standby_leader(config);
 }
 
 ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tags,
@@ -104,8 +106,8 @@ ReplicaJudgement judge_replica(const ReplicaEvidence& evidence, const Value& tag
     } else {
         found.lacks_stream = source == WalSource::none || source == WalSource::archive;
     }
-    found.receipt = judge_step(receipt, settings::tolerated_lag(tags, max_lag));
-    if (!settings::may_be_delayed(tags)) {
+    found.receipt = judge_step(receipt, cluster_settings::tolerated_lag(tags, max_lag));
+    if (!cluster_settings::may_be_delayed(tags)) {
         found.replay = judge_step(evidence.replay, k_tolerated_replay_bytes);
     }
     found.progress = has_diverged(evidence, found.is_on_other_timeline) ? ReplicaProgress::diverged
@@ -133,4 +135,4 @@ bool is_faulty(ReplicaProgress progress) {
     return progress != ReplicaProgress::follows && progress != ReplicaProgress::unknown;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -12,7 +12,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// One WAL segment of the default size.
 inline constexpr std::uint64_t k_tolerated_replay_bytes = 16'777'216;
@@ -68,4 +68,4 @@ inline constexpr int k_max_cascade_depth = 8;
 /// True for `behind`, `stands_still` and `diverged`.
 bool is_faulty(ReplicaProgress progress);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

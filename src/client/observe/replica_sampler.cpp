@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 using std::chrono::milliseconds;
@@ -210,4 +210,4 @@ std::optional<std::uint64_t> ReplicaSampler::confirm_lag(std::uint64_t limit, Ti
                                  limit, now);
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -11,7 +11,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// One response, member key or row of `pg_stat_replication`.
 struct ReplicaSample {
@@ -98,4 +98,4 @@ private:
     ConfirmedLag confirmed_lag_;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 std::vector<HistoryEntry> known_history(const ClusterDescription& described) {
@@ -45,13 +45,13 @@ ReplicaJudgement judge_standby(const MemberHealth& standby, const MemberHealth* 
     if (notes.is_ahead_of_primary) {
         evidence.has_foreign_wal = true;
     }
-    return judge_replica(evidence, standby.tags, settings::maximum_lag_on_failover(config));
+    return judge_replica(evidence, standby.tags, cluster_settings::maximum_lag_on_failover(config));
 }
 
 void note_delay(MemberHealth& member, const PublishedMember* published,
                 const ClusterDescription& described) {
     const MemberHealth* leader = described.leader;
-    if (leader == nullptr || !settings::may_be_delayed(member.tags)) {
+    if (leader == nullptr || !cluster_settings::may_be_delayed(member.tags)) {
         return;
     }
     const auto position = std::max(member.received_lsn, member.replayed_lsn);
@@ -72,4 +72,4 @@ void note_delay(MemberHealth& member, const PublishedMember* published,
     set_notes(member, std::move(notes));
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

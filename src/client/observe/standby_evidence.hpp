@@ -7,7 +7,7 @@
 
 #include <patroni/status.hpp>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 /// `leader` is the running leader, or nullptr. `config` is the dynamic configuration, or null.
 ReplicaJudgement judge_standby(const MemberHealth& standby, const MemberHealth* leader,
@@ -17,4 +17,4 @@ ReplicaJudgement judge_standby(const MemberHealth& standby, const MemberHealth* 
 void note_delay(MemberHealth& member, const PublishedMember* published,
                 const ClusterDescription& described);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <iterator>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 /// Progress since an older sample does not show that the replica is advancing now.
@@ -131,4 +131,4 @@ bool has_wal_to_replay(std::optional<Lsn> received, std::optional<Lsn> replayed)
            !may_lack_end_of_record(*received, *replayed);
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 using SampleTime = std::chrono::steady_clock::time_point;
 
@@ -85,4 +85,4 @@ bool may_lack_end_of_record(Lsn received, Lsn replayed);
 /// True if the standby has received a whole record that it has not replayed.
 bool has_wal_to_replay(std::optional<Lsn> received, std::optional<Lsn> replayed);
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::observe {
 
 struct WalPosition {
     Lsn lsn;
@@ -38,4 +38,4 @@ inline bool has_caught_up(const std::optional<WalPosition>& standby, const WalPo
     return standby && are_comparable(*standby, target) && standby->lsn >= target.lsn;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::observe

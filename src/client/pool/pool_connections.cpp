@@ -246,17 +246,17 @@ bool PoolConnections::has_failed_server(const PoolEntry& entry) const {
         return false;
     }
     const auto now = monitor_.topology(selector.scope, selector.group);
-    const TopologyMember* member = now ? topology::member_at(*now, entry.endpoint) : nullptr;
+    const TopologyMember* member = now ? routing::member_at(*now, entry.endpoint) : nullptr;
     return member != nullptr && member->unreachable && !member->writable &&
-           !topology::matching_members(*now, selector).empty();
+           !routing::matching_members(*now, selector).empty();
 }
 
 bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) const {
     const auto now = monitor_.topology(selector.scope, selector.group);
     const auto is_its_server = [&](const TopologyMember* member) {
-        return topology::is_same_server(member->postgres, entry.endpoint);
+        return routing::is_same_server(member->postgres, entry.endpoint);
     };
-    return now && std::ranges::any_of(topology::matching_members(*now, selector), is_its_server);
+    return now && std::ranges::any_of(routing::matching_members(*now, selector), is_its_server);
 }
 
 /// Asks the guard and the socket about an idle connection. A driver with `state` reports each

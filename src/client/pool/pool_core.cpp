@@ -109,7 +109,7 @@ private:
             Error timeout = failure.error();
             if (call.doubtful_address && timeout.endpoint.raw() == call.doubtful_address->text()) {
                 timeout.message += ". If this address works only inside a container network, use " +
-                                   std::string(topology::k_address_option);
+                                   std::string(observe::k_address_option);
             }
             throw Failure(supply_.with_statistics(std::move(timeout)));
         }

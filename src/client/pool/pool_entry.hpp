@@ -44,7 +44,7 @@ struct PoolEntry : PoolCore::Slot {
     /// the threads of PoolCanceller.
     std::shared_ptr<Descriptor> duplicate;
     StallDetector stall_detector;
-    std::unique_ptr<monitoring::NoticeRoute> notices;
+    std::unique_ptr<monitor::NoticeRoute> notices;
     std::uint64_t generation = 0;
     std::uint64_t system_identifier = 0;  ///< 0: unknown.
     Time opened_at;

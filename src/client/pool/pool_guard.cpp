@@ -37,7 +37,7 @@ HostPort address_of(const TopologyMember* member, const HostPort& endpoint,
     if (member == nullptr) {
         return endpoint;
     }
-    const HostPort address = topology::session_address(*member, selector);
+    const HostPort address = routing::session_address(*member, selector);
     return has_same_name(address, endpoint) ? endpoint : address;
 }
 
@@ -106,7 +106,7 @@ public:
 
     std::vector<ServerUse> review(
         const Topology& cluster,
-        const monitoring::ReadMoves::FindDestinations& destinations) override {
+        const monitor::ReadMoves::FindDestinations& destinations) override {
         std::vector<PoolClear> cleared;
         std::vector<ServerUse> servers;
         {
@@ -138,7 +138,7 @@ public:
                 cleared.push_back({endpoint, generation, true,
                                    address == endpoint
                                        ? "PostgreSQL at " + endpoint.text() + " is not responding"
-                                       : monitoring::hung_pooler_text(address)});
+                                       : monitor::hung_pooler_text(address)});
             }
         }
         for (const PoolClear& clear : cleared) {
@@ -303,7 +303,7 @@ private:
             const std::lock_guard lock(mutex_);
             for (const auto& [endpoint, connections] : connections_) {
                 cleared.push_back(
-                    {endpoint, clear_all(endpoint), true, topology::k_forgotten_reason});
+                    {endpoint, clear_all(endpoint), true, routing::k_forgotten_reason});
             }
             reads_ = {};
         }
@@ -427,7 +427,7 @@ private:
         if (cluster == nullptr) {
             return nullptr;
         }
-        const TopologyMember* member = topology::member_at(*cluster, endpoint);
+        const TopologyMember* member = routing::member_at(*cluster, endpoint);
         if (member == nullptr || member->writable) {
             return member;
         }
@@ -436,8 +436,8 @@ private:
             return member;
         }
         const TopologyMember* earlier = cluster->find(*known->second.member);
-        return earlier != nullptr && topology::is_same_server(earlier->postgres, endpoint) ? earlier
-                                                                                           : member;
+        return earlier != nullptr && routing::is_same_server(earlier->postgres, endpoint) ? earlier
+                                                                                          : member;
     }
 
     OwningProcess owner_;
@@ -446,9 +446,9 @@ private:
     const PoolGuardOptions options_;
     std::mutex mutex_;
     std::map<HostPort, Connections> connections_;
-    ReadServers reads_;            ///< Empty in a guard for writes.
-    monitoring::ReadMoves moves_;  ///< Empty in a guard for writes.
-    std::mutex calling_;           ///< Held while `clear_` is called.
+    ReadServers reads_;         ///< Empty in a guard for writes.
+    monitor::ReadMoves moves_;  ///< Empty in a guard for writes.
+    std::mutex calling_;        ///< Held while `clear_` is called.
     Callback<void(const PoolClear&)> clear_;
 };
 
@@ -460,7 +460,7 @@ PoolGuard::PoolGuard(Monitor& monitor, Selector selector, PoolGuardOptions optio
       state_(std::make_shared<State>(*monitor_, std::move(selector), options)) {
     refuse_if_inherited(monitor_->owner());
     monitor_->post([pool = state_->selector()](ClusterWatcher& watcher) {
-        watcher.add_interest(pool.scope, monitoring::interest_of(pool));
+        watcher.add_interest(pool.scope, requests::interest_of(pool));
     });
     state_->events =
         monitor_->start_events([weak = std::weak_ptr(state_)](const TopologyEvent& event) {

@@ -18,7 +18,7 @@ constexpr std::chrono::milliseconds k_port_timeout_after_failure{1000};
 constexpr std::string_view k_server_not_responding = "08001";
 
 /// Each thread of a PoolOpener calls the driver's `connect` once, and then ends.
-thread_local monitoring::NoticeRoute* route_of_new_connection = nullptr;
+thread_local monitor::NoticeRoute* route_of_new_connection = nullptr;
 
 }  // namespace
 
@@ -29,7 +29,7 @@ void* detail::notice_key_of_new_connection() noexcept {
 void detail::log_notice(const void* key, std::string_view severity, std::string_view sqlstate,
                         std::string_view message) noexcept {
     try {
-        monitoring::NoticeRoute::deliver(
+        monitor::NoticeRoute::deliver(
             key, {std::string(severity), std::string(sqlstate), std::string(message)});
     } catch (const std::exception&) {
         return;  // Without memory, the notice is lost. No exception may pass through libpq.
@@ -160,8 +160,8 @@ void PoolOpener::run(Opening& opening) {
 
 PoolOpener::Outcome PoolOpener::connect(const Opening& opening) {
     const HostPort& endpoint = opening.endpoint;
-    auto notices = std::make_unique<monitoring::NoticeRoute>(
-        [&monitor = monitor_, endpoint](monitoring::Notice notice) {
+    auto notices = std::make_unique<monitor::NoticeRoute>(
+        [&monitor = monitor_, endpoint](monitor::Notice notice) {
             monitor.log_notice(endpoint, std::move(notice));
         });
     route_of_new_connection = notices.get();

@@ -152,8 +152,8 @@ PoolEntry* PoolReads::find_in_standby_cluster(PoolCall& call, PoolQueue::Turn& t
         regain(call, turn);
     }
     PoolEntry* entry = find_standby(call, turn, selector_, timeline);
-    if (entry == nullptr && topology::has_fallback(selector_)) {
-        entry = find_standby(call, turn, topology::fallback_of(selector_, *now), timeline);
+    if (entry == nullptr && routing::has_fallback(selector_)) {
+        entry = find_standby(call, turn, routing::fallback_of(selector_, *now), timeline);
     }
     if (entry == nullptr) {
         call.last_error = not_replayed(
@@ -196,7 +196,7 @@ std::optional<PoolReads::Primary> PoolReads::identify_primary(PoolCall& call,
     supply_.connections().release(*entry);
 
     const std::optional<Term> term = current_term();
-    if (!term || !topology::is_same_server(term->postgres, endpoint)) {
+    if (!term || !routing::is_same_server(term->postgres, endpoint)) {
         return std::nullopt;
     }
     const std::lock_guard lock(mutex_);
@@ -246,10 +246,10 @@ PoolEntry* PoolReads::find_standby(PoolCall& call, PoolQueue::Turn& turn, const 
     Selector untried = selector;
     untried.or_primary = false;
     untried.names.clear();
-    for (const TopologyMember* member : topology::matching_members(*now, selector)) {
+    for (const TopologyMember* member : routing::matching_members(*now, selector)) {
         const bool is_fallback =
-            topology::has_fallback(selector) && topology::is_leader(member->role);
-        if (topology::is_standby(member->role) && !is_fallback && member->timeline == timeline) {
+            routing::has_fallback(selector) && observe::is_leader(member->role);
+        if (observe::is_standby(member->role) && !is_fallback && member->timeline == timeline) {
             const bool needs_address =
                 member->api && !codec::check_unambiguous(now->members, member->name);
             untried.names.push_back(needs_address ? member->api->address.text() : member->name);
@@ -261,7 +261,7 @@ PoolEntry* PoolReads::find_standby(PoolCall& call, PoolQueue::Turn& turn, const 
             return nullptr;
         }
         std::erase_if(untried.names, [&](const std::string& name) {
-            return topology::is_same_server(now->find(name)->postgres, entry->endpoint);
+            return routing::is_same_server(now->find(name)->postgres, entry->endpoint);
         });
         if (entry->replayed < *needed) {
             const auto replayed = query(call, *entry, k_query_replayed);
@@ -301,7 +301,7 @@ PoolEntry* PoolReads::find_primary(PoolCall& call, PoolQueue::Turn& turn) {
 
 bool PoolReads::may_read_from(const Primary& primary) const {
     using Target = Selector::Target;
-    const bool is_named = topology::is_requested(*cluster(), primary.term.member, selector_.names);
+    const bool is_named = routing::is_requested(*cluster(), primary.term.member, selector_.names);
     return is_named && (selector_.or_primary || selector_.target == Target::primary ||
                         selector_.target == Target::any);
 }

@@ -67,8 +67,8 @@ Error PoolSupply::queue_timeout() const {
     Error error{.kind = ErrorKind::timeout};
     if (!cluster || cluster->kind == Topology::Kind::unknown) {
         error.message = "the cluster is not known yet. Check the source of the Monitor";
-    } else if (topology::matching_members(*cluster, selector).empty()) {
-        error.message = topology::no_match_reason(*cluster, selector);
+    } else if (routing::matching_members(*cluster, selector).empty()) {
+        error.message = routing::no_match_reason(*cluster, selector);
     } else if (now.in_use + now.idle == 0) {
         error.message =
             "the pool has no open connection, and earlier calls are still waiting for one. Check "
@@ -163,11 +163,11 @@ Result<Selection> PoolSupply::select(PoolCall& call, const Selector& selector,
 /// several members take turns, an unused selection would leave their connections uneven.
 PoolEntry* PoolSupply::take_or_open(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector,
                                     const Selection& selection) {
-    const bool takes_turns = topology::matching_members(*selection.topology, selector).size() > 1;
+    const bool takes_turns = routing::matching_members(*selection.topology, selector).size() > 1;
     if (PoolEntry* idle = takes_turns ? nullptr : connections_.take(selector)) {
         return idle;
     }
-    if (monitoring::has_only_forwarded_api(selection.member)) {
+    if (monitor::has_only_forwarded_api(selection.member)) {
         call.doubtful_address = selection.address;
     }
     // After a read with a position, a connection to a replica serves the whole pool.

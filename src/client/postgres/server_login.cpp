@@ -34,7 +34,7 @@ Result<Connection> ServerLogin::connect(const HostPort& server, const Parameters
     return connection;
 }
 
-ServerLogin choose_login(const SqlOptions& own, const config::Environment& environment,
+ServerLogin choose_login(const SqlOptions& own, const client_config::Environment& environment,
                          const ConfiguredLogin& superuser, const std::string& cluster) {
     ServerLogin login{.environment = environment};
     if (!own.user.empty()) {
@@ -53,7 +53,7 @@ ServerLogin choose_login(const SqlOptions& own, const config::Environment& envir
     return login;
 }
 
-bool has_libpq_user(const config::Environment& environment) {
+bool has_libpq_user(const client_config::Environment& environment) {
     return environment.set("PGUSER") || environment.set("PGSERVICE");
 }
 

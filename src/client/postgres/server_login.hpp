@@ -13,7 +13,7 @@
 namespace patroni::postgres {
 
 struct ServerLogin {
-    config::Environment environment = {};
+    client_config::Environment environment = {};
     /// They replace libpq's variables.
     Parameters parameters = {};
     /// True for the superuser of Patroni's file. It may be admitted only on the server's own host.
@@ -33,11 +33,11 @@ struct ServerLogin {
 /// Returns the user's own login: that of `own`, or else that of libpq's variables. Without one, it
 /// returns `superuser` if that belongs to `cluster`. A server of another cluster could
 /// read its password.
-ServerLogin choose_login(const SqlOptions& own, const config::Environment& environment,
+ServerLogin choose_login(const SqlOptions& own, const client_config::Environment& environment,
                          const ConfiguredLogin& superuser = {}, const std::string& cluster = {});
 
 /// True if the variables of libpq select a login.
-bool has_libpq_user(const config::Environment& environment);
+bool has_libpq_user(const client_config::Environment& environment);
 
 Parameters parameters_of(const ConfiguredLogin& login);
 

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// Sets `paused` and `failsafe`. The members' own responses take precedence over published values.
@@ -56,7 +56,7 @@ template <class Members>
 SyncSummary sync_from_roles(const Members& members) {
     SyncSummary sync;
     for (const auto& member : members) {
-        if (is_sync(member.role)) {
+        if (observe::is_sync(member.role)) {
             sync.standbys.push_back(member.name);
             sync.quorum_mode = member.role == Role::quorum_standby;
         }
@@ -72,9 +72,9 @@ SyncSummary sync_from_primary(const ClusterStatus& cluster) {
         for (const ReplicationConnection& standby : primary.replication) {
             const bool is_quorum = standby.sync_state == "quorum";
             const auto member = std::ranges::find_if(cluster.members, [&](const MemberHealth& one) {
-                return has_name_of(standby, one);
+                return observe::has_name_of(standby, one);
             });
-            if (is_live_primary(primary) && member != cluster.members.end() &&
+            if (observe::is_live_primary(primary) && member != cluster.members.end() &&
                 (is_quorum || standby.sync_state == "sync")) {
                 sync.standbys.push_back(member->name);
                 sync.quorum_mode = is_quorum;
@@ -85,17 +85,19 @@ SyncSummary sync_from_primary(const ClusterStatus& cluster) {
 }
 
 /// Like the other names of a report, these are the ones of the source.
-SyncSummary sync_from_published(const ClusterStatus& cluster, const PublishedView& published) {
+SyncSummary sync_from_published(const ClusterStatus& cluster,
+                                const observe::PublishedView& published) {
     SyncSummary sync = sync_from_roles(published.members());
     for (std::string& name : sync.standbys) {
-        if (const MemberHealth* member = find_by_name_in_patroni(cluster, name)) {
+        if (const MemberHealth* member = observe::find_by_name_in_patroni(cluster, name)) {
             name = member->name;
         }
     }
     return sync;
 }
 
-std::optional<SyncSummary> find_sync(const ClusterStatus& cluster, const PublishedView& published,
+std::optional<SyncSummary> find_sync(const ClusterStatus& cluster,
+                                     const observe::PublishedView& published,
                                      bool is_store_silent) {
     if (published.cluster() != nullptr && published.cluster()->sync) {
         return stored_sync(*published.cluster());
@@ -103,7 +105,7 @@ std::optional<SyncSummary> find_sync(const ClusterStatus& cluster, const Publish
     auto sync = sync_from_roles(cluster.members);
     const bool may_be_synchronous = published.config().is_null()
                                         ? is_store_silent
-                                        : settings::is_synchronous(published.config());
+                                        : cluster_settings::is_synchronous(published.config());
     if (sync.standbys.empty() && published.cluster() == nullptr && may_be_synchronous) {
         sync = published.lock_known() ? sync_from_published(cluster, published)
                                       : sync_from_primary(cluster);
@@ -115,30 +117,30 @@ std::optional<SyncSummary> find_sync(const ClusterStatus& cluster, const Publish
 
 SyncSummary sync_without_standbys(const Value& config) {
     SyncSummary sync;
-    sync.quorum_mode = settings::is_quorum_mode(config);
-    sync.strict = settings::is_truthy(config.find("synchronous_mode_strict"));
-    sync.commits_wait = settings::commits_wait_for_standby(config);
+    sync.quorum_mode = cluster_settings::is_quorum_mode(config);
+    sync.strict = cluster_settings::is_truthy(config.find("synchronous_mode_strict"));
+    sync.commits_wait = cluster_settings::commits_wait_for_standby(config);
     return sync;
 }
 
-void set_cluster_facts(ClusterStatus& cluster, const PublishedView& published,
+void set_cluster_facts(ClusterStatus& cluster, const observe::PublishedView& published,
                        const std::vector<const MemberStatus*>& responses, bool is_store_silent) {
-    if (settings::is_standby_cluster(published.config())) {
-        cluster.upstream = settings::upstream_of(published.config());
+    if (cluster_settings::is_standby_cluster(published.config())) {
+        cluster.upstream = cluster_settings::upstream_of(published.config());
     }
     cluster.paused = published.paused();
     set_modes(cluster, responses);
-    if (const auto ttl = settings::number_in_effect(published.config(), "ttl"); ttl > 0) {
+    if (const auto ttl = cluster_settings::number_in_effect(published.config(), "ttl"); ttl > 0) {
         cluster.ttl = valid_ttl(ttl);
     }
     cluster.promoted_at = published.promoted_at();
-    cluster.primary_start_timeout = settings::primary_start_timeout(published.config());
+    cluster.primary_start_timeout = cluster_settings::primary_start_timeout(published.config());
     cluster.sync = find_sync(cluster, published, is_store_silent);
     if (cluster.sync && !published.config().is_null()) {
         cluster.sync->strict =
-            settings::is_truthy(published.config().find("synchronous_mode_strict"));
-        cluster.sync->commits_wait = settings::commits_wait_for_standby(published.config());
+            cluster_settings::is_truthy(published.config().find("synchronous_mode_strict"));
+        cluster.sync->commits_wait = cluster_settings::commits_wait_for_standby(published.config());
     }
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

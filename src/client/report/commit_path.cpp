@@ -18,16 +18,16 @@
 namespace patroni {
 
 struct [[gnu::visibility("hidden")]] ClusterStatus::Notes {
-    topology::CommitPath commits;
+    report::CommitPath commits;
 };
 
-namespace topology {
+namespace report {
 namespace {
 
 using Condition = CommitPath::Condition;
 
 bool confirms_commits(const ReplicationConnection& standby) {
-    return standby.state == "streaming" && is_synchronous(standby);
+    return standby.state == "streaming" && observe::is_synchronous(standby);
 }
 
 /// After a promotion the `sync` key still names the former leader. In quorum mode, the new primary
@@ -51,7 +51,7 @@ bool is_listed(const MemberHealth& primary, const std::string& application_name)
 /// True if its PostgreSQL is hung, or if neither the DCS nor its port shows a sign of life.
 bool seems_down(const MemberHealth& standby, const ClusterStatus& cluster) {
     if (standby.role != Role::gone) {
-        return notes_of(standby).is_postgres_hung;
+        return observe::notes_of(standby).is_postgres_hung;
     }
     // During a pause, Patroni is often stopped on purpose, and a firewall can hide the port.
     const bool is_silent = standby.postgres && !standby.postgres_listens && cluster.paused != true;
@@ -69,9 +69,9 @@ CommitPath::Standby listed_standby(const ClusterStatus& cluster, const std::stri
         const MemberHealth* silent = cluster.find(name);
         return {.name = name, .seems_down = silent != nullptr && seems_down(*silent, cluster)};
     }
-    std::optional<bool> has_stalled = notes_of(*member).is_stalled;
-    if (has_stalled == false && settings::commits_wait_for_replay(config)) {
-        has_stalled = notes_of(*member).is_replay_stalled;
+    std::optional<bool> has_stalled = observe::notes_of(*member).is_stalled;
+    if (has_stalled == false && cluster_settings::commits_wait_for_replay(config)) {
+        has_stalled = observe::notes_of(*member).is_replay_stalled;
     }
     if (has_stalled == true) {
         return {member->name, Condition::stalled};
@@ -94,14 +94,14 @@ std::vector<CommitPath::Standby> standbys_of_patroni(const ClusterStatus& cluste
         const auto is_member = [&](const std::string& name) {
             return equals_ignoring_case(name, member.name);
         };
-        if (is_listed(primary, name_in_patroni(member)) &&
+        if (is_listed(primary, observe::name_in_patroni(member)) &&
             std::ranges::none_of(chosen, is_member)) {
             found.push_back(listed_standby(cluster, member.name, config));
         }
     }
     for (const std::string& name : chosen) {
         const MemberHealth* member = find_by_own_name(cluster, name);
-        if (is_listed(primary, member != nullptr ? name_in_patroni(*member) : name)) {
+        if (is_listed(primary, member != nullptr ? observe::name_in_patroni(*member) : name)) {
             found.push_back(listed_standby(cluster, name, config));
         } else if (member != nullptr && member->patroni_name.empty() &&
                    std::ranges::any_of(primary.replication, confirms_commits)) {
@@ -122,7 +122,7 @@ Condition condition_as_follower(const MemberHealth& member) {
         return Condition::unknown;
     }
     if (member.state != "running" || member.has_reason(problem_kind::not_streaming) ||
-        notes_of(member).is_waiting) {
+        observe::notes_of(member).is_waiting) {
         return Condition::absent;
     }
     return Condition::working;
@@ -130,7 +130,7 @@ Condition condition_as_follower(const MemberHealth& member) {
 
 bool streams_to(const MemberHealth& primary, const MemberHealth& member) {
     return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& standby) {
-        return standby.state == "streaming" && has_name_of(standby, member);
+        return standby.state == "streaming" && observe::has_name_of(standby, member);
     });
 }
 
@@ -144,7 +144,7 @@ CommitPath::CommitPath(const ClusterStatus& cluster, const Value& config)
         return;
     }
     for (const MemberHealth& member : cluster.members) {
-        Replica& replica = add_replica(member.name, name_in_patroni(member), member.tags);
+        Replica& replica = add_replica(member.name, observe::name_in_patroni(member), member.tags);
         if (leader == nullptr) {
             // No member can stream now. Those that are running will follow the next primary.
             replica.upstream.clear();
@@ -156,7 +156,8 @@ CommitPath::CommitPath(const ClusterStatus& cluster, const Value& config)
         if (replica.condition == Condition::working) {
             replica.condition = condition_as_follower(member);
         }
-        replica.is_connected = streams_to(*leader, member) && notes_of(member).is_stalled != true;
+        replica.is_connected =
+            streams_to(*leader, member) && observe::notes_of(member).is_stalled != true;
         const auto* upstream = replica.upstream.empty() ? nullptr : cluster.find(replica.upstream);
         replica.upstream =
             upstream != nullptr && upstream->role != Role::gone ? upstream->name : "";
@@ -191,15 +192,15 @@ CommitPath::CommitPath(const Cluster& published, const Value& config)
 }
 
 void CommitPath::read_config(const Value& config, std::string_view patroni_version) {
-    if (!settings::is_synchronous(config)) {
-        required_ = settings::awaited_standbys(config, patroni_version);
+    if (!cluster_settings::is_synchronous(config)) {
+        required_ = cluster_settings::awaited_standbys(config, patroni_version);
         mode_ = required_.needed > 0 ? Mode::named : Mode::asynchronous;
-    } else if (settings::is_truthy(config.find("synchronous_mode_strict")) &&
-               settings::commits_wait_for_standby(config)) {
+    } else if (cluster_settings::is_truthy(config.find("synchronous_mode_strict")) &&
+               cluster_settings::commits_wait_for_standby(config)) {
         // Patroni sets this if it has no standby. It includes replicas with the `nosync` tag,
         // but no longer in the development version that follows 4.1.
         required_ = {.needed = 1, .names = {"*"}};
-        accepts_nosync_ = !settings::is_newer_than_known(patroni_version);
+        accepts_nosync_ = !cluster_settings::is_newer_than_known(patroni_version);
         mode_ = Mode::strict;
     } else {
         mode_ = Mode::synchronous;
@@ -209,21 +210,22 @@ void CommitPath::read_config(const Value& config, std::string_view patroni_versi
 CommitPath::Replica& CommitPath::add_replica(const std::string& name,
                                              const std::string& name_in_patroni,
                                              const Value& tags) {
-    return replicas_.emplace_back(Replica{
-        .name = name,
-        .condition = settings::is_archive_replica(tags) ? Condition::absent : Condition::working,
-        .is_accepted = required_.includes(name_in_patroni) &&
-                       (accepts_nosync_ || settings::allows_synchronous(tags)),
-        .is_delayed = settings::may_be_delayed(tags),
-        .upstream = settings::replicates_from(tags)});
+    return replicas_.emplace_back(
+        Replica{.name = name,
+                .condition = cluster_settings::is_archive_replica(tags) ? Condition::absent
+                                                                        : Condition::working,
+                .is_accepted = required_.includes(name_in_patroni) &&
+                               (accepts_nosync_ || cluster_settings::allows_synchronous(tags)),
+                .is_delayed = cluster_settings::may_be_delayed(tags),
+                .upstream = cluster_settings::replicates_from(tags)});
 }
 
 void CommitPath::observe_named(const ClusterStatus& cluster, const MemberHealth& primary,
                                const Value& config) {
-    bool is_in_effect = lists_connections(primary);
+    bool is_in_effect = observe::lists_connections(primary);
     for (const ReplicationConnection& connection : primary.replication) {
         const std::string& name = connection.application_name;
-        const MemberHealth* member = find_by_name_in_patroni(cluster, name);
+        const MemberHealth* member = observe::find_by_name_in_patroni(cluster, name);
         if (connection.state != "streaming") {
             continue;
         }
@@ -239,7 +241,7 @@ void CommitPath::observe_named(const ClusterStatus& cluster, const MemberHealth&
             without_patroni_.push_back(standby);
         }
         // A "potential" standby replaces only one that has disconnected.
-        if (is_synchronous(connection)) {
+        if (observe::is_synchronous(connection)) {
             standbys_.push_back(standby);
         }
     }
@@ -249,12 +251,12 @@ void CommitPath::observe_named(const ClusterStatus& cluster, const MemberHealth&
 void CommitPath::observe_chosen(const ClusterStatus& cluster, const MemberHealth& primary,
                                 const Value& config) {
     standbys_ = standbys_of_patroni(cluster, primary, config);
-    if (!settings::commits_wait_for_standby(config)) {
+    if (!cluster_settings::commits_wait_for_standby(config)) {
         return;
     }
-    const auto wanted =
-        static_cast<std::size_t>(settings::number_in_effect(config, "synchronous_node_count"));
-    const std::size_t limit = settings::is_quorum_mode(config) ? wanted : standbys_.size();
+    const auto wanted = static_cast<std::size_t>(
+        cluster_settings::number_in_effect(config, "synchronous_node_count"));
+    const std::size_t limit = cluster_settings::is_quorum_mode(config) ? wanted : standbys_.size();
     const auto listed = std::ranges::count_if(primary.replication, confirms_commits);
     needed_ = listed == 0 ? required_.needed : std::min(connected(), limit);
     needed_at_most_ = std::max(needed_, std::min(standbys_.size(), limit));
@@ -382,5 +384,5 @@ void set_commit_path(ClusterStatus& cluster, CommitPath path) {
     cluster.notes = std::make_shared<ClusterStatus::Notes>(ClusterStatus::Notes{std::move(path)});
 }
 
-}  // namespace topology
+}  // namespace report
 }  // namespace patroni

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Who confirms the commits of a primary. Problems, waits and the checks of changes only read it.
 /// tests/servers/write_checks compares it with real commits.
@@ -102,8 +102,8 @@ private:
     void settle();
 
     Mode mode_ = Mode::asynchronous;
-    settings::StandbyNames required_;  ///< What commits need whatever Patroni does.
-    bool accepts_nosync_ = true;       ///< A replica with that tag can confirm commits.
+    cluster_settings::StandbyNames required_;  ///< What commits need whatever Patroni does.
+    bool accepts_nosync_ = true;               ///< A replica with that tag can confirm commits.
     std::string present_primary_;
     std::string primary_;
     std::vector<Replica> replicas_;
@@ -123,4 +123,4 @@ CommitPath commit_path(const ClusterStatus& cluster, const Value& config);
 /// Also sets `SyncSummary::may_block_commits`.
 void set_commit_path(ClusterStatus& cluster, CommitPath path);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -6,9 +6,9 @@
 #include <string>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 
-void add_unplaced(const RosterEntry& container, const Observation& observation,
+void add_unplaced(const RosterEntry& container, const observe::Observation& observation,
                   std::vector<Problem>& problems) {
     if (container.seen_at) {
         return;
@@ -31,7 +31,7 @@ void add_unlisted_containers(StatusReport& report) {
     std::vector<const DiscoveredMember*> unlisted;
     for (const ClusterStatus& cluster : report.clusters) {
         for (const MemberHealth& member : cluster.members) {
-            if (is_container(member.discovered) && member.discovered.seen_at &&
+            if (observe::is_container(member.discovered) && member.discovered.seen_at &&
                 member.observed_at) {
                 unlisted.push_back(&member.discovered);
             }
@@ -54,4 +54,4 @@ bool hides_container(const Problem& problem) {
     return problem.kind == "unplaced_container" || problem.kind == "local_address";
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -7,10 +7,10 @@
 
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// For a member of a group for which `ObservedSource::is_unplaced` is true.
-void add_unplaced(const RosterEntry& container, const Observation& observation,
+void add_unplaced(const RosterEntry& container, const observe::Observation& observation,
                   std::vector<Problem>& problems);
 
 /// Adds one problem for all containers that respond although they are no longer listed.
@@ -19,4 +19,4 @@ void add_unlisted_containers(StatusReport& report);
 /// True if any cluster of the report can lack a container because of this problem.
 bool hides_container(const Problem& problem);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

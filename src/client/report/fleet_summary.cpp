@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 int rank(Verdict verdict) {
@@ -42,7 +42,7 @@ FleetCluster summarize(const Cluster& cluster, std::string scope) {
     std::set<std::string> reasons;
     for (const PublishedMember& member : cluster.members) {
         ++summary.members;
-        const bool is_running = kind_of(member, cluster).serves_queries;
+        const bool is_running = observe::kind_of(member, cluster).serves_queries;
         summary.running += is_running ? 1 : 0;
         if (leader != nullptr && is_running) {
             summary.lag_bytes = std::max(summary.lag_bytes, member.lag);
@@ -85,4 +85,4 @@ void sort_fleet(std::vector<FleetCluster>& clusters) {
     });
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -4,7 +4,7 @@
 
 #include <patroni/types/fleet.hpp>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Summarizes a cluster from published values only, for `Store::fleet`.
 FleetCluster summarize(const Cluster& cluster, std::string scope);
@@ -15,4 +15,4 @@ void add_alarm(StoreAlarm alarm, Fleet& fleet);
 /// The worst clusters first, then by name.
 void sort_fleet(std::vector<FleetCluster>& clusters);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <set>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 void mark_last_leader(Cluster& cluster, const std::string& last_leader, const Census& polled,
-                      const std::vector<Observation>& observations) {
-    const auto has_answer = [](const Observation& seen) { return seen.answer.has_value(); };
+                      const std::vector<observe::Observation>& observations) {
+    const auto has_answer = [](const observe::Observation& seen) {
+        return seen.answer.has_value();
+    };
     if (cluster.leader || std::ranges::any_of(observations, has_answer) ||
         std::ranges::count(cluster.gone, last_leader, &GoneMember::name) == 0) {
         return;
@@ -24,4 +26,4 @@ void mark_last_leader(Cluster& cluster, const std::string& last_leader, const Ce
     }
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

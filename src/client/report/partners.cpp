@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// A DCS can have many copies of one cluster, and each status can take seconds.
@@ -48,10 +48,10 @@ std::optional<Partner::Link> link_of(const ClusterStatus& own, std::string_view 
 
 bool is_linked(const Cluster& other, const ClusterStatus& own, std::string_view upstream) {
     const auto is_upstream = [&](const PublishedMember& member) {
-        return member.postgres && settings::is_upstream(upstream, *member.postgres);
+        return member.postgres && cluster_settings::is_upstream(upstream, *member.postgres);
     };
     return std::ranges::any_of(other.members, is_upstream) ||
-           has_server(own, settings::upstream_of(other.config));
+           has_server(own, cluster_settings::upstream_of(other.config));
 }
 
 }  // namespace
@@ -62,15 +62,15 @@ bool is_standby_cluster(const ClusterStatus& cluster) {
 
 bool has_server(const ClusterStatus& cluster, std::string_view upstream) {
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
-        const auto postgres = published_postgres(member);
-        return postgres && settings::is_upstream(upstream, *postgres);
+        const auto postgres = observe::published_postgres(member);
+        return postgres && cluster_settings::is_upstream(upstream, *postgres);
     });
 }
 
 bool follows(const ClusterStatus& standby, const ClusterStatus& source) {
     const MemberHealth* leader = standby.find(standby.standby_leader.value_or(""));
     return has_server(source, standby.upstream) ||
-           (leader != nullptr && streams_to(source, name_in_patroni(*leader)));
+           (leader != nullptr && streams_to(source, observe::name_in_patroni(*leader)));
 }
 
 std::vector<Partner> find_partners(const SeenCluster& own, std::string_view upstream,
@@ -141,4 +141,4 @@ std::vector<std::string> related_scopes(const Discovery& found, const ClusterSta
     return scopes;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

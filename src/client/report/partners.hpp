@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// A cluster, and how it is recognized later.
 struct SeenCluster {
@@ -34,7 +34,7 @@ struct Partner {
 /// It is configured as one, or its leader is a standby leader.
 bool is_standby_cluster(const ClusterStatus& cluster);
 
-/// True if `upstream` names a member of the cluster. See `settings::upstream_of`.
+/// True if `upstream` names a member of the cluster. See `cluster_settings::upstream_of`.
 bool has_server(const ClusterStatus& cluster, std::string_view upstream);
 
 /// True if the leader of `standby` is configured to replicate from `source`, or is seen doing so.
@@ -59,4 +59,4 @@ std::vector<Partnership::Site> known_partners(const SeenCluster& own,
 std::vector<std::string> related_scopes(const Discovery& found, const ClusterStatus& own,
                                         std::string_view upstream);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

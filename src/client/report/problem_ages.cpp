@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 std::pair<std::string, std::string> ProblemAges::identity(const ClusterProblem& problem) {
     const std::string kind(common_kind(problem.kind));
@@ -51,4 +51,4 @@ void ProblemAges::remember(const ClusterProblem& problem, WallTime since, WallTi
     seen_.insert_or_assign({"", std::move(kind), std::move(member)}, Sighting{since, seen});
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

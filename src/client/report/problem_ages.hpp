@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Remembers since when each problem has existed, for a program that repeats the status.
 class ProblemAges {
@@ -39,4 +39,4 @@ private:
     WallTime now_;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace kind_table {
 namespace {
 
@@ -116,4 +116,4 @@ const ProblemKind* find_problem_kind(std::string_view kind) noexcept {
     return found == kinds.end() ? nullptr : &*found;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// The command of patctl that helps with a problem.
 enum class Remedy { none, doctor, explain, end_strict_mode, flush_switchover, promote_cluster };
@@ -30,4 +30,4 @@ std::span<const ProblemKind> problem_kinds() noexcept;
 /// Returns nullptr for any other kind, such as that of an Error.
 const ProblemKind* find_problem_kind(std::string_view kind) noexcept;
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

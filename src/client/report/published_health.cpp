@@ -12,12 +12,12 @@
 #include <iterator>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 bool is_leading(const PublishedMember& holder, const Cluster& cluster) {
-    return kind_of(holder, cluster).serves_queries &&
-           (holder.role_reported.empty() || is_leader(parse_role(holder.role_reported)));
+    return observe::kind_of(holder, cluster).serves_queries &&
+           (holder.role_reported.empty() || observe::is_leader(parse_role(holder.role_reported)));
 }
 
 const PublishedMember* holder_of_lock(const Cluster& cluster) {
@@ -36,7 +36,7 @@ void check_published(const PublishedMember& member, const Cluster& cluster, std:
     if (member.state.empty()) {
         return add(problem_kind::bad_value, "has published no state");
     }
-    const MemberKind kind = kind_of(member, cluster);
+    const observe::MemberKind kind = observe::kind_of(member, cluster);
     if (!kind.serves_queries) {
         return add(problem_kind::not_running, "its PostgreSQL is \"" + member.state + "\"");
     }
@@ -44,21 +44,22 @@ void check_published(const PublishedMember& member, const Cluster& cluster, std:
         add(problem_kind::pod_not_ready, codec::pod_problem(*member.pod));
     }
     const PublishedMember* leader = holder_of_lock(cluster);
-    if (leader == nullptr || !is_standby(member.role)) {
+    if (leader == nullptr || !observe::is_standby(member.role)) {
         return;
     }
-    DelayEvidence delay = published_delay(member);
+    observe::DelayEvidence delay = observe::published_delay(member);
     if (member.timeline < leader->timeline) {
-        delay.end_of_timeline = end_of_timeline(stored_history(cluster), member.timeline);
+        delay.end_of_timeline =
+            observe::end_of_timeline(observe::stored_history(cluster), member.timeline);
     }
-    const ReplicaJudgement found =
-        judge_replica({.kind = kind,
-                       .timeline = member.timeline,
-                       .leader_timeline = timeline_to_follow(*leader, cluster),
-                       .receipt = {.pending_bytes = member.lag},
-                       .delay = delay,
-                       .must_stream_from_upstream = must_stream_from_upstream(cluster.config)},
-                      member.tags, max_lag);
+    const observe::ReplicaJudgement found = observe::judge_replica(
+        {.kind = kind,
+         .timeline = member.timeline,
+         .leader_timeline = observe::timeline_to_follow(*leader, cluster),
+         .receipt = {.pending_bytes = member.lag},
+         .delay = delay,
+         .must_stream_from_upstream = observe::must_stream_from_upstream(cluster.config)},
+        member.tags, max_lag);
     if (found.lacks_stream) {
         add(problem_kind::not_streaming, "is not streaming");
     }
@@ -110,7 +111,7 @@ bool has_label_of_other_role(const PublishedMember& member, const PublishedMembe
 
 std::vector<ClusterProblem> published_problems(const Cluster& cluster) {
     std::vector<ClusterProblem> problems;
-    const auto max_lag = settings::maximum_lag_on_failover(cluster.config);
+    const auto max_lag = cluster_settings::maximum_lag_on_failover(cluster.config);
     for (const PublishedMember& member : cluster.members) {
         check_published(member, cluster, max_lag, problems);
     }
@@ -132,7 +133,7 @@ std::vector<ClusterProblem> published_problems(const Cluster& cluster) {
 }
 
 std::vector<ClusterProblem> read_only_problems(const std::string& leader, const Value& config) {
-    if (!settings::is_read_only(config) || settings::is_standby_cluster(config)) {
+    if (!cluster_settings::is_read_only(config) || cluster_settings::is_standby_cluster(config)) {
         return {};
     }
     return {{problem_kind::read_only, leader,
@@ -171,7 +172,8 @@ std::vector<ClusterProblem> service_problems(const Cluster& cluster) {
 Verdict published_verdict(const Cluster& cluster, bool has_problem) {
     if (!cluster.leader) {
         const bool may_have_primary =
-            cluster.paused == true || settings::is_truthy(cluster.config.find("failsafe_mode"));
+            cluster.paused == true ||
+            cluster_settings::is_truthy(cluster.config.find("failsafe_mode"));
         return may_have_primary ? Verdict::unknown : Verdict::no_leader;
     }
     const PublishedMember* leader = holder_of_lock(cluster);
@@ -187,4 +189,4 @@ Verdict published_verdict(const Cluster& cluster, bool has_problem) {
     return has_problem ? Verdict::degraded : Verdict::ok;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// The problems of the members, and why there is no leader.
 std::vector<ClusterProblem> published_problems(const Cluster& cluster);
@@ -18,4 +18,4 @@ Verdict published_verdict(const Cluster& cluster, bool has_problem);
 /// `read_only`, if the dynamic configuration makes the writes to a primary fail.
 std::vector<ClusterProblem> read_only_problems(const std::string& leader, const Value& config);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -16,7 +16,7 @@
 #include <functional>
 #include <iterator>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 bool was_not_queried(const MemberHealth& member) {
@@ -31,11 +31,12 @@ bool holds_without_response(const ClusterProblem& problem) {
 void add_lock_problems(const Cluster& stored, WallTime now, ClusterStatus& cluster) {
     const bool has_candidate =
         std::ranges::any_of(stored.members, [&](const PublishedMember& member) {
-            return kind_of(member, stored).serves_queries &&
-                   settings::allows_promotion(member.tags);
+            return observe::kind_of(member, stored).serves_queries &&
+                   cluster_settings::allows_promotion(member.tags);
         });
     if (stored.lock_expired_at && has_candidate && cluster.paused != true) {
-        if (auto overdue = overdue_promotion(PublishedView(stored), *stored.lock_expired_at, now)) {
+        if (auto overdue =
+                overdue_promotion(observe::PublishedView(stored), *stored.lock_expired_at, now)) {
             cluster.problems.push_back(*std::move(overdue));
         }
     }
@@ -44,9 +45,9 @@ void add_lock_problems(const Cluster& stored, WallTime now, ClusterStatus& clust
 /// Returns a problem if the leader should have renewed its lock by now.
 std::optional<ClusterProblem> late_renewal(const Cluster& stored, WallTime now) {
     const std::chrono::seconds retries(std::clamp<std::int64_t>(
-        settings::number_in_effect(stored.config, "retry_timeout"), 0, 3600));
+        cluster_settings::number_in_effect(stored.config, "retry_timeout"), 0, 3600));
     if (!stored.leader || !stored.lock_renewed_at ||
-        now - *stored.lock_renewed_at <= settings::loop_wait(stored.config) + retries) {
+        now - *stored.lock_renewed_at <= cluster_settings::loop_wait(stored.config) + retries) {
         return std::nullopt;
     }
     return ClusterProblem{problem_kind::leader_unseen, *stored.leader,
@@ -85,10 +86,12 @@ void judge_cluster(const Cluster& stored, WallTime now, ClusterStatus& cluster) 
     } else if (has_leader) {
         (stored.standby_cluster ? cluster.standby_leader : cluster.primary) = stored.leader;
         set_commit_path(cluster, CommitPath(stored, stored.config));
-        for (ClusterProblem& problem : find_sync_problems(cluster, PublishedView(stored))) {
+        for (ClusterProblem& problem :
+             find_sync_problems(cluster, observe::PublishedView(stored))) {
             add_late_problem(cluster, std::move(problem));
         }
-        for (ClusterProblem& problem : find_fencing_problems(cluster, PublishedView(stored))) {
+        for (ClusterProblem& problem :
+             find_fencing_problems(cluster, observe::PublishedView(stored))) {
             cluster.problems.insert(cluster.problems.begin(), std::move(problem));
             cluster.verdict = Verdict::degraded;
         }
@@ -124,4 +127,4 @@ void set_verdicts_from_pods(const Census& discovery, WallTime now, StatusReport&
     }
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -4,11 +4,11 @@
 
 #include <patroni/status.hpp>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Replaces the verdict of each cluster whose members were not queried, because this user may not
 /// reach their pods. Kubernetes then knows more than nothing: whether the pods run, what they have
 /// published, and whether the leader renews its lock.
 void set_verdicts_from_pods(const Census& discovery, WallTime now, StatusReport& report);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -7,28 +7,31 @@
 #include "observe/wal_position.hpp"
 #include "report/analysis/severity.hpp"
 
-namespace patroni::topology {
+namespace patroni::report {
 
 bool is_only_stalled(const MemberHealth& member) {
-    return notes_of(member).receipt == Movement::stands_still && !is_sync(member.role) &&
-           member.reasons.size() == 1 && member.has_reason(problem_kind::not_streaming);
+    return observe::notes_of(member).receipt == observe::Movement::stands_still &&
+           !observe::is_sync(member.role) && member.reasons.size() == 1 &&
+           member.has_reason(problem_kind::not_streaming);
 }
 
 bool has_lost_stream(const MemberHealth& member) {
-    return notes_of(member).is_waiting ||
+    return observe::notes_of(member).is_waiting ||
            (member.has_reason(problem_kind::not_streaming) && !is_only_stalled(member));
 }
 
 bool may_receive_wal(const MemberHealth& member) {
-    return (member.healthy || is_only_stalled(member)) && !notes_of(member).is_waiting;
+    return (member.healthy || is_only_stalled(member)) && !observe::notes_of(member).is_waiting;
 }
 
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster) {
     const MemberHealth* leader = cluster.leader();
-    const auto target = leader != nullptr ? position_of(last_position(*leader)) : std::nullopt;
+    const auto target =
+        leader != nullptr ? observe::position_of(observe::last_position(*leader)) : std::nullopt;
     const bool should_stream =
-        may_receive_wal(member) && !settings::is_archive_replica(member.tags);
-    return target && should_stream && !has_caught_up(position_of(last_position(member)), *target);
+        may_receive_wal(member) && !cluster_settings::is_archive_replica(member.tags);
+    return target && should_stream &&
+           !observe::has_caught_up(observe::position_of(observe::last_position(member)), *target);
 }
 
 std::string paused_promotion(const MemberHealth& member) {
@@ -42,12 +45,12 @@ std::string paused_promotion(const MemberHealth& member) {
 }
 
 void mark_stalled(MemberHealth& member, ClusterStatus& cluster) {
-    MemberNotes notes = notes_of(member);
+    observe::MemberNotes notes = observe::notes_of(member);
     notes.is_stalled = true;
-    set_notes(member, std::move(notes));
+    observe::set_notes(member, std::move(notes));
     member.takes_over_without_loss = false;
     add_late_reason(member, cluster, problem_kind::not_streaming,
                     "seems to be streaming, but receives no WAL although the leader has more");
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// True if an asynchronous replica is unhealthy only because it has received nothing for a second.
 /// A change gives it more time before it refuses.
@@ -29,4 +29,4 @@ std::string paused_promotion(const MemberHealth& member);
 /// Adds the problem `not_streaming` to a finished status.
 void mark_stalled(MemberHealth& member, ClusterStatus& cluster);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

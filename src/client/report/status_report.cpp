@@ -20,15 +20,16 @@
 #include <iterator>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// Behind NAT, a member connects from another address than the one at which it is listed.
 bool has_translated_addresses(const ClusterStatus& cluster) {
     for (const MemberHealth& upstream : cluster.members) {
         for (const ReplicationConnection& standby : upstream.replication) {
-            const MemberHealth* member = find_by_name_in_patroni(cluster, standby.application_name);
-            if (member != nullptr && has_address_of(*member, standby, upstream) == false) {
+            const MemberHealth* member =
+                observe::find_by_name_in_patroni(cluster, standby.application_name);
+            if (member != nullptr && observe::has_address_of(*member, standby, upstream) == false) {
                 return true;
             }
         }
@@ -40,13 +41,14 @@ bool has_translated_addresses(const ClusterStatus& cluster) {
 bool may_be_streaming(const MemberHealth& unnamed, const ClusterStatus& cluster) {
     const auto is_of_member = [&](const ReplicationConnection& standby) {
         return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
-            return member.role != Role::gone && has_name_of(standby, member);
+            return member.role != Role::gone && observe::has_name_of(standby, member);
         });
     };
     for (const MemberHealth& upstream : cluster.members) {
         for (const ReplicationConnection& standby : upstream.replication) {
-            if (!is_of_member(standby) && (has_address_of(unnamed, standby, upstream) != false ||
-                                           has_translated_addresses(cluster))) {
+            if (!is_of_member(standby) &&
+                (observe::has_address_of(unnamed, standby, upstream) != false ||
+                 has_translated_addresses(cluster))) {
                 return true;
             }
         }
@@ -56,7 +58,8 @@ bool may_be_streaming(const MemberHealth& unnamed, const ClusterStatus& cluster)
 
 class ClusterReport {
 public:
-    ClusterReport(const ObservedSource& source, const Group& group, bool is_contested)
+    ClusterReport(const observe::ObservedSource& source, const observe::Group& group,
+                  bool is_contested)
         : source_(source),
           group_(group),
           is_contested_(is_contested),
@@ -115,7 +118,7 @@ private:
 
     /// The rows keep their addresses, so `described_.leader` stays valid.
     void take_observed_facts() {
-        ObservedCluster& observed = described_.cluster;
+        observe::ObservedCluster& observed = described_.cluster;
         status_.scope = std::move(observed.scope);
         status_.system_identifier = std::move(observed.system_identifier);
         status_.members = std::move(observed.members);
@@ -136,7 +139,7 @@ private:
         const bool has_leader_without_address =
             std::ranges::any_of(status_.members, [](const MemberHealth& one) {
                 return one.role == Role::gone && one.may_have_led && !one.postgres &&
-                       !is_container(one.discovered);
+                       !observe::is_container(one.discovered);
             });
         for (MemberHealth& member : status_.members) {
             if (!member.error || member.role_source != FactSource::none) {
@@ -160,7 +163,7 @@ private:
     }
 
     void check_members(const MemberHealth* leader) {
-        const auto max_lag = settings::maximum_lag_on_failover(view_.config());
+        const auto max_lag = cluster_settings::maximum_lag_on_failover(view_.config());
         for (auto& member : status_.members) {
             check_health(member, leader, status_, view_.config(), is_in_kubernetes(),
                          status_.problems);
@@ -190,8 +193,9 @@ private:
             std::ranges::move(find_initialize_problems(status_, view_),
                               std::back_inserter(status_.problems));
         }
-        const std::string ignored =
-            view_.source() == FactSource::cluster ? settings::ignored_reason(view_.config()) : "";
+        const std::string ignored = view_.source() == FactSource::cluster
+                                        ? cluster_settings::ignored_reason(view_.config())
+                                        : "";
         if (!ignored.empty()) {
             status_.problems.push_back({problem_kind::bad_value, "", "GET /config: " + ignored});
         }
@@ -228,7 +232,7 @@ private:
         }
     }
 
-    void add_config_problem(const OverviewAnswer& answer) {
+    void add_config_problem(const observe::OverviewAnswer& answer) {
         // not_found: the DCS has no config key.
         if (answer.config_error && answer.config_error->kind != ErrorKind::not_found) {
             list_problems_.push_back(
@@ -287,7 +291,7 @@ private:
     }
 
     bool has_unknown_recent_leader() const {
-        const OverviewAnswer* answer = described_.overview;
+        const observe::OverviewAnswer* answer = described_.overview;
         return answer != nullptr && answer->overview && answer->has_unknown_recent_leader;
     }
 
@@ -297,30 +301,32 @@ private:
                discovery_.source != "registrator";
     }
 
-    const ObservedSource& source_;
-    const Group& group_;
+    const observe::ObservedSource& source_;
+    const observe::Group& group_;
     bool is_contested_;  ///< Another cluster of the report has the same scope.
     const Census& discovery_;
-    const std::vector<Observation>& observations_;
-    ClusterDescription described_;
-    const PublishedView& view_;
+    const std::vector<observe::Observation>& observations_;
+    observe::ClusterDescription described_;
+    const observe::PublishedView& view_;
     ClusterStatus status_;
     std::vector<Problem> list_problems_;
 };
 
 }  // namespace
 
-StatusReport assemble_report(const Census& discovery, const std::vector<Observation>& observations,
-                             const std::vector<OverviewAnswer>& overviews,
+StatusReport assemble_report(const Census& discovery,
+                             const std::vector<observe::Observation>& observations,
+                             const std::vector<observe::OverviewAnswer>& overviews,
                              const ReportOptions& options) {
     StatusReport report;
     report.source = discovery.source;
     report.is_remembered = discovery.is_remembered;
     report.problems = discovery.problems;
-    const ObservedSource source(discovery, observations, overviews, options.has_other_clusters);
+    const observe::ObservedSource source(discovery, observations, overviews,
+                                         options.has_other_clusters);
     report.clusters.reserve(source.groups().size());
     std::string contested;
-    for (const Group& group : source.groups()) {
+    for (const observe::Group& group : source.groups()) {
         if (source.is_unplaced(group)) {
             for (const std::size_t index : group.members) {
                 add_unplaced(source.census().members[index], source.observations()[index],
@@ -336,7 +342,7 @@ StatusReport assemble_report(const Census& discovery, const std::vector<Observat
         ClusterReport cluster(source, group, is_contested);
         report.clusters.push_back(cluster.build());
         std::ranges::move(cluster.take_list_problems(), std::back_inserter(report.problems));
-        if (std::string advice = address_advice(report.clusters.back()); !advice.empty()) {
+        if (std::string advice = observe::address_advice(report.clusters.back()); !advice.empty()) {
             report.problems.push_back({"addresses_unreachable", group.scope, std::move(advice)});
         }
         if (is_contested && contested != group.scope) {
@@ -350,4 +356,4 @@ StatusReport assemble_report(const Census& discovery, const std::vector<Observat
     return report;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 struct ReportOptions {
     bool has_other_clusters = false;     ///< See `group_members`.
@@ -17,8 +17,9 @@ struct ReportOptions {
 
 /// Makes the report of `Client::status`, without I/O or a clock. `observations` has one element for
 /// each member of `discovery`.
-StatusReport assemble_report(const Census& discovery, const std::vector<Observation>& observations,
-                             const std::vector<OverviewAnswer>& overviews,
+StatusReport assemble_report(const Census& discovery,
+                             const std::vector<observe::Observation>& observations,
+                             const std::vector<observe::OverviewAnswer>& overviews,
                              const ReportOptions& options = {});
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// Patroni writes lost keys again in each HA loop.
@@ -78,4 +78,4 @@ void correct_for_keys(ClusterStatus& status, const WatchedKeys& keys) {
     }
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -6,7 +6,7 @@
 
 #include <string_view>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Only a program that has seen the keys before can report this problem.
 inline constexpr std::string_view k_keys_lost = "keys_lost";
@@ -23,4 +23,4 @@ struct WatchedKeys {
 /// Also removes the problems of the DCS itself, which the watch reports once for all clusters.
 void correct_for_keys(ClusterStatus& status, const WatchedKeys& keys);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

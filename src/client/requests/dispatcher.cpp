@@ -10,11 +10,11 @@
 
 #include <utility>
 
-namespace patroni::monitoring {
+namespace patroni::requests {
 namespace {
 
 using Reach = Scheduler::Reach;
-using topology::LifeSign;
+using observe::LifeSign;
 
 /// Limits the descriptors for leaders without sessions. A source can have thousands.
 constexpr std::size_t k_max_spent_in_background = 16;
@@ -129,7 +129,7 @@ Operation Dispatcher::start_observing(transport::HttpClient& http, const std::op
     checks.for_hang = checks.for_hang && !unchecked_.contains(api);
     return observe_member(http, api, postgres, std::move(access), checks,
                           [weak = weak_from_this(), api,
-                           done = std::move(done)](topology::Observation&& seen) mutable {
+                           done = std::move(done)](observe::Observation&& seen) mutable {
                               if (const auto self = weak.lock()) {
                                   self->unchecked_.note(api, seen.answer);
                               }
@@ -296,18 +296,18 @@ void Dispatcher::send_status(const Request& request) {
                     {.for_hang = true,
                      .after_failure = request.need.checks_port,
                      .hang_time = k_hang_check_timeout},
-                    while_running([this, request, spent](topology::Observation seen) {
+                    while_running([this, request, spent](observe::Observation seen) {
                         on_status(request, spent, std::move(seen));
                     }));
 }
 
-void Dispatcher::on_status(const Request& request, const Spent& spent, topology::Observation seen) {
+void Dispatcher::on_status(const Request& request, const Spent& spent, observe::Observation seen) {
     const Origin& api = request.need.server;
     if (seen.answer) {
         if (const auto previous = spent_.extract(api); previous && !request.is_background) {
             spent->add_previous(*previous.mapped());
         }
-        if (topology::runs_as_leader(*seen.answer) && !spent->is_empty() &&
+        if (observe::runs_as_leader(*seen.answer) && !spent->is_empty() &&
             (!request.is_background || spent_.size() < k_max_spent_in_background)) {
             spent_[api] = spent;
         }
@@ -317,7 +317,7 @@ void Dispatcher::on_status(const Request& request, const Spent& spent, topology:
         return finish_status(request, std::move(seen), LifeSign::hung);
     }
     const Error& error = seen.answer.error();
-    const LifeSign sign = topology::life_sign(error);
+    const LifeSign sign = observe::life_sign(error);
     if (is_behind_proxy(api) && (error.http_status == 0 || sign == LifeSign::running)) {
         return finish_status(request, std::move(seen), LifeSign::none);  // It is the proxy's own.
     }
@@ -332,7 +332,7 @@ void Dispatcher::on_status(const Request& request, const Spent& spent, topology:
         }));
 }
 
-void Dispatcher::finish_status(const Request& request, topology::Observation seen, LifeSign sign) {
+void Dispatcher::finish_status(const Request& request, observe::Observation seen, LifeSign sign) {
     const Reach reach = reach_of(seen.answer);
     contacts_.on_result(request.need.server, std::move(seen), sign, steady_now());
     finish(request, NewContact{}, reach);
@@ -387,4 +387,4 @@ void Dispatcher::deliver(OwnerId id, const Request& request, const Answer& answe
     }
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::requests

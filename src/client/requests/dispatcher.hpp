@@ -21,7 +21,7 @@
 #include <set>
 #include <variant>
 
-namespace patroni::monitoring {
+namespace patroni::requests {
 
 /// Each request has this first answer.
 struct Sent {};
@@ -79,7 +79,7 @@ public:
     void set_demand(OwnerId id, Demand demand);
     RequestBudget& budget(OwnerId id) { return scheduler_.budget(id); }
 
-    topology::Contacts& contacts() noexcept { return contacts_; }
+    observe::Contacts& contacts() noexcept { return contacts_; }
     /// Frees what it has kept about other addresses.
     void keep_only(const std::set<Origin>& apis);
 
@@ -104,8 +104,8 @@ private:
     void set_timer();
     void send(const Request& request);
     void send_status(const Request& request);
-    void on_status(const Request& request, const Spent& spent, topology::Observation seen);
-    void finish_status(const Request& request, topology::Observation seen, topology::LifeSign sign);
+    void on_status(const Request& request, const Spent& spent, observe::Observation seen);
+    void finish_status(const Request& request, observe::Observation seen, observe::LifeSign sign);
     void connect(const Request& request);
     void probe(const Request& request, PortRequest kind);
     void read_source(const Request& request);
@@ -137,10 +137,10 @@ private:
     CallId last_call_ = 0;
     std::map<CallId, Callback<void()>> waiting_calls_;   ///< Each function sends its request.
     std::unique_ptr<transport::HttpClient> by_address_;  ///< For `observe_by_address`.
-    topology::Contacts contacts_;
+    observe::Contacts contacts_;
     UncheckedMembers unchecked_;
     std::map<Origin, Spent> spent_;  ///< Of the last response of each leader.
     std::map<Origin, std::unique_ptr<transport::RawConnection>> connections_;
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::requests

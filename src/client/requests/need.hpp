@@ -11,7 +11,7 @@
 #include <memory>
 #include <optional>
 
-namespace patroni::monitoring {
+namespace patroni::requests {
 
 using Time = std::chrono::steady_clock::time_point;
 using Duration = std::chrono::milliseconds;
@@ -19,7 +19,7 @@ using Duration = std::chrono::milliseconds;
 /// Giving up saves a busy member no work, so a request gets much time. No rule waits for this
 /// limit.
 inline constexpr Duration k_request_timeout{10'000};
-/// The leader's probe must tell a firewall from a hang within `topology::k_leader_silence`.
+/// The leader's probe must tell a firewall from a hang within `observe::k_leader_silence`.
 inline constexpr Duration k_short_connect_timeout{1000};
 /// PostgreSQL counts as hung after this time; see PortChecks.
 inline constexpr Duration k_hang_check_timeout{1000};
@@ -78,7 +78,7 @@ struct Interest {
     bool is_selected = false;  ///< The program may have sessions there.
     bool is_observed = false;  ///< It reads from replicas, or uses the topology or its events.
     bool reads = false;
-    topology::LagLimits limits = {};  ///< The lowest ones of its selectors.
+    observe::LagLimits limits = {};  ///< The lowest ones of its selectors.
 
     bool is_any() const noexcept { return is_selected || is_observed; }
     Interest operator|(Interest other) const noexcept {
@@ -95,7 +95,7 @@ inline Interest interest_of(const Selector& selector) {
     return {.is_selected = true,
             .is_observed = true,
             .reads = true,
-            .limits = topology::LagLimits::of(selector)};
+            .limits = observe::LagLimits::of(selector)};
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::requests

@@ -34,7 +34,7 @@ milliseconds port_timeout(transport::SteadyTime deadline) {
 bool must_check_port(const Result<MemberStatus>& response) {
     return response
                ? response->state == "unknown"
-               : topology::is_silent(response.error()) || response.error().kind == ErrorKind::tls;
+               : observe::is_silent(response.error()) || response.error().kind == ErrorKind::tls;
 }
 
 /// `step` has the running operation.
@@ -47,8 +47,8 @@ void query(transport::HttpClient& http, const std::optional<Origin>& api,
         const auto time = steady_now() - started_at;
         const bool checks_port =
             port && must_check_port(response) && !may_lack_route_to_postgres(api);
-        topology::Observation seen{std::move(response), wall_now(),
-                                   std::chrono::duration_cast<std::chrono::microseconds>(time)};
+        observe::Observation seen{std::move(response), wall_now(),
+                                  std::chrono::duration_cast<std::chrono::microseconds>(time)};
         if (!checks_port) {
             return done(std::move(seen));
         }
@@ -76,7 +76,7 @@ void query(transport::HttpClient& http, const std::optional<Origin>& api,
 
 /// A connection needs less time than the request to Patroni has taken. So a firewall that drops it
 /// costs little more than that request.
-void probe_primary(transport::HttpClient& http, const HostPort& port, topology::Observation&& seen,
+void probe_primary(transport::HttpClient& http, const HostPort& port, observe::Observation&& seen,
                    transport::SteadyTime deadline, Operation& step, OnObservation done) {
     constexpr milliseconds k_min_connect_time{20};
     constexpr milliseconds k_min_hang_time{1000};
@@ -121,7 +121,7 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
     const bool checks_hang = can_probe && checks.for_hang && !may_lack_route_to_postgres(api);
     if (can_probe && checks.of_primary && !checks_hang) {
         done = [&http, api, postgres, deadline, step,
-                then = std::move(done)](topology::Observation&& seen) mutable {
+                then = std::move(done)](observe::Observation&& seen) mutable {
             if (may_lack_route_to_postgres(api)) {
                 return then(std::move(seen));
             }
@@ -130,7 +130,7 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
     }
     if (can_probe && api->proxy && api->proxy->is_network_unconfirmed()) {
         done = [attempt = try_route_to_postgres(http, *api, *postgres, deadline),
-                then = std::move(done)](topology::Observation&& seen) mutable {
+                then = std::move(done)](observe::Observation&& seen) mutable {
             attempt.cancel();
             then(std::move(seen));
         };

@@ -16,7 +16,7 @@
 namespace patroni {
 
 /// By reference, because an Observation is large and passes through several callbacks.
-using OnObservation = Callback<void(topology::Observation&&)>;
+using OnObservation = Callback<void(observe::Observation&&)>;
 
 /// When `observe_member` connects to PostgreSQL.
 struct PortChecks {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace patroni::monitoring {
+namespace patroni::requests {
 namespace {
 
 /// The HttpClient has 256 connections. A request must not spend its time limit waiting for one.
@@ -256,4 +256,4 @@ void Scheduler::forget_idle_servers(Time now) {
     });
 }
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::requests

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::monitoring {
+namespace patroni::requests {
 
 /// Identifies the rules of one cluster, or other rules with their own needs.
 using OwnerId = std::uint64_t;
@@ -127,4 +127,4 @@ private:
     std::unordered_multiset<Origin, OriginHash> open_calls_;  ///< Their servers.
 };
 
-}  // namespace patroni::monitoring
+}  // namespace patroni::requests

@@ -13,7 +13,7 @@
 namespace patroni::rest {
 namespace {
 
-using OnResponse = Callback<void(Result<protocol::Response>)>;
+using OnResponse = Callback<void(Result<http_protocol::Response>)>;
 
 /// A certificate usually has the name that the other members use. One for the address of the call
 /// is valid too.
@@ -29,15 +29,16 @@ Operation start_with_either_name(transport::HttpClient& http, transport::Call ca
     const auto step = std::make_shared<Operation>();
     *step =
         http.start(std::move(first), [&http, step, call = std::move(call), done = std::move(done)](
-                                         Result<protocol::Response> response) mutable {
+                                         Result<http_protocol::Response> response) mutable {
             if (response || response.error().tls_cause != TlsCause::other_name) {
                 return done(std::move(response));
             }
             // The callback keeps `step` alive, through which the call is cancelled.
-            *step = http.start(std::move(call), [step, done = std::move(done)](
-                                                    Result<protocol::Response> second) mutable {
-                done(std::move(second));
-            });
+            *step = http.start(
+                std::move(call),
+                [step, done = std::move(done)](Result<http_protocol::Response> second) mutable {
+                    done(std::move(second));
+                });
         });
     return operation_of(step);
 }

@@ -41,7 +41,7 @@ public:
     /// True if the request may change the cluster. It is sent only once, and without a response it
     /// returns an Outcome instead of an Error.
     bool may_change() const { return kept_->may_change(); }
-    Result<AnyData> decode(const protocol::Response& response) const {
+    Result<AnyData> decode(const http_protocol::Response& response) const {
         return kept_->decode(response);
     }
     /// From the table of calls; for a restart plus the time for PostgreSQL to start.
@@ -57,7 +57,7 @@ private:
         virtual Result<Encoded> encode(const KnownVersion& version) const = 0;
         virtual bool needs_version() const = 0;
         virtual bool may_change() const = 0;
-        virtual Result<AnyData> decode(const protocol::Response& response) const = 0;
+        virtual Result<AnyData> decode(const http_protocol::Response& response) const = 0;
     };
     template <class Request>
     struct Of;
@@ -98,7 +98,7 @@ struct AnyRequest::Of final : Kept {
             return is_write<Request>;
         }
     }
-    Result<AnyData> decode(const protocol::Response& response) const override {
+    Result<AnyData> decode(const http_protocol::Response& response) const override {
         if constexpr (is_write<Request> || std::is_same_v<Request, RawRequest>) {
             static_cast<void>(response);
             return AnyData();

@@ -21,24 +21,24 @@ constexpr std::string_view k_conflict =
 
 /// True for an HTML page of Python's HTTP server. Patroni's own messages are plain text without a
 /// charset.
-bool is_page(const protocol::Response& response) {
+bool is_page(const http_protocol::Response& response) {
     const std::string_view type = response.header("Content-Type").value_or("");
     return type.find("charset") != std::string_view::npos || response.body.starts_with('<');
 }
 
 /// Patroni 1.1 to 1.3 rejects a scheduled failover in maintenance mode ("Can't schedule failover in
 /// the paused state"), but continues and adds a second response. The last one has the result.
-protocol::Response last_response(const protocol::Response& response) {
+http_protocol::Response last_response(const http_protocol::Response& response) {
     const auto begin = response.body.rfind("HTTP/1.");
     const auto head_end = response.body.find("\r\n\r\n", begin);
     if (begin == std::string::npos || head_end == std::string::npos || is_page(response)) {
         return response;
     }
-    const int status = protocol::status_of_line(std::string_view(response.body).substr(begin));
+    const int status = http_protocol::status_of_line(std::string_view(response.body).substr(begin));
     if (status == 0) {
         return response;
     }
-    protocol::Response last = response;
+    http_protocol::Response last = response;
     last.status = status;
     last.body = response.body.substr(head_end + 4);
     return last;
@@ -53,7 +53,8 @@ Outcome unknown_outcome(Reason reason, std::string message) {
 }
 
 /// Returns refusals that come before Patroni reads the command.
-std::optional<Outcome> access_refusal(const Capability& row, const protocol::Response& response) {
+std::optional<Outcome> access_refusal(const Capability& row,
+                                      const http_protocol::Response& response) {
     switch (response.status) {
         case 401:
             return rejected_outcome(
@@ -92,7 +93,8 @@ std::optional<Outcome> access_refusal(const Capability& row, const protocol::Res
 }
 
 /// PATCH fails if the configuration was changed at the same time (409). PUT overwrites it.
-std::optional<Outcome> config_outcome(const Capability& row, const protocol::Response& response) {
+std::optional<Outcome> config_outcome(const Capability& row,
+                                      const http_protocol::Response& response) {
     switch (response.status) {
         case 200: {
             auto config = codec::parse_json(response.body);
@@ -102,7 +104,7 @@ std::optional<Outcome> config_outcome(const Capability& row, const protocol::Res
             Outcome outcome;
             outcome.kind = OutcomeKind::done;
             outcome.config = std::move(*config);
-            const std::string ignored = settings::ignored_reason(outcome.config);
+            const std::string ignored = cluster_settings::ignored_reason(outcome.config);
             outcome.message = ignored.empty() ? "written; members apply it within loop_wait"
                                               : "written, but " + ignored;
             return outcome;
@@ -162,7 +164,7 @@ std::string message_of(const ParsedMessage& parsed) {
 }
 
 /// Uses Patroni's text, which is more precise than the status. The status is for unknown texts.
-Outcome outcome_of_text(const Capability& row, const protocol::Response& response) {
+Outcome outcome_of_text(const Capability& row, const http_protocol::Response& response) {
     Outcome outcome;
     if (const auto message = parse_message(row.path, response.status, response.body)) {
         outcome.kind = message->kind;
@@ -231,8 +233,8 @@ Outcome rejected_outcome(Reason reason, std::string message) {
     return outcome;
 }
 
-Outcome outcome_of(const Capability& row, const protocol::Response& response) {
-    const protocol::Response answer = last_response(response);
+Outcome outcome_of(const Capability& row, const http_protocol::Response& response) {
+    const http_protocol::Response answer = last_response(response);
     std::optional<Outcome> outcome = access_refusal(row, answer);
     if (!outcome && row.path == "/config") {
         outcome = config_outcome(row, answer);
@@ -249,7 +251,7 @@ Outcome outcome_of(const Capability& row, const protocol::Response& response) {
     return *std::move(outcome);
 }
 
-Outcome outcome_of_unlisted(std::string_view method, const protocol::Response& response) {
+Outcome outcome_of_unlisted(std::string_view method, const http_protocol::Response& response) {
     Capability row;
     row.method = method;
     const std::string status = std::to_string(response.status);

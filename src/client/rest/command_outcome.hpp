@@ -13,10 +13,10 @@ namespace patroni::rest {
 
 /// Translate a response to a command, whose text depends on Patroni's version, into an Outcome.
 /// `row`: the call in the table of calls.
-Outcome outcome_of(const Capability& row, const protocol::Response& response);
+Outcome outcome_of(const Capability& row, const http_protocol::Response& response);
 
 /// For a call that is not in the table. Only a refusal is certain.
-Outcome outcome_of_unlisted(std::string_view method, const protocol::Response& response);
+Outcome outcome_of_unlisted(std::string_view method, const http_protocol::Response& response);
 
 /// For a request that was sent but got no response. `error.delivery` must not be `not_sent`.
 Outcome outcome_of(const Capability& row, Error error);

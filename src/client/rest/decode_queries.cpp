@@ -17,7 +17,7 @@ namespace {
 
 /// The error for a path that this version of Patroni does not have.
 Error not_known(const Capability& row, std::string_view version,
-                const protocol::Response& response) {
+                const http_protocol::Response& response) {
     Error error = answered_error(ErrorKind::unsupported, response,
                                  std::string(row.method).append(" ").append(row.path) +
                                      " needs Patroni " + to_string(row.since) + " or later");
@@ -28,7 +28,7 @@ Error not_known(const Capability& row, std::string_view version,
 }
 
 /// Explains a response without the requested document. `decoding`: the decoder's error, if any.
-Error refusal(std::string_view path, const protocol::Response& response, Error decoding = {},
+Error refusal(std::string_view path, const http_protocol::Response& response, Error decoding = {},
               std::string_view method = "GET") {
     const std::string what = std::string(method).append(" ").append(path);
     const std::string status = std::to_string(response.status);
@@ -74,7 +74,7 @@ Error refusal(std::string_view path, const protocol::Response& response, Error d
 }
 
 template <class T>
-Result<T> document(std::string_view path, const protocol::Response& response,
+Result<T> document(std::string_view path, const http_protocol::Response& response,
                    Result<T> (*decode_body)(std::string_view)) {
     if (response.status != 200) {
         return refusal(path, response);
@@ -88,7 +88,7 @@ Result<T> document(std::string_view path, const protocol::Response& response,
 
 /// Patroni responds with 502 and an HTML page of Python's HTTP server if the DCS does not have the
 /// key.
-std::optional<Error> missing_key(const char* message, const protocol::Response& response) {
+std::optional<Error> missing_key(const char* message, const http_protocol::Response& response) {
     if (response.status != 502 || !response.header("Server") ||
         !response.header("Content-Length")) {
         return std::nullopt;
@@ -97,7 +97,8 @@ std::optional<Error> missing_key(const char* message, const protocol::Response& 
 }
 
 /// For `/liveness` and `/readiness`, which respond with a status only.
-Result<CheckLiveness::Data> bare_check(std::string_view path, const protocol::Response& response) {
+Result<CheckLiveness::Data> bare_check(std::string_view path,
+                                       const http_protocol::Response& response) {
     if (response.status != 200 && response.status != 503) {
         return refusal(path, response);
     }
@@ -116,7 +117,7 @@ Result<CheckLiveness::Data> bare_check(std::string_view path, const protocol::Re
 
 }  // namespace
 
-Result<MemberStatus> decode(const GetStatus&, const protocol::Response& response) {
+Result<MemberStatus> decode(const GetStatus&, const http_protocol::Response& response) {
     // The status does not matter if the document is from Patroni.
     auto status = codec::decode_member_status(response.body);
     if (!status) {
@@ -125,26 +126,26 @@ Result<MemberStatus> decode(const GetStatus&, const protocol::Response& response
     return status;
 }
 
-Result<ClusterOverview> decode(const GetCluster&, const protocol::Response& response) {
+Result<ClusterOverview> decode(const GetCluster&, const http_protocol::Response& response) {
     return document("/cluster", response, &codec::decode_cluster_overview);
 }
 
-Result<History> decode(const GetHistory&, const protocol::Response& response) {
+Result<History> decode(const GetHistory&, const http_protocol::Response& response) {
     return document("/history", response, &codec::decode_history);
 }
 
-Result<Value> decode(const GetConfig&, const protocol::Response& response) {
+Result<Value> decode(const GetConfig&, const http_protocol::Response& response) {
     if (auto missing = missing_key("GET /config: the DCS has no dynamic configuration", response)) {
         return std::move(*missing);
     }
     return document("/config", response, &codec::decode_config);
 }
 
-Result<Metrics> decode(const GetMetrics&, const protocol::Response& response) {
+Result<Metrics> decode(const GetMetrics&, const http_protocol::Response& response) {
     return document("/metrics", response, &codec::decode_metrics);
 }
 
-Result<GetFailsafe::Data> decode(const GetFailsafe&, const protocol::Response& response) {
+Result<GetFailsafe::Data> decode(const GetFailsafe&, const http_protocol::Response& response) {
     if (auto missing =
             missing_key("GET /failsafe: the DCS has no list of failsafe members", response)) {
         return std::move(*missing);
@@ -152,7 +153,8 @@ Result<GetFailsafe::Data> decode(const GetFailsafe&, const protocol::Response& r
     return document("/failsafe", response, &codec::decode_failsafe);
 }
 
-Result<CheckHealth::Data> decode(const CheckHealth& request, const protocol::Response& response) {
+Result<CheckHealth::Data> decode(const CheckHealth& request,
+                                 const http_protocol::Response& response) {
     const bool has_body = request.method == CheckHealth::Method::get;
     const bool is_head = request.method == CheckHealth::Method::head;
     const std::string_view method = has_body ? "GET" : is_head ? "HEAD" : "OPTIONS";
@@ -180,11 +182,12 @@ Result<CheckHealth::Data> decode(const CheckHealth& request, const protocol::Res
     return data;
 }
 
-Result<CheckLiveness::Data> decode(const CheckLiveness&, const protocol::Response& response) {
+Result<CheckLiveness::Data> decode(const CheckLiveness&, const http_protocol::Response& response) {
     return bare_check("/liveness", response);
 }
 
-Result<CheckReadiness::Data> decode(const CheckReadiness&, const protocol::Response& response) {
+Result<CheckReadiness::Data> decode(const CheckReadiness&,
+                                    const http_protocol::Response& response) {
     return bare_check("/readiness", response);
 }
 

@@ -17,7 +17,7 @@ namespace patroni::rest {
 struct Encoded {
     /// From the table of calls (docs/reference/rest-api.md). nullptr for an unknown RawRequest.
     const Capability* capability = nullptr;
-    protocol::Request request;
+    http_protocol::Request request;
     /// For the start of PostgreSQL, in addition to `Capability::timeout`.
     std::chrono::milliseconds more_time{0};
 };

@@ -149,7 +149,7 @@ Result<Encoded> encode(const RawRequest& request, const KnownVersion&) {
     encoded.request.target = request.target;
     encoded.request.body = request.body;
     encoded.request.headers = request.headers;
-    if (!request.body.empty() && !protocol::find_header(request.headers, "Content-Type")) {
+    if (!request.body.empty() && !http_protocol::find_header(request.headers, "Content-Type")) {
         encoded.request.headers.emplace_back("Content-Type", "application/json");
     }
     return encoded;

@@ -11,7 +11,7 @@ namespace patroni::rest {
 
 inline constexpr int k_service_unavailable = 503;
 
-inline bool is_failure_page(const protocol::Response& response) {
+inline bool is_failure_page(const http_protocol::Response& response) {
     return response.status == k_service_unavailable &&
            contains(response.body, "<p>Error code: 503</p>");
 }

@@ -105,7 +105,7 @@ HealthCondition HealthConditions::is_standby_cluster(bool wanted) const {
         {}};
     std::optional<bool> standby;
     if (facts_.config.if_object() != nullptr) {
-        standby = settings::is_standby_cluster(facts_.config);
+        standby = cluster_settings::is_standby_cluster(facts_.config);
         condition.evidence = standby && *standby ? "GET /config: standby_cluster is set"
                                                  : "GET /config: no standby_cluster";
     } else if (facts_.cluster && facts_.cluster->leader() != nullptr) {
@@ -149,7 +149,7 @@ HealthCondition HealthConditions::can_read_dcs() const {
 }
 
 HealthCondition HealthConditions::is_balanced() const {
-    const bool tagged = settings::is_set(facts_.status.tags.find("noloadbalance"));
+    const bool tagged = cluster_settings::is_set(facts_.status.tags.find("noloadbalance"));
     return {"it has no noloadbalance tag", !tagged,
             tagged ? "it has this tag" : "it does not have this tag"};
 }
@@ -276,7 +276,7 @@ HealthCondition HealthConditions::has_tag(const std::string& name, const std::st
     const bool is_kept = name == "nofailover" && version_ >= Version{3, 2, 0} &&
                          facts_.status.tags.find("failover_priority") != nullptr;
     const auto text =
-        is_standard && !is_kept && !settings::is_set(tag) ? std::nullopt : tag_text(*tag);
+        is_standard && !is_kept && !cluster_settings::is_set(tag) ? std::nullopt : tag_text(*tag);
     condition.holds = text == value;
     condition.evidence = text ? "its tag " + name + " is " + in_quotes(*text)
                               : "its tag " + name + " cannot be compared";
@@ -301,7 +301,7 @@ bool HealthConditions::uses_own_role() const {
 }
 
 std::int64_t HealthConditions::failover_lag() const {
-    return settings::number_in_effect(facts_.config, "maximum_lag_on_failover");
+    return cluster_settings::number_in_effect(facts_.config, "maximum_lag_on_failover");
 }
 
 }  // namespace patroni::rest

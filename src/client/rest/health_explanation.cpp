@@ -63,7 +63,7 @@ private:
         if (!text) {
             return;
         }
-        limit_ = settings::parse_int(*text, "B");
+        limit_ = cluster_settings::parse_int(*text, "B");
         const bool is_readiness = check_.route == HealthRoute::readiness;
         if (is_readiness && !since({4, 1, 0})) {
             remark("/readiness ignores the lag parameter before Patroni 4.1");

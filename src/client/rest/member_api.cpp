@@ -13,7 +13,8 @@ namespace {
 
 template <class Request>
 Operation start_query(transport::HttpClient& http, const MemberAccess& access,
-                      const Request& request, Callback<void(Result<protocol::Response>)> done) {
+                      const Request& request,
+                      Callback<void(Result<http_protocol::Response>)> done) {
     return send(http, access, encode(request, std::nullopt).value().request, std::move(done));
 }
 
@@ -46,7 +47,7 @@ Operation get_status(transport::HttpClient& http, const MemberAccess& access,
     return start_query(
         http, access, GetStatus{},
         [origin = access.origin, by_our_clock = access.by_our_clock,
-         done = std::move(done)](Result<protocol::Response> result) mutable {
+         done = std::move(done)](Result<http_protocol::Response> result) mutable {
             if (!result) {
                 return done(std::move(result).error());
             }
@@ -59,7 +60,7 @@ Operation get_status(transport::HttpClient& http, const MemberAccess& access,
             auto status = decode(GetStatus{}, *result);
             set_endpoint(status, origin);
             if (status && by_our_clock) {
-                correct_clock(*status, protocol::date_of(*result));
+                correct_clock(*status, http_protocol::date_of(*result));
             }
             if (status) {
                 status->certificate = result->certificate;
@@ -73,7 +74,7 @@ Operation get_cluster(transport::HttpClient& http, const MemberAccess& access,
     return start_query(
         http, access, GetCluster{},
         [origin = access.origin,
-         done = std::move(done)](Result<protocol::Response> result) mutable {
+         done = std::move(done)](Result<http_protocol::Response> result) mutable {
             if (!result) {
                 Error error = std::move(result).error();
                 // If Patroni cannot read its DCS, its handler crashes without a response.

@@ -61,7 +61,7 @@ public:
             return send_request();
         }
         send(*encode(GetStatus{}, std::nullopt),
-             [self = shared_from_this()](Result<protocol::Response> response) {
+             [self = shared_from_this()](Result<http_protocol::Response> response) {
                  self->on_version(std::move(response));
              });
     }
@@ -72,7 +72,7 @@ public:
     }
 
 private:
-    void send(Encoded encoded, Callback<void(Result<protocol::Response>)> done) {
+    void send(Encoded encoded, Callback<void(Result<http_protocol::Response>)> done) {
         row_ = encoded.capability;
         method_ = encoded.request.method;
         call_ = method_ + ' ' + encoded.request.target.substr(0, k_max_target);
@@ -81,7 +81,7 @@ private:
     }
 
     /// Without the version, Patroni might do something else than requested.
-    void on_version(Result<protocol::Response> response) {
+    void on_version(Result<http_protocol::Response> response) {
         auto status = response ? decode(GetStatus{}, *response)
                                : Result<MemberStatus>(with_call(std::move(response).error()));
         if (status && !status->version) {
@@ -107,16 +107,17 @@ private:
         if (!encoded) {
             return done_(located(std::move(encoded).error()));
         }
-        send(*std::move(encoded), [self = shared_from_this()](Result<protocol::Response> response) {
-            if (response) {
-                self->on_response(*std::move(response));
-            } else {
-                self->on_failure(std::move(response).error());
-            }
-        });
+        send(*std::move(encoded),
+             [self = shared_from_this()](Result<http_protocol::Response> response) {
+                 if (response) {
+                     self->on_response(*std::move(response));
+                 } else {
+                     self->on_failure(std::move(response).error());
+                 }
+             });
     }
 
-    void on_response(protocol::Response response) {
+    void on_response(http_protocol::Response response) {
         AnyReply reply;
         if (request_.may_change()) {
             reply.outcome = row_ != nullptr ? outcome_of(*row_, response)
@@ -138,7 +139,7 @@ private:
                 state_->version = reply.data.status->version;
             }
         }
-        response = protocol::without_secrets(std::move(response));
+        response = http_protocol::without_secrets(std::move(response));
         reply.status = response.status;
         reply.headers = std::move(response.headers);
         reply.body = std::move(response.body);

@@ -22,7 +22,7 @@ bool is_read(std::string_view method) {
 }
 
 /// Patroni responds to a restart or switchover only at its end.
-bool takes_long(const protocol::Request& request) {
+bool takes_long(const http_protocol::Request& request) {
     const std::string_view target = request.target;
     const Capability* row =
         is_read(request.method)
@@ -33,14 +33,15 @@ bool takes_long(const protocol::Request& request) {
 
 /// Patroni keeps a thread for these while PostgreSQL or the DCS is hung, even if the client has
 /// left.
-bool occupies_thread(const protocol::Request& request) {
+bool occupies_thread(const http_protocol::Request& request) {
     return request.method == "GET" &&
            (request.target == "/patroni" || request.target == "/cluster");
 }
 
 /// Credentials are only for the original host, and only sent if required: over plain HTTP they can
 /// be read on the way.
-void add_headers(const MemberAccess& access, const Origin& origin, protocol::Request& request) {
+void add_headers(const MemberAccess& access, const Origin& origin,
+                 http_protocol::Request& request) {
     if (!access.retry.user_agent.empty()) {
         request.headers.emplace_back("User-Agent", access.retry.user_agent);
     }
@@ -54,7 +55,7 @@ void add_headers(const MemberAccess& access, const Origin& origin, protocol::Req
 
 /// `origin` differs from that of `access` after a redirect.
 transport::Call call_of(const MemberAccess& access, const Origin& origin,
-                        protocol::Request request) {
+                        http_protocol::Request request) {
     transport::Call call;
     call.origin = origin;
     call.request = std::move(request);
@@ -71,8 +72,8 @@ transport::Call call_of(const MemberAccess& access, const Origin& origin,
 /// All attempts and redirects of one request.
 class Attempts : public std::enable_shared_from_this<Attempts> {
 public:
-    Attempts(transport::HttpClient& http, MemberAccess access, protocol::Request request,
-             Callback<void(Result<protocol::Response>)> done)
+    Attempts(transport::HttpClient& http, MemberAccess access, http_protocol::Request request,
+             Callback<void(Result<http_protocol::Response>)> done)
         : http_(http),
           access_(std::move(access)),
           origin_(access_.origin),
@@ -82,7 +83,7 @@ public:
 
     void start() {
         step_ = http_.start(call_of(access_, origin_, request_),
-                            [self = shared_from_this()](Result<protocol::Response> result) {
+                            [self = shared_from_this()](Result<http_protocol::Response> result) {
                                 self->on_result(std::move(result));
                             });
     }
@@ -94,7 +95,7 @@ public:
     }
 
 private:
-    void on_result(Result<protocol::Response> result) {
+    void on_result(Result<http_protocol::Response> result) {
         if (result) {
             return is_redirect(result->status) && access_.retry.follow_redirects
                        ? follow_redirect(*std::move(result))
@@ -140,7 +141,7 @@ private:
     }
 
     /// Patroni never redirects, but a proxy in front of it may.
-    void follow_redirect(protocol::Response response) {
+    void follow_redirect(http_protocol::Response response) {
         const std::string location(response.header("Location").value_or(""));
         if (location.empty()) {
             return done_(std::move(response));
@@ -189,18 +190,19 @@ private:
     transport::HttpClient& http_;
     MemberAccess access_;  ///< Its origin is the host of the credentials.
     Origin origin_;
-    protocol::Request request_;
+    http_protocol::Request request_;
     int attempts_left_;
     bool is_waiting_ = false;
     Delivery max_delivery_ = Delivery::not_sent;
-    Callback<void(Result<protocol::Response>)> done_;
+    Callback<void(Result<http_protocol::Response>)> done_;
     Operation step_;
 };
 
 }  // namespace
 
-Operation send(transport::HttpClient& http, const MemberAccess& access, protocol::Request request,
-               Callback<void(Result<protocol::Response>)> done) {
+Operation send(transport::HttpClient& http, const MemberAccess& access,
+               http_protocol::Request request,
+               Callback<void(Result<http_protocol::Response>)> done) {
     if (access.retry.more_attempts <= 0 && !access.retry.follow_redirects) {
         return http.start(call_of(access, access.origin, std::move(request)), std::move(done));
     }

@@ -13,7 +13,8 @@ namespace patroni::rest {
 /// all attempts fail, returns the last Error, with the `delivery` of the attempt that got furthest.
 ///
 /// `done` is called from the loop, and not after the end of the HttpClient.
-Operation send(transport::HttpClient& http, const MemberAccess& access, protocol::Request request,
-               Callback<void(Result<protocol::Response>)> done);
+Operation send(transport::HttpClient& http, const MemberAccess& access,
+               http_protocol::Request request,
+               Callback<void(Result<http_protocol::Response>)> done);
 
 }  // namespace patroni::rest

@@ -84,9 +84,9 @@ void name_containers(std::vector<DiscoveredMember>& members) {
     give_unique_names(std::move(all), {});
 }
 
-void ContainerNames::assign(Members& members, const std::vector<topology::Group>& clusters) {
+void ContainerNames::assign(Members& members, const std::vector<observe::Group>& clusters) {
     const auto earlier = std::exchange(given_, {});
-    for (const topology::Group& cluster : clusters) {
+    for (const observe::Group& cluster : clusters) {
         std::vector<RosterEntry*> unnamed;
         unnamed.reserve(cluster.members.size());
         std::set<std::string> taken;
@@ -117,8 +117,8 @@ bool ContainerNames::is_name_of(const RosterEntry& member, const Given& given) {
     return member.alias == given.container && (!member.api || member.api == given.api);
 }
 
-void use_patroni_names(Members& members, const std::vector<topology::Group>& clusters) {
-    for (const topology::Group& cluster : clusters) {
+void use_patroni_names(Members& members, const std::vector<observe::Group>& clusters) {
+    for (const observe::Group& cluster : clusters) {
         std::multiset<std::string> names;
         for (const std::size_t index : cluster.members) {
             names.insert(members[index].memory.patroni_name);

@@ -23,7 +23,7 @@ public:
 
     explicit ContainerNames(Lifetime lifetime = Lifetime::one_round) : lifetime_(lifetime) {}
 
-    void assign(Members& members, const std::vector<topology::Group>& clusters);
+    void assign(Members& members, const std::vector<observe::Group>& clusters);
 
 private:
     struct Given {
@@ -39,6 +39,6 @@ private:
 };
 
 /// Replaces those names by Patroni's, as far as they are known. The former name becomes the alias.
-void use_patroni_names(Members& members, const std::vector<topology::Group>& clusters);
+void use_patroni_names(Members& members, const std::vector<observe::Group>& clusters);
 
 }  // namespace patroni::roster

@@ -93,8 +93,8 @@ void set_cluster_and_leader(RosterEntry& member, const Census& polled,
 }
 
 /// `GET /cluster` has no scope before Patroni 3.2.
-std::optional<std::string> reported_scope(const std::vector<topology::Observation>& observations) {
-    for (const topology::Observation& seen : observations) {
+std::optional<std::string> reported_scope(const std::vector<observe::Observation>& observations) {
+    for (const observe::Observation& seen : observations) {
         if (seen.answer && !seen.answer->scope.empty()) {
             return seen.answer->scope;
         }
@@ -208,7 +208,7 @@ Census recall(RosterState known) {
 }
 
 RosterState learned_from(const Census& polled,
-                         const std::vector<topology::Observation>& observations) {
+                         const std::vector<observe::Observation>& observations) {
     RosterState learned;
     learned.found_at = polled.found_at;
     learned.store = polled.store;
@@ -223,7 +223,7 @@ RosterState learned_from(const Census& polled,
         if (member.seen_at) {
             continue;  // The roster has the time of its last sighting.
         }
-        const topology::Observation& seen = observations[index];
+        const observe::Observation& seen = observations[index];
         if (seen.answer) {
             member.memory.responded_at = seen.at;
         }

@@ -38,6 +38,6 @@ Census recall(RosterState known);
 /// Returns what `Roster::remember` keeps of a round. `observations` has one element for each
 /// member.
 RosterState learned_from(const Census& polled,
-                         const std::vector<topology::Observation>& observations);
+                         const std::vector<observe::Observation>& observations);
 
 }  // namespace patroni::roster

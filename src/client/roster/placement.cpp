@@ -12,7 +12,7 @@
 namespace patroni::roster {
 namespace {
 
-using topology::Observation;
+using observe::Observation;
 
 // Responses
 

@@ -14,7 +14,7 @@
 
 namespace patroni::roster {
 
-using Observations = std::vector<topology::Observation>;
+using Observations = std::vector<observe::Observation>;
 
 /// An unknown value, which is empty, contradicts nothing.
 inline bool differ(std::string_view one, std::string_view other) {

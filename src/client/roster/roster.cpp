@@ -184,10 +184,10 @@ void Roster::on_report(const StatusReport& report, const std::string& scope) {
     }
 }
 
-void Roster::on_observed(const std::vector<topology::ObservedCluster>& clusters) {
+void Roster::on_observed(const std::vector<observe::ObservedCluster>& clusters) {
     const std::lock_guard lock(mutex_);
     absent_.clear();
-    for (const topology::ObservedCluster& cluster : clusters) {
+    for (const observe::ObservedCluster& cluster : clusters) {
         if (cluster.leader() != nullptr) {
             facts_.promotions_due.erase(cluster.scope);
         }
@@ -195,10 +195,10 @@ void Roster::on_observed(const std::vector<topology::ObservedCluster>& clusters)
     }
 }
 
-void Roster::add_absent(const topology::ClusterRef& cluster) {
+void Roster::add_absent(const observe::ClusterRef& cluster) {
     for (const MemberHealth& row : cluster.members) {
         if (!row.observed_at && row.discovered.name &&
-            !topology::is_found_by_address(row.discovered)) {
+            !observe::is_found_by_address(row.discovered)) {
             RosterEntry& absent = absent_.emplace_back(to_entry(row.discovered));
             absent.memory.patroni_name = *std::exchange(absent.name, row.name);
             absent.scope = cluster.scope;

@@ -44,7 +44,7 @@ public:
     /// is only about that cluster.
     void on_report(const StatusReport& report, const std::string& scope = {});
     /// The same for a Monitor, which makes no report.
-    void on_observed(const std::vector<topology::ObservedCluster>& clusters);
+    void on_observed(const std::vector<observe::ObservedCluster>& clusters);
     void on_cluster(const Cluster& cluster, WallTime now);
     void on_cluster_removed(const std::string& scope);
 
@@ -54,7 +54,7 @@ public:
     void forget_in_dcs(const std::string& name, const std::string& scope, WallTime now);
 
 private:
-    void add_absent(const topology::ClusterRef& cluster);
+    void add_absent(const observe::ClusterRef& cluster);
     void set(RosterState known);
     RosterState copy_of_cluster(const std::string& scope) const;
     std::size_t size() const;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 /// A primary stops within this time after its scheduled time, or not at all.
@@ -125,4 +125,4 @@ std::optional<Probe> AnnouncedStops::probe() const {
     return std::nullopt;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

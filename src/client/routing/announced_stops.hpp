@@ -12,7 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 /// R12: a member receives no new connections from shortly before a scheduled switchover or restart
 /// until the change is complete, refused or cancelled, but for at most `Options::limit`.
@@ -77,4 +77,4 @@ private:
     std::map<std::string, Time, std::less<>> held_since_;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

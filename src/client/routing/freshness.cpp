@@ -7,7 +7,7 @@
 #include "observe/replica_age.hpp"
 #include "observe/wal_movement.hpp"
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 /// PostgreSQL's default for `max_standby_streaming_delay`.
@@ -19,7 +19,7 @@ enum class Freshness { within, unknown, doubtful, beyond };
 /// idle. But a Monitor that has just begun has no lower bound. It believes that time if the standby
 /// stays without the first WAL that the Monitor has seen.
 Freshness freshness(const TopologyMember& member, std::optional<double> limit) {
-    if (!limit || !is_standby(member.role)) {
+    if (!limit || !observe::is_standby(member.role)) {
         return Freshness::within;
     }
     if (member.lag_seconds_at_least > *limit) {
@@ -32,18 +32,18 @@ Freshness freshness(const TopologyMember& member, std::optional<double> limit) {
         return Freshness::within;
     }
     const bool has_lasted =
-        std::chrono::duration<double>(member.lag_seconds_at_least) >= k_pace_time;
+        std::chrono::duration<double>(member.lag_seconds_at_least) >= observe::k_pace_time;
     return has_lasted ? Freshness::beyond : Freshness::doubtful;
 }
 
 std::optional<double> default_limit(const Selector& selector) {
-    return selector.max_lag_seconds ? std::nullopt : LagLimits::of(selector).seconds;
+    return selector.max_lag_seconds ? std::nullopt : observe::LagLimits::of(selector).seconds;
 }
 
 bool has_stopped(const TopologyMember& member, const Selector& selector) {
     const bool is_stuck = member.progress == ReplicaProgress::stands_still &&
                           member.lag_seconds_at_least > k_longest_query_delay_seconds;
-    return is_replica(member.role) &&
+    return observe::is_replica(member.role) &&
            (member.has_lost_stream || (is_stuck && default_limit(selector)));
 }
 
@@ -66,8 +66,8 @@ ReadRank read_rank(const TopologyMember& member, const Selector& selector) {
     // A replica that has fallen back to its archive stands still too. An archive is late by a
     // segment.
     const bool is_late = member.progress == ReplicaProgress::stands_still ||
-                         settings::is_archive_replica(member.tags);
-    return is_replica(member.role) && is_late ? ReadRank::second : ReadRank::first;
+                         cluster_settings::is_archive_replica(member.tags);
+    return observe::is_replica(member.role) && is_late ? ReadRank::second : ReadRank::first;
 }
 
 std::string rank_reason(const TopologyMember& member, const Selector& selector) {
@@ -81,15 +81,15 @@ std::string rank_reason(const TopologyMember& member, const Selector& selector) 
 }
 
 std::string age_text(const TopologyMember& member) {
-    return age_text(member.lag_seconds, member.lag_seconds_at_least);
+    return observe::age_text(member.lag_seconds, member.lag_seconds_at_least);
 }
 
 bool is_outdated(const TopologyMember& member, const Selector& selector) {
-    return freshness(member, LagLimits::of(selector).seconds) == Freshness::beyond;
+    return freshness(member, observe::LagLimits::of(selector).seconds) == Freshness::beyond;
 }
 
 std::string limit_mismatch(const TopologyMember& member, const Selector& selector) {
-    const LagLimits limits = LagLimits::of(selector);
+    const observe::LagLimits limits = observe::LagLimits::of(selector);
     if (limits.bytes && !member.lag) {
         return "has an unknown lag";
     }
@@ -102,4 +102,4 @@ std::string limit_mismatch(const TopologyMember& member, const Selector& selecto
     return "";
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

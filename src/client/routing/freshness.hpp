@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 /// Among the members that meet a selector, only those of the best rank get reads.
 enum class ReadRank {
@@ -29,4 +29,4 @@ bool is_outdated(const TopologyMember& member, const Selector& selector);
 /// Returns why the standby fails a limit that the selector sets itself. Empty: it does not.
 std::string limit_mismatch(const TopologyMember& member, const Selector& selector);
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 /// The leader, if a switchover from it was requested. Patroni deletes the request a moment after
@@ -32,7 +32,7 @@ RouteRules::Config route_config(const Cluster& cluster,
     const auto unseen = std::ranges::find(cluster.gone, true, &GoneMember::may_have_led);
     return {.standby_cluster = cluster.standby_cluster,
             .paused = cluster.paused == true,
-            .failsafe_mode = settings::is_truthy(cluster.config.find("failsafe_mode")),
+            .failsafe_mode = cluster_settings::is_truthy(cluster.config.find("failsafe_mode")),
             .handing_over = leader_handing_over(cluster),
             .unseen_leader = unseen != cluster.gone.end() ? unseen->name : "",
             .address_owner = owner_of_leader_address(members, cluster.leader)};
@@ -47,4 +47,4 @@ std::optional<RouteRules::Lock> lock_of(const Cluster& cluster) {
                             leader != nullptr ? leader->timeline : std::nullopt};
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

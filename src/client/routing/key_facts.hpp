@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 /// 0 if the key is missing.
 std::uint64_t revision_of(const Cluster& cluster, const std::string& key);
@@ -21,4 +21,4 @@ RouteRules::Config route_config(const Cluster& cluster, const std::vector<Topolo
 /// nullopt: the leader lock is free.
 std::optional<RouteRules::Lock> lock_of(const Cluster& cluster);
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 std::vector<TopologyMember> KeyGrace::complete(std::vector<TopologyMember> with_key,
                                                const std::vector<TopologyMember>& before,
@@ -14,7 +14,7 @@ std::vector<TopologyMember> KeyGrace::complete(std::vector<TopologyMember> with_
         return !std::ranges::binary_search(before, entry.first, {}, &TopologyMember::name);
     });
     for (const TopologyMember& member : before) {
-        if (is_replica(member.role) && may_stay(member.name, now) &&
+        if (observe::is_replica(member.role) && may_stay(member.name, now) &&
             std::ranges::count(with_key, member.name, &TopologyMember::name) == 0) {
             with_key.push_back(member);
             kept_.insert(member.name);
@@ -42,4 +42,4 @@ bool KeyGrace::may_stay(const std::string& member, Time now) const {
     return now < ends_at_ && (last == has_responded_.end() || last->second);
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 /// Keeps a responsive replica without a member key for one `loop_wait` after the DCS has returned.
 /// A hung etcd ends its overdue leases then, and Patroni writes the key again in its next HA loop.
@@ -41,4 +41,4 @@ private:
     std::set<std::string> kept_;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -19,7 +19,7 @@
 #include <iterator>
 #include <set>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 /// A moving average in which the newest value has a weight of 20%, as in the drivers of MongoDB.
@@ -35,7 +35,8 @@ bool has_lease_expired(const Cluster& cluster, WallTime now) {
            *cluster.lock_expired_at <= now + std::chrono::seconds(3);
 }
 
-Successor unlisted_successor(const ObservedCluster& observed, const OverviewFacts& overview) {
+Successor unlisted_successor(const observe::ObservedCluster& observed,
+                             const observe::OverviewFacts& overview) {
     if (overview.lacks_standby) {
         return Successor::presumed;
     }
@@ -60,7 +61,7 @@ void LiveCluster::set_source(RouteRules::Source source, Time now) {
     if (source == RouteRules::Source::store_lost && source_ != source) {
         key_grace_.on_dcs_lost();
     } else if (source_ == RouteRules::Source::store_lost && source_ != source) {
-        key_grace_.on_dcs_returned(now + settings::loop_wait(config_));
+        key_grace_.on_dcs_returned(now + cluster_settings::loop_wait(config_));
     }
     source_ = source;
     rules_.lock_expiry().set_probed(protects_writes_ && source != RouteRules::Source::store);
@@ -77,7 +78,7 @@ void LiveCluster::protect_writes(Time now) {
     set_source(source_, now);
 }
 
-void LiveCluster::set_limits(const LagLimits& limits, Time now) {
+void LiveCluster::set_limits(const observe::LagLimits& limits, Time now) {
     replicas_.set_limits(limits);
     update(now);
 }
@@ -183,7 +184,7 @@ void LiveCluster::on_forgotten(Time now) {
 /// the key `failsafe` still has its REST API.
 void LiveCluster::find_failsafe_leader(const Cluster& cluster) {
     if (cluster.leader || !rules_.last_leader().empty() ||
-        !settings::is_truthy(cluster.config.find("failsafe_mode"))) {
+        !cluster_settings::is_truthy(cluster.config.find("failsafe_mode"))) {
         return;
     }
     const auto found = std::ranges::find_if(
@@ -212,8 +213,9 @@ void LiveCluster::update_system_identifier(const std::string& identifier) {
     system_identifier_ = identifier;
 }
 
-void LiveCluster::on_observed(const ObservedCluster& observed, OverviewFacts overview,
-                              const Contacts& contacts, Time now) {
+void LiveCluster::on_observed(const observe::ObservedCluster& observed,
+                              observe::OverviewFacts overview, const observe::Contacts& contacts,
+                              Time now) {
     if (source_ == RouteRules::Source::store) {
         return;
     }
@@ -249,7 +251,7 @@ void LiveCluster::on_observed(const ObservedCluster& observed, OverviewFacts ove
         rules_.on_config_changed(
             {.standby_cluster = is_standby_cluster_,
              .paused = is_paused_,
-             .failsafe_mode = settings::is_truthy(config_.find("failsafe_mode")),
+             .failsafe_mode = cluster_settings::is_truthy(config_.find("failsafe_mode")),
              .address_owner = owner_of_leader_address(members_, leader),
              .is_lock_unknown = state == LockReport::State::unknown,
              .is_leader_unlisted = leader && find(*leader) == nullptr},
@@ -264,8 +266,9 @@ void LiveCluster::on_observed(const ObservedCluster& observed, OverviewFacts ove
 }
 
 /// After the loss of the DCS, its lock holder must be queried before other members overrule it.
-bool LiveCluster::is_premature(const LockReport& report, const Contacts& contacts, Time now) {
-    const Contact& leader = contact_of_leader(contacts);
+bool LiveCluster::is_premature(const LockReport& report, const observe::Contacts& contacts,
+                               Time now) {
+    const observe::Contact& leader = contact_of_leader(contacts);
     const auto& held = rules_.lock();
     if (!held || held->revision == 0 || find(held->holder) == nullptr || leader.has_result() ||
         leader.is_late(now) || report.split != Split::none) {
@@ -274,20 +277,21 @@ bool LiveCluster::is_premature(const LockReport& report, const Contacts& contact
     return !report.lock || report.lock->timeline <= held->timeline;
 }
 
-void LiveCluster::on_contacts(const Contacts& contacts, Time now) {
+void LiveCluster::on_contacts(const observe::Contacts& contacts, Time now) {
     if (source_ != RouteRules::Source::store) {
         update_pause(contacts, now);
         update_succession(contacts);
     }
     std::map<std::string, std::uint64_t> applied;
     for (const TopologyMember& shown : topology_->members) {
-        const Contact& contact = contacts.at(shown.api);
+        const observe::Contact& contact = contacts.at(shown.api);
         TopologyMember* member = find(shown.name);
         if (member == nullptr || !contact.has_result()) {
             continue;
         }
         applied[shown.name] = contact.number;
-        if (applied_[shown.name] != contact.number && now - contact.ended_at < k_leader_silence) {
+        if (applied_[shown.name] != contact.number &&
+            now - contact.ended_at < observe::k_leader_silence) {
             on_contact(*member, contact, now);
         }
     }
@@ -295,12 +299,12 @@ void LiveCluster::on_contacts(const Contacts& contacts, Time now) {
     on_timer(now);
 }
 
-void LiveCluster::on_contact(TopologyMember& member, const Contact& contact, Time now) {
+void LiveCluster::on_contact(TopologyMember& member, const observe::Contact& contact, Time now) {
     const MemberStatus* response = contact.response();
     key_grace_.on_result(member.name,
                          response != nullptr && other_identity(member, *response).empty());
     // R14. No member key will expire, so reads would wait for this replica indefinitely.
-    if (pods_ && contact.seen.notes.is_postgres_hung && is_replica(member.role) &&
+    if (pods_ && contact.seen.notes.is_postgres_hung && observe::is_replica(member.role) &&
         (!member.round_trip || !pods_->is_ready(member.name))) {
         member.unreachable = true;
     }
@@ -310,7 +314,8 @@ void LiveCluster::on_contact(TopologyMember& member, const Contact& contact, Tim
     }
     if (std::string other = other_identity(member, *response); !other.empty()) {
         const Error conflict{.kind = ErrorKind::conflict, .message = std::move(other)};
-        return rules_.on_probe_failed(member.name, conflict, LifeSign::none, contact.sent_at, now);
+        return rules_.on_probe_failed(member.name, conflict, observe::LifeSign::none,
+                                      contact.sent_at, now);
     }
     add_round_trip(member, contact.seen.round_trip);
     if (response->name && member.name == rules_.last_leader()) {
@@ -318,7 +323,7 @@ void LiveCluster::on_contact(TopologyMember& member, const Contact& contact, Tim
     }
     rules_.on_member_status(member.name, contact, now);
     stops_.on_member_status(member.name, *response);
-    if (!runs_as_leader(*response)) {
+    if (!observe::runs_as_leader(*response)) {
         replicas_.on_replica_response(member.name, contact);
     } else if (member.name == rules_.last_leader()) {
         replicas_.on_leader_response(member.name, contact);
@@ -337,17 +342,17 @@ std::string LiveCluster::other_identity(const TopologyMember& member,
     return other;
 }
 
-const Contact& LiveCluster::contact_of_leader(const Contacts& contacts) {
+const observe::Contact& LiveCluster::contact_of_leader(const observe::Contacts& contacts) {
     const TopologyMember* leader = find(rules_.last_leader());
     return contacts.at(leader != nullptr ? leader->api : std::nullopt);
 }
 
 /// Members learn of a pause in different HA loops. So the leader decides while it responds.
-void LiveCluster::update_pause(const Contacts& contacts, Time now) {
-    const Contact* newest = &contact_of_leader(contacts);
+void LiveCluster::update_pause(const observe::Contacts& contacts, Time now) {
+    const observe::Contact* newest = &contact_of_leader(contacts);
     if (newest->response() == nullptr || newest->is_late(now)) {
         for (const TopologyMember& member : members_) {
-            const Contact& contact = contacts.at(member.api);
+            const observe::Contact& contact = contacts.at(member.api);
             if (contact.response() != nullptr && contact.responded_at >= newest->responded_at &&
                 other_identity(member, *contact.response()).empty()) {
                 newest = &contact;
@@ -360,7 +365,7 @@ void LiveCluster::update_pause(const Contacts& contacts, Time now) {
     }
 }
 
-void LiveCluster::update_succession(const Contacts& contacts) {
+void LiveCluster::update_succession(const observe::Contacts& contacts) {
     std::vector<const TopologyMember*> others;
     for (const TopologyMember& member : members_) {
         if (member.name != rules_.last_leader() && member.role != Role::gone) {
@@ -374,7 +379,8 @@ void LiveCluster::update_succession(const Contacts& contacts) {
     found.successor = std::max(found.successor, unlisted_successor_);
     // R11: a firewall probably rejects this client at every REST API.
     if (found.successor == Successor::presumed && source_ == RouteRules::Source::store_lost &&
-        !rules_.has_any_member_responded() && may_be_killed(contact_of_leader(contacts).sign)) {
+        !rules_.has_any_member_responded() &&
+        observe::may_be_killed(contact_of_leader(contacts).sign)) {
         found.successor = Successor::unknown;
     }
     rules_.lock_expiry().on_succession(found);
@@ -423,7 +429,7 @@ void LiveCluster::set_announced_stops(const Members& members, const Value& confi
             add(leader, scheduled_switchover_->at, false);
         }
     }
-    stops_.set_plans(plans, settings::loop_wait(config), now);
+    stops_.set_plans(plans, cluster_settings::loop_wait(config), now);
 }
 
 // Members
@@ -438,16 +444,16 @@ void LiveCluster::set_members(std::vector<TopologyMember> members) {
     members_ = std::move(members);
 }
 
-void LiveCluster::set_members(const ObservedCluster& observed) {
+void LiveCluster::set_members(const observe::ObservedCluster& observed) {
     std::vector<TopologyMember> members;
     missing_.clear();
-    for (const MemberHealth* row : one_row_for_each_name(observed)) {
+    for (const MemberHealth* row : observe::one_row_for_each_name(observed)) {
         TopologyMember member = make_member(*row, find(row->name));
         // Another server can get its address. The leader's probes would notice that.
         const bool is_leader = row->name == rules_.last_leader() || row->holds_lock == true;
-        if (!is_missing_container(*row) || is_leader) {
+        if (!observe::is_missing_container(*row) || is_leader) {
             members.push_back(std::move(member));
-        } else if (!has_left(*row)) {
+        } else if (!observe::has_left(*row)) {
             missing_.push_back(std::move(member));
         }
     }
@@ -489,7 +495,7 @@ void LiveCluster::update(Time now) {
         is_standby_cluster_ && lock ? lock->holder : rules_.route().writable.value_or("");
     stops_.update(leader, now);
     key_grace_.update(members_, now);
-    using enum LiveReplicas::Leader;
+    using enum observe::LiveReplicas::Leader;
     replicas_.judge(members_, !leader.empty() ? works : lock ? holds_lock : none, now);
     update_topology();
 }
@@ -537,7 +543,7 @@ Topology LiveCluster::build() const {
         topology.why_not_writable =
             "no member responds, and the other cluster of this name has another system identifier. "
             "If it has replaced this one, ";
-        topology.why_not_writable += k_replaced_cluster_remedy;
+        topology.why_not_writable += observe::k_replaced_cluster_remedy;
     }
     topology.scheduled_switchover = scheduled_switchover_;
     topology.members = members_;
@@ -548,7 +554,8 @@ Topology LiveCluster::build() const {
         member.generation = rules_.generation(member.name);
         member.draining = stops_.reason(member.name);
         // Patroni publishes a primary without the lock as a replica.
-        if (!member.holds_lock && (is_replica(member.role) || member.role == Role::unknown) &&
+        if (!member.holds_lock &&
+            (observe::is_replica(member.role) || member.role == Role::unknown) &&
             rules_.runs_as_primary(member.name)) {
             member.role = Role::primary;
         }
@@ -571,4 +578,4 @@ void LiveCluster::add_unlisted_members(Topology& topology) const {
     std::ranges::sort(topology.members, {}, &TopologyMember::name);
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

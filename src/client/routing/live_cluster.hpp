@@ -22,7 +22,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 inline constexpr const char* k_forgotten_reason = "the cluster was forgotten";
 
@@ -53,7 +53,7 @@ public:
     void set_source(RouteRules::Source source, Time now);
     /// From now on the leader is probed in time, so that its silence holds writes.
     void protect_writes(Time now);
-    void set_limits(const LagLimits& limits, Time now);
+    void set_limits(const observe::LagLimits& limits, Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
     /// Why the DCS does not show the leader lock; empty: it does. It takes effect with the next
     /// event.
@@ -69,10 +69,10 @@ public:
 
     /// What the members' own responses show. Ignored while the DCS responds. A member becomes
     /// writable only in the `on_contacts` that follows.
-    void on_observed(const ObservedCluster& observed, OverviewFacts overview,
-                     const Contacts& contacts, Time now);
+    void on_observed(const observe::ObservedCluster& observed, observe::OverviewFacts overview,
+                     const observe::Contacts& contacts, Time now);
     /// Applies the results of its members that are new since the last call.
-    void on_contacts(const Contacts& contacts, Time now);
+    void on_contacts(const observe::Contacts& contacts, Time now);
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time started_at,
                     Time now);
     void on_session_lost(std::string_view member, Time now) { rules_.on_session_lost(member, now); }
@@ -90,7 +90,7 @@ public:
     std::optional<Time> due() const;
     const LockExpiry& lock_expiry() const noexcept { return rules_.lock_expiry(); }
     bool awaits_confirmation() const { return rules_.awaits_confirmation(); }
-    const LiveReplicas& replicas() const noexcept { return replicas_; }
+    const observe::LiveReplicas& replicas() const noexcept { return replicas_; }
     /// nullopt unless the DCS is Kubernetes.
     const std::optional<PodEvidence>& pods() const noexcept { return pods_; }
     RouteRules::Source source() const noexcept { return source_; }
@@ -104,13 +104,13 @@ private:
     void check_pod_of_leader(Time now);
     void find_failsafe_leader(const Cluster& cluster);
     void update_system_identifier(const std::string& identifier);
-    void set_members(const ObservedCluster& observed);
-    bool is_premature(const LockReport& report, const Contacts& contacts, Time now);
-    void update_pause(const Contacts& contacts, Time now);
-    void update_succession(const Contacts& contacts);
-    void on_contact(TopologyMember& member, const Contact& contact, Time now);
+    void set_members(const observe::ObservedCluster& observed);
+    bool is_premature(const LockReport& report, const observe::Contacts& contacts, Time now);
+    void update_pause(const observe::Contacts& contacts, Time now);
+    void update_succession(const observe::Contacts& contacts);
+    void on_contact(TopologyMember& member, const observe::Contact& contact, Time now);
     std::string other_identity(const TopologyMember& member, const MemberStatus& response) const;
-    const Contact& contact_of_leader(const Contacts& contacts);
+    const observe::Contact& contact_of_leader(const observe::Contacts& contacts);
     template <class Members>
     void set_announced_stops(const Members& members, const Value& config, Time now);
     void set_members(std::vector<TopologyMember> members);
@@ -125,7 +125,7 @@ private:
     std::optional<int> group_;
     RouteRules rules_;
     AnnouncedStops stops_;
-    LiveReplicas replicas_;
+    observe::LiveReplicas replicas_;
     KeyGrace key_grace_;
     std::optional<PodEvidence> pods_;
     RouteRules::Source source_ = RouteRules::Source::store;
@@ -158,4 +158,4 @@ private:
 std::vector<TopologyEvent> changes_between(const std::shared_ptr<const Topology>& before,
                                            const std::shared_ptr<const Topology>& now);
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 using std::chrono::seconds;
@@ -26,9 +26,9 @@ seconds LockTiming::longest_ttl() const {
 }
 
 LockTiming lock_timing(const Value& config) {
-    const std::int64_t ttl = settings::number_in_effect(config, "ttl");
+    const std::int64_t ttl = cluster_settings::number_in_effect(config, "ttl");
     return {.ttl = seconds(std::clamp<std::int64_t>(ttl, 1, k_max_ttl_seconds)),
-            .loop_wait = settings::loop_wait(config)};
+            .loop_wait = cluster_settings::loop_wait(config)};
 }
 
 // Events
@@ -41,7 +41,8 @@ void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time no
     // In failsafe mode, the HA loop keeps the replicas from a promotion without the DCS.
     if (status.dcs_last_seen.value_or(0) > 0 && !status.failsafe_mode_is_active) {
         const auto wall = wall_at(now);
-        const seconds age = std::min(*dcs_silence(status, wall), seconds(k_max_ttl_seconds));
+        const seconds age =
+            std::min(*observe::dcs_silence(status, wall), seconds(k_max_ttl_seconds));
         leader_.dcs_seen_at = now - (wall - std::chrono::floor<seconds>(wall)) - age;
     }
     // A Patroni that wakes up responds as primary until its HA loop has read the DCS.
@@ -68,8 +69,8 @@ void LockExpiry::on_unverified_response(Time probed_at, Time now) {
 }
 
 /// A stopped Patroni never becomes `unreachable`, although it looks so when its queue is full.
-void LockExpiry::on_failure(LifeSign sign, Time probed_at, Time now) {
-    if (sign == LifeSign::running) {
+void LockExpiry::on_failure(observe::LifeSign sign, Time probed_at, Time now) {
+    if (sign == observe::LifeSign::running) {
         return on_unverified_response(probed_at, now);
     }
     leader_.unverified_since.reset();
@@ -77,14 +78,15 @@ void LockExpiry::on_failure(LifeSign sign, Time probed_at, Time now) {
         leader_.state = State::unreachable;
         leader_.failed_at = now;
     }
-    const bool is_first_refusal = may_be_killed(sign) && !std::exchange(leader_.has_refused, true);
+    const bool is_first_refusal =
+        observe::may_be_killed(sign) && !std::exchange(leader_.has_refused, true);
     if (leader_.state == State::stopped || leader_.state == State::expiring) {
         return;
     }
     if (is_first_refusal) {  // It was probably running until now, whatever has failed before.
         leader_.state = State::stopped;
         leader_.failed_at = now;
-    } else if (sign == LifeSign::hung && now < leader_.failed_at + timing_.longest_ttl()) {
+    } else if (sign == observe::LifeSign::hung && now < leader_.failed_at + timing_.longest_ttl()) {
         leader_.state = State::stopped;
     }
 }
@@ -144,7 +146,7 @@ std::optional<LockExpiry::Time> LockExpiry::due() const {
     if (leader_.has_refused || !leader_.silent_since) {
         return earliest_expiry();
     }
-    return std::max(earliest_expiry(), *leader_.silent_since + k_leader_silence);
+    return std::max(earliest_expiry(), *leader_.silent_since + observe::k_leader_silence);
 }
 
 std::optional<LockExpiry::Time> LockExpiry::doubted_from() const {
@@ -165,7 +167,7 @@ std::optional<LockExpiry::Time> LockExpiry::doubted_from() const {
     if (leader_.has_refused || leader_.state == State::unreachable || !leader_.silent_since) {
         return leader_.failed_at;
     }
-    return *leader_.silent_since + k_leader_silence;
+    return *leader_.silent_since + observe::k_leader_silence;
 }
 
 std::optional<LockExpiry::Time> LockExpiry::hold_after_failure() const {
@@ -202,4 +204,4 @@ LockExpiry::Time LockExpiry::end_of_hold() const {
            2 * timing_.loop_wait;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

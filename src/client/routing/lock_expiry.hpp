@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 /// The settings of Patroni that decide when its leader lock expires. These are their defaults.
 struct LockTiming {
@@ -50,7 +50,7 @@ public:
 
     /// The leader's Patroni has responded, with any role.
     void on_response(const MemberStatus& status, Time probed_at, Time now);
-    void on_failure(LifeSign sign, Time probed_at, Time now);
+    void on_failure(observe::LifeSign sign, Time probed_at, Time now);
     void on_succession(const Succession& succession);
     /// At this time, another member has read in the DCS that the leader holds the lock.
     void on_lock_read(Time read_at);
@@ -111,4 +111,4 @@ private:
     bool is_paused_ = false;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

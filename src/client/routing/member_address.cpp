@@ -3,7 +3,7 @@
 #include "base/host.hpp"
 #include "base/redirect.hpp"
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 bool is_same_server(const std::optional<HostPort>& one, const std::optional<HostPort>& other) {
     if (!one || !other) {
@@ -22,4 +22,4 @@ HostPort session_address(const TopologyMember& member, const Selector& selector)
     return address;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

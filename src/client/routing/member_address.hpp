@@ -5,7 +5,7 @@
 
 #include <optional>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 /// True if host and port are equal, and the IP addresses are not known to differ. The IP address of
 /// a pod can become known or unknown while its sessions continue.
@@ -14,4 +14,4 @@ bool is_same_server(const std::optional<HostPort>& one, const std::optional<Host
 /// Where the sessions of `selector` connect. Requires `member.postgres`.
 HostPort session_address(const TopologyMember& member, const Selector& selector);
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 constexpr const char* k_gone = "its pod is gone";
@@ -102,4 +102,4 @@ std::uint64_t PodEvidence::key_revision(const std::string& member) const {
     return found != records_.end() ? found->second.key.revision : 0;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 /// What the pods of one cluster show about their members (R14). In Kubernetes, a member key is an
 /// annotation of the pod. It never expires, even when another pod has its address.
@@ -46,4 +46,4 @@ private:
     std::map<std::string, Record> records_;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

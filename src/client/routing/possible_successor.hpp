@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 /// Whether Patroni may promote a member when the leader lock expires. Of several members, the
 /// highest value counts.
@@ -25,9 +25,9 @@ struct Succession {
     Successor successor = Successor::presumed;
     /// Each of them has responded or was absent since then. nullopt: the role of one is hidden, or
     /// one has no result.
-    std::optional<Contact::Time> searched_at = std::nullopt;
+    std::optional<observe::Contact::Time> searched_at = std::nullopt;
     /// The time of the last response, if each one that responds has lost the DCS.
-    Contact::Time dcs_missed_at = {};
+    observe::Contact::Time dcs_missed_at = {};
     /// Names a member whose error hides its role, and that error. Empty: there is none.
     std::string unverified = {};
 };
@@ -37,6 +37,7 @@ struct Succession {
 /// `MemberHealth::can_take_over` is the state of this moment. This function excludes only members
 /// that stay ineligible: lag, a restart or an old timeline can end before the lock does.
 Succession find_succession(const std::vector<const TopologyMember*>& others,
-                           const Contacts& contacts, const Contact& leader, const Value& config);
+                           const observe::Contacts& contacts, const observe::Contact& leader,
+                           const Value& config);
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 enum class ProbeReason {
     promotion,  ///< It has acquired the leader lock.
@@ -19,4 +19,4 @@ struct Probe {
     std::chrono::steady_clock::time_point since{};  ///< Earlier responses do not count.
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

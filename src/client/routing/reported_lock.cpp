@@ -6,10 +6,10 @@
 
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
-const MemberHealth* newest_primary(const ObservedCluster& observed) {
+const MemberHealth* newest_primary(const observe::ObservedCluster& observed) {
     const MemberHealth* newest = nullptr;
     bool is_unique = true;
     for (const std::string& name : observed.primaries_seen) {
@@ -22,7 +22,7 @@ const MemberHealth* newest_primary(const ObservedCluster& observed) {
     return is_unique ? newest : nullptr;
 }
 
-std::optional<RouteRules::Lock> lock_in(const ObservedCluster& observed) {
+std::optional<RouteRules::Lock> lock_in(const observe::ObservedCluster& observed) {
     const MemberHealth* primary = newest_primary(observed);
     const auto& holder = observed.lock_holder ? observed.lock_holder : observed.standby_leader;
     const MemberHealth* leader = holder ? find_by_own_name(observed, *holder) : nullptr;
@@ -38,11 +38,11 @@ std::optional<RouteRules::Lock> lock_in(const ObservedCluster& observed) {
 
 /// Patroni also reports `cluster_unlocked` when it cannot read the DCS, so only the newest response
 /// of a member with the DCS counts.
-bool has_seen_free_lock(const ObservedCluster& observed, const Value& config,
-                        const Contacts& contacts) {
-    const Contact* newest = nullptr;
+bool has_seen_free_lock(const observe::ObservedCluster& observed, const Value& config,
+                        const observe::Contacts& contacts) {
+    const observe::Contact* newest = nullptr;
     for (const MemberHealth& member : observed.members) {
-        const Contact& contact = contacts.at(member.discovered.api);
+        const observe::Contact& contact = contacts.at(member.discovered.api);
         if (contact.last_response &&
             (newest == nullptr || contact.responded_at > newest->responded_at)) {
             newest = &contact;
@@ -51,11 +51,12 @@ bool has_seen_free_lock(const ObservedCluster& observed, const Value& config,
     const MemberStatus* response = newest != nullptr ? newest->response() : nullptr;
     return response != nullptr && response->cluster_unlocked &&
            !response->failsafe_mode_is_active &&
-           !has_lost_dcs(*response, config, newest->seen.at, true);
+           !observe::has_lost_dcs(*response, config, newest->seen.at, true);
 }
 
 /// `claim` is the response of a member that runs as leader.
-LockReport::State state_by_claim(const Contact& claim, const OverviewFacts& overview) {
+LockReport::State state_by_claim(const observe::Contact& claim,
+                                 const observe::OverviewFacts& overview) {
     if (claim.response()->failsafe_mode_is_active) {
         return LockReport::State::held;  // The other members treat it as the lock holder.
     }
@@ -66,7 +67,7 @@ LockReport::State state_by_claim(const Contact& claim, const OverviewFacts& over
         return LockReport::State::held;
     }
     // Patroni drops its view of the DCS a moment before failsafe mode becomes active.
-    if (!is_overview_newer && settings::is_truthy(overview.config.find("failsafe_mode"))) {
+    if (!is_overview_newer && cluster_settings::is_truthy(overview.config.find("failsafe_mode"))) {
         return LockReport::State::unknown;
     }
     return LockReport::State::free;
@@ -74,32 +75,33 @@ LockReport::State state_by_claim(const Contact& claim, const OverviewFacts& over
 
 /// True if the member last ran as primary, saw a leader lock, and has missed no HA loop since then.
 /// A slow member keeps that claim until its contact with the DCS is too old.
-bool defends_lock(const Contact& contact, const Value& config) {
-    if (!contact.last_response || may_be_killed(contact.sign)) {
+bool defends_lock(const observe::Contact& contact, const Value& config) {
+    if (!contact.last_response || observe::may_be_killed(contact.sign)) {
         return false;
     }
     const MemberStatus& status = *contact.last_response;
-    if (status.role != Role::primary || !serves_queries(status.state) || sees_no_lock(status)) {
+    if (status.role != Role::primary || !observe::serves_queries(status.state) ||
+        observe::sees_no_lock(status)) {
         return false;
     }
     if (status.dcs_last_seen) {
-        return !has_lost_dcs(status, config, contact.seen.at, true);
+        return !observe::has_lost_dcs(status, config, contact.seen.at, true);
     }
     // Before Patroni 2.1.2, the lock must suffice. Without `GET /cluster`, nothing could decide.
     return contact.response() != nullptr && status.version < Version{2, 1, 2} &&
-           has_cluster_route(status);
+           observe::has_cluster_route(status);
 }
 
 /// Returns the member that may hold the lock although `rival` has a higher timeline, or nullptr.
 /// A replica that was promoted by hand looks just like the successor of that member.
-const MemberHealth* find_defender(const ObservedCluster& observed, const MemberHealth& rival,
-                                  const std::string& last_holder, const Value& config,
-                                  const Contacts& contacts) {
+const MemberHealth* find_defender(const observe::ObservedCluster& observed,
+                                  const MemberHealth& rival, const std::string& last_holder,
+                                  const Value& config, const observe::Contacts& contacts) {
     for (const MemberHealth& member : observed.members) {
         if (member.name == rival.name || !member.discovered.api) {
             continue;
         }
-        const Contact& contact = contacts.at(member.discovered.api);
+        const observe::Contact& contact = contacts.at(member.discovered.api);
         const bool is_named = member.holds_lock.value_or(member.name == last_holder);
         if (is_named && !contact.has_result()) {
             return &member;
@@ -118,16 +120,18 @@ bool is_leader_of_overview(const MemberHealth& member, const PublishedMember& le
 
 }  // namespace
 
-LockReport ReportedLock::judge(ObservedCluster observed, const OverviewFacts& overview,
-                               const std::string& last_holder, const Contacts& contacts,
-                               Contact::Time now) {
-    const auto claim_of = [&](const std::string& name) -> const Contact* {
+LockReport ReportedLock::judge(observe::ObservedCluster observed,
+                               const observe::OverviewFacts& overview,
+                               const std::string& last_holder, const observe::Contacts& contacts,
+                               observe::Contact::Time now) {
+    const auto claim_of = [&](const std::string& name) -> const observe::Contact* {
         const MemberHealth* member = find_by_own_name(observed, name);
         if (member == nullptr || !member->observed_at) {
             return nullptr;
         }
-        const Contact& contact = contacts.at(member->discovered.api);
-        const bool is_claim = contact.response() != nullptr && runs_as_leader(*contact.response());
+        const observe::Contact& contact = contacts.at(member->discovered.api);
+        const bool is_claim =
+            contact.response() != nullptr && observe::runs_as_leader(*contact.response());
         return is_claim && !contact.is_late(now) ? &contact : nullptr;
     };
     std::erase_if(observed.primaries_seen,
@@ -164,12 +168,12 @@ LockReport ReportedLock::judge(ObservedCluster observed, const OverviewFacts& ov
                 .split = observed.primaries_seen.size() > 1 ? Split::seen : Split::none};
     }
     lock->is_defended = is_defended;
-    if (const Contact* claim = claim_of(lock->holder)) {
+    if (const observe::Contact* claim = claim_of(lock->holder)) {
         const LockReport::State state = state_by_claim(*claim, overview);
         if (state != LockReport::State::held) {
             return {.state = state};
         }
-        if (now - claim->ended_at < k_leader_silence) {
+        if (now - claim->ended_at < observe::k_leader_silence) {
             lock->claimed_at = claim->sent_at;
         }
     }
@@ -177,7 +181,7 @@ LockReport ReportedLock::judge(ObservedCluster observed, const OverviewFacts& ov
 }
 
 /// In a switchover, the last response of the old primary can be older than its demotion.
-LockReport ReportedLock::contest(const Contact& defender, const Contact& rival) {
+LockReport ReportedLock::contest(const observe::Contact& defender, const observe::Contact& rival) {
     if (split_ == Split::none) {
         split_ = Split::suspected;
         rival_seen_at_ = rival.ended_at;
@@ -188,7 +192,7 @@ LockReport ReportedLock::contest(const Contact& defender, const Contact& rival) 
     return {.split = split_};
 }
 
-std::optional<RouteRules::Lock> ReportedLock::find(const ObservedCluster& observed,
+std::optional<RouteRules::Lock> ReportedLock::find(const observe::ObservedCluster& observed,
                                                    const PublishedMember* leader) {
     auto lock = lock_in(observed);
     if (!lock || lock->holder != observed.lock_holder || leader == nullptr) {
@@ -222,4 +226,4 @@ void ReportedLock::on_leader_named(std::string in_patroni, std::string in_source
     in_source_ = std::move(in_source);
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 struct LockReport {
     enum class State { held, free, unknown };
@@ -30,11 +30,12 @@ struct LockReport {
 class ReportedLock {
 public:
     /// `contacts` have the times of the responses in `observed`. `last_holder` can be empty.
-    LockReport judge(ObservedCluster observed, const OverviewFacts& overview,
-                     const std::string& last_holder, const Contacts& contacts, Contact::Time now);
+    LockReport judge(observe::ObservedCluster observed, const observe::OverviewFacts& overview,
+                     const std::string& last_holder, const observe::Contacts& contacts,
+                     observe::Contact::Time now);
     /// The holder has the name of the source. `leader` is that of `GET /cluster`, or nullptr.
     /// Returns nullopt if no member is named, or runs as the only newest primary.
-    std::optional<RouteRules::Lock> find(const ObservedCluster& observed,
+    std::optional<RouteRules::Lock> find(const observe::ObservedCluster& observed,
                                          const PublishedMember* leader);
     void on_leader_named(std::string in_patroni, std::string in_source);
 
@@ -47,14 +48,14 @@ private:
         std::optional<std::int64_t> timeline;
     };
 
-    LockReport contest(const Contact& defender, const Contact& rival);
+    LockReport contest(const observe::Contact& defender, const observe::Contact& rival);
 
-    Split split_ = Split::none;      ///< Of the contest that `GET /cluster` has yet to decide.
-    Contact::Time rival_seen_at_{};  ///< The start of that contest.
+    Split split_ = Split::none;  ///< Of the contest that `GET /cluster` has yet to decide.
+    observe::Contact::Time rival_seen_at_{};  ///< The start of that contest.
     std::optional<Defence> defence_;
     std::string in_patroni_;
     std::string in_source_;
     std::optional<std::int64_t> timeline_;  ///< By which the names were matched.
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

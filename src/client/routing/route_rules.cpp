@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 /// How long a member's report counts against another member's. Members are probed at least every
@@ -135,7 +135,7 @@ void RouteRules::drop_old_evidence(Time now) {
         return;
     }
     const auto& report = leader->second.report;
-    if (!report || now - report->received_at >= k_leader_silence) {
+    if (!report || now - report->received_at >= observe::k_leader_silence) {
         leader->second.evidence_valid_from = now;
     }
 }
@@ -147,7 +147,7 @@ void RouteRules::on_thawed(Time now) {
     }
     members_[last_leader_].evidence_valid_from = now;
     keys_valid_from_ = now + k_silent_leader_timeout;
-    confirmation_due_ = now + k_late_response;
+    confirmation_due_ = now + observe::k_late_response;
     decide(now);
 }
 
@@ -209,7 +209,8 @@ void RouteRules::on_address_lost(std::string_view name, std::string reason, Time
     decide(now);
 }
 
-void RouteRules::on_member_status(std::string_view name, const Contact& contact, Time now) {
+void RouteRules::on_member_status(std::string_view name, const observe::Contact& contact,
+                                  Time now) {
     const MemberStatus& status = *contact.response();
     any_member_responded_ = true;
     Member& member = members_[std::string(name)];
@@ -226,7 +227,7 @@ void RouteRules::on_member_status(std::string_view name, const Contact& contact,
 }
 
 /// R7: a failed probe alone does not affect the leader. Without the lock the grace period starts.
-void RouteRules::on_probe_failed(std::string_view name, const Error& error, LifeSign sign,
+void RouteRules::on_probe_failed(std::string_view name, const Error& error, observe::LifeSign sign,
                                  Time probed_at, Time now) {
     Member& member = members_[std::string(name)];
     member.probe_error = error;
@@ -353,7 +354,7 @@ void RouteRules::decide_leader(const std::string& name, Member& leader, Time now
 void RouteRules::decide_former_leader(const std::string& name, Member& leader, Time now) {
     const SelfReport* report = valid_report(leader);
     const bool is_primary = report != nullptr && report->is_primary();
-    const bool is_confirmed = is_primary && now < report->received_at + k_leader_silence;
+    const bool is_confirmed = is_primary && now < report->received_at + observe::k_leader_silence;
     if (is_confirmed && (report->needs_no_lock || config_.failsafe_mode)) {
         grace_started_at_.reset();
         if (has_rival(name)) {
@@ -467,9 +468,10 @@ bool RouteRules::has_rival(std::string_view name) const {
 /// member key expires together with the lock, which is harmless only in failsafe mode. A Patroni
 /// that was killed refuses connections; a firewall that always does so proves nothing.
 bool RouteRules::has_lock_expired(const Member& leader) const {
-    const bool has_stopped =
-        leader.report && leader.probe_error && leader.probe_error->kind != ErrorKind::timeout &&
-        leader.probe_sign != LifeSign::running && leader.probe_failed_at >= *grace_started_at_;
+    const bool has_stopped = leader.report && leader.probe_error &&
+                             leader.probe_error->kind != ErrorKind::timeout &&
+                             leader.probe_sign != observe::LifeSign::running &&
+                             leader.probe_failed_at >= *grace_started_at_;
     return has_stopped || (leader.key.has_expired && !config_.failsafe_mode);
 }
 
@@ -497,7 +499,8 @@ std::optional<RouteRules::Time> RouteRules::due() const {
 std::optional<RouteRules::Time> RouteRules::timeout_due() const {
     if (route_.writable && !lock_ && needs_lock()) {
         const auto& report = members_.find(*route_.writable)->second.report;
-        return report ? std::optional(report->received_at + k_leader_silence) : std::nullopt;
+        return report ? std::optional(report->received_at + observe::k_leader_silence)
+                      : std::nullopt;
     }
     if (route_.writable || route_.split || split_ != Split::none || config_.standby_cluster ||
         last_leader_.empty()) {
@@ -580,4 +583,4 @@ std::uint64_t RouteRules::generation(std::string_view name) const {
     return member == members_.end() ? 1 : member->second.generation;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 struct Route {
     std::optional<std::string> writable;
@@ -109,10 +109,10 @@ public:
     void on_member_key_expired(std::string_view member, Time now);
     /// Its server is no longer at the published address. That lasts until `on_member_key`.
     void on_address_lost(std::string_view member, std::string reason, Time now);
-    void on_member_status(std::string_view member, const Contact& contact, Time now);
+    void on_member_status(std::string_view member, const observe::Contact& contact, Time now);
     /// `conflict`: another member responded at this address.
-    void on_probe_failed(std::string_view member, const Error& error, LifeSign sign, Time probed_at,
-                         Time now);
+    void on_probe_failed(std::string_view member, const Error& error, observe::LifeSign sign,
+                         Time probed_at, Time now);
     /// A connection to PostgreSQL has succeeded (nullopt) or failed.
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time now);
     /// The server closed a session on its own.
@@ -165,7 +165,7 @@ private:
     struct Member {
         std::optional<SelfReport> report;
         std::optional<Error> probe_error;  ///< Of the last probe, if it failed.
-        LifeSign probe_sign = LifeSign::none;
+        observe::LifeSign probe_sign = observe::LifeSign::none;
         Time probe_failed_at{};
         MemberKey key;
         std::string absence;                     ///< Why it has no address; empty: it has one.
@@ -225,4 +225,4 @@ private:
     Route route_{{}, "the state of the cluster is not known yet"};
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <tuple>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 using Target = Selector::Target;
@@ -17,7 +17,7 @@ using Target = Selector::Target;
 /// Patroni compares tags as text, ignoring case.
 bool has_tag(const Value& tags, std::string_view name, std::string_view wanted) {
     const Value* tag = tags.find(name);
-    return tag != nullptr && equals_ignoring_case(settings::scalar_text(*tag), wanted);
+    return tag != nullptr && equals_ignoring_case(cluster_settings::scalar_text(*tag), wanted);
 }
 
 std::string role_mismatch(const TopologyMember& member, Target target) {
@@ -34,9 +34,9 @@ std::string role_mismatch(const TopologyMember& member, Target target) {
         case Target::standby_leader:
             return member.role == Role::standby_leader ? "" : "is not a standby leader";
         case Target::replica:
-            return is_replica(member.role) ? "" : "is not a replica";
+            return observe::is_replica(member.role) ? "" : "is not a replica";
         case Target::sync:
-            return is_sync(member.role) ? "" : "is not synchronous";
+            return observe::is_sync(member.role) ? "" : "is not synchronous";
         case Target::async:
             return member.role == Role::replica ? "" : "is not an asynchronous replica";
         case Target::any:
@@ -47,17 +47,18 @@ std::string role_mismatch(const TopologyMember& member, Target target) {
 
 /// Of any member but the primary, whose evidence is newer than its published state.
 std::string state_mismatch(const TopologyMember& member, const Selector& selector) {
-    if (!serves_queries(member.state)) {
+    if (!observe::serves_queries(member.state)) {
         return member.state.empty() ? "is not running" : "is " + shown_word(member.state);
     }
     if (member.unreachable) {
         return "accepts no connections";
     }
-    if (!is_standby(member.role)) {
+    if (!observe::is_standby(member.role)) {
         return "";
     }
     // As in Patroni's `GET /read-only`, the tag does not apply to a leader.
-    if (is_replica(member.role) && settings::is_truthy(member.tags.find("noloadbalance"))) {
+    if (observe::is_replica(member.role) &&
+        cluster_settings::is_truthy(member.tags.find("noloadbalance"))) {
         return "has the noloadbalance tag";
     }
     if (member.progress == ReplicaProgress::diverged) {
@@ -96,7 +97,7 @@ bool is_outranked(const Topology& topology, const TopologyMember& member,
         return false;
     }
     return std::ranges::any_of(topology.members, [&](const TopologyMember& other) {
-        if (is_replica(other.role)) {
+        if (observe::is_replica(other.role)) {
             return read_rank(other, selector) < rank &&
                    own_mismatch(topology, other, selector).empty();
         }
@@ -150,7 +151,7 @@ std::string outranked_replica(const Topology& topology, const Selector& selector
 }
 
 bool serves_reads(const TopologyMember& member) {
-    return is_standby(member.role) && state_mismatch(member, Selector()).empty();
+    return observe::is_standby(member.role) && state_mismatch(member, Selector()).empty();
 }
 
 const TopologyMember* member_at(const Topology& topology, const HostPort& postgres) {
@@ -218,7 +219,7 @@ std::vector<const TopologyMember*> members_to_try(const Topology& topology,
         }
     }
     if (selector.target == Target::replica) {  // libpq takes a standby leader for a replica.
-        std::ranges::stable_partition(members, is_replica, &TopologyMember::role);
+        std::ranges::stable_partition(members, observe::is_replica, &TopologyMember::role);
     }
     return members;
 }
@@ -265,4 +266,4 @@ std::string no_match_reason(const Topology& topology, const Selector& selector) 
     return text;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

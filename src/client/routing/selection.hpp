@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 /// True for a standby that some selector can match.
 bool serves_reads(const TopologyMember& member);
@@ -54,4 +54,4 @@ bool may_match_later(const Topology& topology, const Selector& selector);
 /// Returns why no member matches: one line for the cluster and one for each member.
 std::string no_match_reason(const Topology& topology, const Selector& selector);
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 using Kind = TopologyEvent::Kind;
@@ -121,4 +121,4 @@ std::vector<TopologyEvent> changes_between(const std::shared_ptr<const Topology>
     return Comparison(before, now).events();
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

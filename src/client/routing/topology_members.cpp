@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 TopologyMember to_member(const PublishedMember& published) {
@@ -58,7 +58,7 @@ TopologyMember make_member(const MemberHealth& row, const TopologyMember* before
     }
     member.pooler = before->pooler;
     // In failsafe mode, a primary outlives its member key.
-    if (!member.postgres && !is_container(row.discovered)) {
+    if (!member.postgres && !observe::is_container(row.discovered)) {
         member.postgres = before->postgres;
     }
     if (row.role_source == FactSource::none) {
@@ -88,4 +88,4 @@ std::string owner_of_leader_address(const std::vector<TopologyMember>& members,
     return owner != members.end() ? owner->name : "";
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::routing {
 
 std::vector<TopologyMember> make_members(const std::vector<PublishedMember>& published);
 
@@ -21,4 +21,4 @@ TopologyMember make_member(const MemberHealth& row, const TopologyMember* before
 std::string owner_of_leader_address(const std::vector<TopologyMember>& members,
                                     const std::optional<std::string>& leader_name);
 
-}  // namespace patroni::topology
+}  // namespace patroni::routing

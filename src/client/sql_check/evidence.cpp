@@ -11,15 +11,15 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::sql {
+namespace patroni::sql_check {
 namespace {
 
-using topology::CommitPath;
+using report::CommitPath;
 
 /// A problem of the same kind from Patroni's reports stays, because it names the cause.
 void add_problem(ClusterStatus& cluster, const char* kind, std::string message) {
     if (!cluster.has_problem(kind)) {
-        topology::add_late_problem(cluster, {kind, *cluster.primary, std::move(message)});
+        report::add_late_problem(cluster, {kind, *cluster.primary, std::move(message)});
     }
 }
 
@@ -34,7 +34,7 @@ void refute(ClusterStatus& cluster, const char* kind) {
 }
 
 void observe_commits(ClusterStatus& cluster, CommitPath::State state) {
-    set_commit_path(cluster, topology::commit_path(cluster).with_observed(state));
+    set_commit_path(cluster, report::commit_path(cluster).with_observed(state));
 }
 
 void add_read_only(const Evidence& evidence, ClusterStatus& cluster) {
@@ -56,7 +56,7 @@ void add_blocked_commits(ClusterStatus& cluster, const std::string& sign) {
 
 /// The standby is still a problem, because a failover needs it.
 void end_doubt_about_commits(ClusterStatus& cluster) {
-    const bool had_doubt = topology::commit_path(cluster).state() == CommitPath::State::unknown;
+    const bool had_doubt = report::commit_path(cluster).state() == CommitPath::State::unknown;
     observe_commits(cluster, CommitPath::State::open);
     for (ClusterProblem& problem : cluster.problems) {
         if (had_doubt && problem.kind == problem_kind::not_synchronous) {
@@ -100,7 +100,7 @@ void add_kept_wal(const Statistics& statistics, ClusterStatus& cluster) {
                     "archive_command or its target");
     }
     for (const postgres::Slot& slot : statistics.slots) {
-        if (slot.is_neglected() && !topology::is_slot_of_member(cluster, slot.name)) {
+        if (slot.is_neglected() && !observe::is_slot_of_member(cluster, slot.name)) {
             add_problem(cluster, problem_kind::slot_keeps_wal,
                         slot.description() + ". Start its consumer, or drop the slot");
         }
@@ -109,14 +109,14 @@ void add_kept_wal(const Statistics& statistics, ClusterStatus& cluster) {
 
 void add_stalls(const Stalls& stalls, ClusterStatus& cluster) {
     for (MemberHealth& member : cluster.members) {
-        const std::string& name = topology::name_in_patroni(member);
+        const std::string& name = observe::name_in_patroni(member);
         if (!member.healthy) {
             continue;
         }
         if (std::ranges::count(stalls.receive_nothing, name) > 0) {
-            topology::mark_stalled(member, cluster);
+            report::mark_stalled(member, cluster);
         } else if (std::ranges::count(stalls.replay_nothing, name) > 0) {
-            topology::add_late_reason(
+            report::add_late_reason(
                 member, cluster, problem_kind::replay_lag,
                 "receives WAL, but does not replay it. A query there may block the replay");
         }
@@ -144,7 +144,7 @@ Target target_of(const MemberHealth& primary, const ClusterStatus& cluster) {
     }
     for (const MemberHealth& member : cluster.members) {
         target.standbys.push_back(
-            {topology::name_in_patroni(member), settings::may_be_delayed(member.tags)});
+            {observe::name_in_patroni(member), cluster_settings::may_be_delayed(member.tags)});
     }
     return target;
 }
@@ -185,4 +185,4 @@ void add_evidence(const Evidence& evidence, ClusterStatus& cluster) {
     }
 }
 
-}  // namespace patroni::sql
+}  // namespace patroni::sql_check

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::sql {
+namespace patroni::sql_check {
 
 /// A test write is cancelled after this time.
 inline constexpr std::chrono::seconds k_max_commit_time{2};
@@ -83,4 +83,4 @@ struct Evidence {
 /// another member than the primary is ignored.
 void add_evidence(const Evidence& evidence, ClusterStatus& cluster);
 
-}  // namespace patroni::sql
+}  // namespace patroni::sql_check

@@ -9,7 +9,7 @@
 #include <cstdlib>
 #include <functional>
 
-namespace patroni::sql {
+namespace patroni::sql_check {
 namespace {
 
 using std::chrono::milliseconds;
@@ -297,4 +297,4 @@ Statistics PrimarySession::read_statistics(const Identity& identity, const Targe
     return found;
 }
 
-}  // namespace patroni::sql
+}  // namespace patroni::sql_check

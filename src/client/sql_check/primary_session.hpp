@@ -13,7 +13,7 @@
 #include <string>
 #include <utility>
 
-namespace patroni::sql {
+namespace patroni::sql_check {
 
 /// Examines the primary of a cluster as a new client. Its calls block, and need one thread at a
 /// time.
@@ -54,4 +54,4 @@ private:
     Statistics statistics_;
 };
 
-}  // namespace patroni::sql
+}  // namespace patroni::sql_check

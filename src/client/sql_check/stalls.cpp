@@ -6,10 +6,10 @@
 #include <thread>
 #include <utility>
 
-namespace patroni::sql {
+namespace patroni::sql_check {
 namespace {
 
-using topology::SampleTime;
+using observe::SampleTime;
 
 /// Takes one sample. A query on a standby often holds up its replay for a moment. A base backup has
 /// no position.
@@ -32,7 +32,7 @@ Stalls sample_stalls(postgres::RowReader& reader, const std::vector<WatchedStand
             continue;
         }
         samples.by_name.insert(earlier.extract(name));
-        topology::ReplicaSampler& own = samples.by_name[name];
+        observe::ReplicaSampler& own = samples.by_name[name];
         own.add_leader(Lsn(postgres::size_of(row[1])), now);
         own.add({Lsn(postgres::size_of(row[2])), Lsn(postgres::size_of(row[3]))}, now);
         const bool is_replay_overdue = postgres::is_true(row[4]) && !standby->may_be_delayed;
@@ -56,7 +56,7 @@ std::optional<Stalls> find_stalls(postgres::RowReader& reader,
     const bool has_recent = !samples.by_name.empty() && now - samples.taken_at < k_max_sample_age;
     const SampleTime since = has_recent ? samples.taken_at : now;
     // No commit waits for an asynchronous standby, so a busy one gets more time.
-    const SampleTime end = std::min(since + 2 * topology::k_stall_time, deadline - 2 * k_max_pause);
+    const SampleTime end = std::min(since + 2 * observe::k_stall_time, deadline - 2 * k_max_pause);
     Stalls stalls = sample_stalls(reader, standbys, samples, since, now);
     std::chrono::milliseconds pause{2};
     while (!stalls.empty() && samples.taken_at < end) {
@@ -64,10 +64,10 @@ std::optional<Stalls> find_stalls(postgres::RowReader& reader,
         pause = std::min(2 * pause, k_max_pause);
         stalls = sample_stalls(reader, standbys, samples, since, steady_now());
     }
-    if (!stalls.empty() && samples.taken_at - since < topology::k_stall_time) {
+    if (!stalls.empty() && samples.taken_at - since < observe::k_stall_time) {
         return std::nullopt;
     }
     return stalls;
 }
 
-}  // namespace patroni::sql
+}  // namespace patroni::sql_check

@@ -50,11 +50,11 @@ bool may_report_itself(const Seeds& seeds, const Error& error) {
 /// Returns the members without a member key that a primary still lists as synchronous standbys, and
 /// whose port was not checked. The pointers are into `discovery`.
 std::vector<GoneMember*> awaited_gone_members(
-    Census& discovery, const std::vector<topology::Observation>& observations) {
+    Census& discovery, const std::vector<observe::Observation>& observations) {
     std::vector<GoneMember*> awaited;
     const auto add_from = [&](std::vector<GoneMember>& all, std::string_view scope) {
         for (GoneMember& gone : all) {
-            const auto waits_for_it = [&](const topology::Observation& seen) {
+            const auto waits_for_it = [&](const observe::Observation& seen) {
                 return seen.answer && waits_for(*seen.answer, gone.name) &&
                        codec::identity_mismatch(*seen.answer, scope, "", "").empty();
             };
@@ -80,7 +80,7 @@ transport::SteadyTime part_of(transport::SteadyTime deadline, int percent) {
     return now + (deadline - now) * percent / 100;
 }
 
-MemberPoll::MemberPoll(monitoring::Dispatcher& dispatcher, discovery::Request request,
+MemberPoll::MemberPoll(requests::Dispatcher& dispatcher, discovery::Request request,
                        PollMemory& memory)
     : dispatcher_(dispatcher),
       request_(std::move(request)),
@@ -111,7 +111,7 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
         source_timer_ = dispatcher_.http().wait(
             late_after, [this, owner = owner_.lock()] { on_source_late(); });
     }
-    operations_.push_back(discovery::find_members(
+    operations_.push_back(status::find_members(
         dispatcher_, source, [this, owner = owner_.lock()](Result<Discovery> result) {
             on_discovery(std::move(result));
         }));
@@ -314,7 +314,7 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
             seen != earlier_.end()) {
             operations_.push_back(dispatcher_.http().wait(
                 std::chrono::milliseconds(0), [this, owner = owner_.lock(), index, seen] {
-                    on_observation(index, topology::Observation(seen->second));
+                    on_observation(index, observe::Observation(seen->second));
                 }));
             continue;
         }
@@ -324,7 +324,7 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
              .after_failure = member.postgres.has_value(),
              .depth = port_depth_for(member),
              .of_primary = memory_.checks_health},
-            [this, owner = owner_.lock(), index](topology::Observation&& seen) {
+            [this, owner = owner_.lock(), index](observe::Observation&& seen) {
                 on_observation(index, std::move(seen));
             }));
     }
@@ -368,7 +368,7 @@ bool MemberPoll::needs_hang_check(const RosterEntry& member) const {
     return request_.is_repeated || may_be_hung;
 }
 
-void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen) {
+void MemberPoll::on_observation(std::size_t index, observe::Observation&& seen) {
     auto& silent_since = discovery_.members[index].memory.silent_since;
     silent_since = seen.answer ? std::nullopt : std::optional(silent_since.value_or(seen.at));
     observations_[index] = std::move(seen);

@@ -49,7 +49,7 @@ struct PollMemory {
 class MemberPoll {
 public:
     /// `memory` must outlive this object.
-    MemberPoll(monitoring::Dispatcher& dispatcher, discovery::Request request, PollMemory& memory);
+    MemberPoll(requests::Dispatcher& dispatcher, discovery::Request request, PollMemory& memory);
 
     /// `listed` is called when the source has first listed the members, before they are queried.
     void on_listed(Callback<void()> listed) { on_listed_ = std::move(listed); }
@@ -74,10 +74,8 @@ public:
     /// Why the source did not list the members.
     const std::optional<Error>& source_error() const noexcept { return source_error_; }
     /// One for each member of the discovery: an error until the member responds.
-    const std::vector<topology::Observation>& observations() const noexcept {
-        return observations_;
-    }
-    std::vector<topology::Observation>& observations() noexcept { return observations_; }
+    const std::vector<observe::Observation>& observations() const noexcept { return observations_; }
+    std::vector<observe::Observation>& observations() noexcept { return observations_; }
     /// The containers of other clusters, which were not queried.
     const roster::Members& skipped() const noexcept { return skipped_; }
     /// Members of other clusters get at most `GET /patroni`.
@@ -114,7 +112,7 @@ private:
                                        transport::SteadyTime of_all) const;
     std::optional<HostPort> postgres_of(const RosterEntry& member) const;
     bool needs_hang_check(const RosterEntry& member) const;
-    void on_observation(std::size_t index, topology::Observation&& seen);
+    void on_observation(std::size_t index, observe::Observation&& seen);
     void on_all_observed();
     bool query_spare_seeds();
     void merge_seeds();
@@ -123,7 +121,7 @@ private:
     void ask(std::vector<ProgressQuestion> questions, Callback<void()> done);
     void end(std::optional<Error> error);
 
-    monitoring::Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     discovery::Request request_;
     PollMemory& memory_;
     std::shared_ptr<transport::Budget> budget_;
@@ -140,13 +138,13 @@ private:
     std::optional<Error> source_error_;
     Census discovery_;
     roster::Members skipped_;
-    std::vector<topology::Observation> observations_;
+    std::vector<observe::Observation> observations_;
     std::vector<bool> has_ended_;
     std::size_t pending_ = 0;
     std::size_t spare_seeds_ = 0;  ///< The last members, from `query_spare_seeds`.
-    std::map<Origin, topology::Observation> earlier_;       ///< From before `restart`.
-    std::map<Origin, topology::Observation> before_merge_;  ///< See `merge_seed_responses`.
-    std::set<Origin> were_silent_;                          ///< In the last poll, however long ago.
+    std::map<Origin, observe::Observation> earlier_;       ///< From before `restart`.
+    std::map<Origin, observe::Observation> before_merge_;  ///< See `merge_seed_responses`.
+    std::set<Origin> were_silent_;                         ///< In the last poll, however long ago.
     bool is_cancelled_ = false;
     std::vector<Operation> operations_;
 };

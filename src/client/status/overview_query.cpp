@@ -17,7 +17,7 @@ constexpr int k_detail_percent = 50;
 
 }  // namespace
 
-OverviewQuery::OverviewQuery(monitoring::Dispatcher& dispatcher, std::vector<Candidate> candidates,
+OverviewQuery::OverviewQuery(requests::Dispatcher& dispatcher, std::vector<Candidate> candidates,
                              Done done)
     : dispatcher_(dispatcher), candidates_(std::move(candidates)), done_(std::move(done)) {}
 
@@ -40,7 +40,7 @@ void OverviewQuery::on_overview(Result<ClusterOverview> overview) {
         return start_details(*std::move(overview));
     }
     Error& error = overview.error();
-    if (topology::may_try_next_member(error, steady_now() - sent_at_) && !is_cancelled_ &&
+    if (observe::may_try_next_member(error, steady_now() - sent_at_) && !is_cancelled_ &&
         index_ + 1 < candidates_.size()) {
         ++index_;
         return start();

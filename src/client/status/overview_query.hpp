@@ -28,9 +28,9 @@ public:
     };
     using Done = Callback<void(Result<OverviewRead>)>;
 
-    OverviewQuery(monitoring::Dispatcher& dispatcher, std::vector<Candidate> candidates, Done done);
+    OverviewQuery(requests::Dispatcher& dispatcher, std::vector<Candidate> candidates, Done done);
 
-    /// The next candidate is tried only if `topology::may_try_next_member` allows that.
+    /// The next candidate is tried only if `observe::may_try_next_member` allows that.
     void start();
     /// For an overview that the first candidate has already returned.
     void start_details(ClusterOverview overview);
@@ -42,7 +42,7 @@ private:
     transport::SteadyTime deadline_for(int percent) const;
     rest::MemberAccess access_for(int percent) const;
 
-    monitoring::Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     std::vector<Candidate> candidates_;
     Done done_;
     std::size_t index_ = 0;

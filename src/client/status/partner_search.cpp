@@ -24,8 +24,8 @@ bool is_at_site(const FoundClusters::Found& found, const Partnership::Site& site
 
 }  // namespace
 
-std::vector<topology::SeenCluster> FoundClusters::seen() const {
-    std::vector<topology::SeenCluster> all;
+std::vector<report::SeenCluster> FoundClusters::seen() const {
+    std::vector<report::SeenCluster> all;
     all.reserve(clusters.size());
     for (const Found& found : clusters) {
         all.push_back({&found.status, codec::site_of(found.status, found.source), found.is_named});
@@ -33,7 +33,7 @@ std::vector<topology::SeenCluster> FoundClusters::seen() const {
     return all;
 }
 
-PartnerSearch::PartnerSearch(monitoring::Dispatcher& dispatcher, discovery::Request own,
+PartnerSearch::PartnerSearch(requests::Dispatcher& dispatcher, discovery::Request own,
                              PartnerQuery query, PartnerConnections& connections,
                              Callback<void(Result<FoundClusters>)> done)
     : dispatcher_(dispatcher),
@@ -110,7 +110,7 @@ void PartnerSearch::search(const Seeds& seeds, Reason reason) {
     const auto read_related = [self = shared_from_this(), reason](Seeds of, const Discovery& all) {
         const PartnerQuery& query = self->query_;
         const bool is_own_source = codec::source_of_site(of) == self->own_source_;
-        for (std::string& scope : topology::related_scopes(all, query.own, query.upstream)) {
+        for (std::string& scope : report::related_scopes(all, query.own, query.upstream)) {
             if (!is_own_source || scope != plain_scope(query.own.scope)) {
                 of.scope = std::move(scope);
                 self->read(of, reason);

@@ -35,7 +35,7 @@ struct FoundClusters {
     std::optional<Error> error;  ///< Of one of the reads, so clusters can be missing.
     bool has_primary_without_dcs = false;
 
-    std::vector<topology::SeenCluster> seen() const;
+    std::vector<report::SeenCluster> seen() const;
 };
 
 /// What repeated searches share. It must not outlive their HttpClient.
@@ -53,7 +53,7 @@ struct PartnerConnections {
 class PartnerSearch : public std::enable_shared_from_this<PartnerSearch> {
 public:
     /// `own` has the source of the cluster itself, and the deadline.
-    PartnerSearch(monitoring::Dispatcher& dispatcher, discovery::Request own, PartnerQuery query,
+    PartnerSearch(requests::Dispatcher& dispatcher, discovery::Request own, PartnerQuery query,
                   PartnerConnections& connections, Callback<void(Result<FoundClusters>)> done);
 
     /// Calls `done` before it returns if there is nothing to read. The only Error is `cancelled`.
@@ -70,7 +70,7 @@ private:
     void read_stored_addresses();
     void end_step();
 
-    monitoring::Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     discovery::Request own_;
     std::string own_source_;
     PartnerQuery query_;

@@ -14,13 +14,13 @@
 namespace patroni {
 namespace {
 
+using observe::k_stall_time;
+using observe::Observation;
 using std::chrono::milliseconds;
-using topology::k_stall_time;
-using topology::Observation;
 
 class ProgressCheck : public std::enable_shared_from_this<ProgressCheck> {
 public:
-    ProgressCheck(monitoring::Dispatcher& dispatcher, rest::MemberAccess access,
+    ProgressCheck(requests::Dispatcher& dispatcher, rest::MemberAccess access,
                   const std::vector<RosterEntry>& members, std::vector<Observation>& observations,
                   SamplesByAddress& samples, Callback<void()> done)
         : dispatcher_(dispatcher),
@@ -67,9 +67,9 @@ private:
         if (!response.standby_position()) {
             return;
         }
-        topology::ReplicaSampler& samples = samples_[*members_[question.replica].api];
+        observe::ReplicaSampler& samples = samples_[*members_[question.replica].api];
         samples.add(
-            topology::ReplicaSample::of(response, wall_now() - replica.notes.leader_clock_lag),
+            observe::ReplicaSample::of(response, wall_now() - replica.notes.leader_clock_lag),
             steady_now());
         note_progress(replica, samples, question.lag_limit);
         if (replica.notes.is_progress_in_doubt) {
@@ -99,7 +99,7 @@ private:
         }));
     }
 
-    monitoring::Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     rest::MemberAccess access_;
     const std::vector<RosterEntry>& members_;
     std::vector<Observation>& observations_;
@@ -108,13 +108,13 @@ private:
     std::vector<Operation> operations_;
     std::vector<ProgressQuestion> undecided_;
     std::size_t pending_ = 0;
-    milliseconds::rep pauses_left_ = topology::k_pace_time / k_stall_time;
+    milliseconds::rep pauses_left_ = observe::k_pace_time / k_stall_time;
     bool is_cancelled_ = false;
 };
 
 }  // namespace
 
-Operation check_progress(monitoring::Dispatcher& dispatcher, rest::MemberAccess access,
+Operation check_progress(requests::Dispatcher& dispatcher, rest::MemberAccess access,
                          const std::vector<RosterEntry>& members,
                          std::vector<Observation>& observations, SamplesByAddress& samples,
                          std::vector<ProgressQuestion> questions, Callback<void()> done) {

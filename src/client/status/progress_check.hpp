@@ -17,10 +17,9 @@ namespace patroni {
 /// gets it again after one second, and after two. Notes the results in `observations`, and calls
 /// `done`. The deadline of `access` can leave a result unknown. The references must live until
 /// then.
-Operation check_progress(monitoring::Dispatcher& dispatcher, rest::MemberAccess access,
+Operation check_progress(requests::Dispatcher& dispatcher, rest::MemberAccess access,
                          const std::vector<RosterEntry>& members,
-                         std::vector<topology::Observation>& observations,
-                         SamplesByAddress& samples, std::vector<ProgressQuestion> questions,
-                         Callback<void()> done);
+                         std::vector<observe::Observation>& observations, SamplesByAddress& samples,
+                         std::vector<ProgressQuestion> questions, Callback<void()> done);
 
 }  // namespace patroni

@@ -14,10 +14,10 @@
 namespace patroni {
 namespace {
 
-using topology::Movement;
-using topology::Observation;
-using topology::ReplicaSample;
-using topology::ReplicaSampler;
+using observe::Movement;
+using observe::Observation;
+using observe::ReplicaSample;
+using observe::ReplicaSampler;
 
 using ScopeAndIdentifier = std::pair<std::string_view, std::optional<std::string_view>>;
 
@@ -49,21 +49,21 @@ std::map<ScopeAndIdentifier, std::size_t> find_leaders(
 /// Patroni before 3.2 does not report its name, and only a DCS as the source supplies it.
 bool may_wait_for(const MemberStatus& primary, const MemberStatus& standby,
                   const RosterEntry& member) {
-    if (std::ranges::none_of(primary.replication, topology::is_synchronous)) {
+    if (std::ranges::none_of(primary.replication, observe::is_synchronous)) {
         return false;
     }
-    const auto name = standby.name ? standby.name : topology::patroni_name(member);
+    const auto name = standby.name ? standby.name : observe::patroni_name(member);
     return !name || waits_for(primary, *name);
 }
 
 bool may_be_streaming(const MemberStatus& standby) {
-    const topology::WalSource source = topology::kind_of(standby).wal_source;
-    return source == topology::WalSource::unknown || topology::is_stream(source);
+    const observe::WalSource source = observe::kind_of(standby).wal_source;
+    return source == observe::WalSource::unknown || observe::is_stream(source);
 }
 
 bool has_fresh_commit(const ReplicaSample& sample) {
     return sample.commit_age > -rest::k_max_clock_error &&
-           sample.commit_age < topology::k_stall_time;
+           sample.commit_age < observe::k_stall_time;
 }
 
 /// Usually the primary has only responded first. Newer versions report whether they stream.
@@ -77,13 +77,13 @@ bool seems_ahead(const Observation& replica, const ReplicaSample& sample,
 std::uint64_t lag_limit_of(const RosterEntry& member, const Census& census) {
     if (member.scope) {
         if (const auto read = census.clusters.find(*member.scope); read != census.clusters.end()) {
-            return settings::maximum_lag_on_failover(read->second.config);
+            return cluster_settings::maximum_lag_on_failover(read->second.config);
         }
         if (const auto known = census.configs.find(*member.scope); known != census.configs.end()) {
-            return settings::maximum_lag_on_failover(known->second);
+            return cluster_settings::maximum_lag_on_failover(known->second);
         }
     }
-    return settings::maximum_lag_on_failover(Value());
+    return cluster_settings::maximum_lag_on_failover(Value());
 }
 
 std::optional<bool> stands_still(Movement movement) {
@@ -110,7 +110,7 @@ void begin_round(Observation& replica, ReplicaSampler& samples, bool has_fresh_c
     if (has_fresh_commit) {
         samples.set_advancing(true, true);
     }
-    if (settings::may_be_delayed(replica.answer->tags)) {
+    if (cluster_settings::may_be_delayed(replica.answer->tags)) {
         replica.notes.replay = Movement::too_slow;  // As intended, so it is worth no request.
     }
 }
@@ -118,24 +118,24 @@ void begin_round(Observation& replica, ReplicaSampler& samples, bool has_fresh_c
 }  // namespace
 
 void note_progress(Observation& replica, const ReplicaSampler& samples, std::uint64_t lag_limit) {
-    topology::MemberNotes& notes = replica.notes;
+    observe::MemberNotes& notes = replica.notes;
     const Lsn received = *replica.answer->standby_position();
     const auto is_receipt_in_doubt = [&] {
-        const Lsn end = *samples.leader().at(topology::SampleTime::max());
+        const Lsn end = *samples.leader().at(observe::SampleTime::max());
         return is_in_doubt(notes.receipt, lag_bytes(end, received), lag_limit);
     };
     const auto is_replay_in_doubt = [&] {
         const Lsn replayed = replica.answer->replayed_location.value_or(received);
         return is_in_doubt(notes.replay, lag_bytes(received, replayed),
-                           topology::k_tolerated_replay_bytes);
+                           observe::k_tolerated_replay_bytes);
     };
     if (is_receipt_in_doubt()) {
-        notes.receipt = samples.receipt(topology::k_stall_time).movement;
+        notes.receipt = samples.receipt(observe::k_stall_time).movement;
     }
     if (!samples.lacks_replay()) {
         notes.replay = Movement::keeps_pace;
     } else if (is_replay_in_doubt()) {
-        notes.replay = samples.replay(topology::k_stall_time).movement;
+        notes.replay = samples.replay(observe::k_stall_time).movement;
     }
     notes.is_progress_in_doubt = is_receipt_in_doubt() || is_replay_in_doubt();
     notes.age = samples.age();
@@ -147,7 +147,7 @@ void note_progress(Observation& replica, const ReplicaSampler& samples, std::uin
 
 std::vector<ProgressQuestion> sample_replicas(const Census& census,
                                               std::vector<Observation>& observations,
-                                              SamplesByAddress& samples, topology::SampleTime now) {
+                                              SamplesByAddress& samples, observe::SampleTime now) {
     const std::vector<RosterEntry>& members = census.members;
     const auto leaders = find_leaders(observations);
     SamplesByAddress earlier = std::exchange(samples, {});
@@ -192,7 +192,7 @@ std::vector<ProgressQuestion> apply_lag_limit(const Value& config,
                                               const std::vector<RosterEntry>& members,
                                               std::vector<Observation>& observations,
                                               SamplesByAddress& samples) {
-    const std::uint64_t limit = settings::maximum_lag_on_failover(config);
+    const std::uint64_t limit = cluster_settings::maximum_lag_on_failover(config);
     std::vector<ProgressQuestion> questions;
     for (const std::size_t index : cluster) {
         const auto& api = members[index].api;
@@ -213,7 +213,7 @@ std::vector<ProgressQuestion> apply_lag_limit(const Value& config,
 
 bool waits_for(const MemberStatus& primary, std::string_view standby) {
     return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& connection) {
-        return topology::is_synchronous(connection) &&
+        return observe::is_synchronous(connection) &&
                equals_ignoring_case(connection.application_name, standby);
     });
 }

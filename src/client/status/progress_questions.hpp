@@ -15,7 +15,7 @@
 namespace patroni {
 
 /// The positions of earlier rounds.
-using SamplesByAddress = std::map<Origin, topology::ReplicaSampler>;
+using SamplesByAddress = std::map<Origin, observe::ReplicaSampler>;
 
 /// A request that can decide about a replica. The numbers are indices of members.
 struct ProgressQuestion {
@@ -27,21 +27,21 @@ struct ProgressQuestion {
 };
 
 /// Notes in `replica` what its samples show. A finding stays for the rest of the round.
-void note_progress(topology::Observation& replica, const topology::ReplicaSampler& samples,
+void note_progress(observe::Observation& replica, const observe::ReplicaSampler& samples,
                    std::uint64_t lag_limit);
 
 /// Adds the responses of a round to `samples`, and notes in `observations` what they show. That has
 /// one element for each member. Returns the remaining doubts.
 std::vector<ProgressQuestion> sample_replicas(const Census& census,
-                                              std::vector<topology::Observation>& observations,
-                                              SamplesByAddress& samples, topology::SampleTime now);
+                                              std::vector<observe::Observation>& observations,
+                                              SamplesByAddress& samples, observe::SampleTime now);
 
 /// Without a DCS, the dynamic configuration is read after `sample_replicas`. Returns the further
 /// doubts that its lag limit raises about the members with the indices `cluster`.
 std::vector<ProgressQuestion> apply_lag_limit(const Value& config,
                                               const std::vector<std::size_t>& cluster,
                                               const std::vector<RosterEntry>& members,
-                                              std::vector<topology::Observation>& observations,
+                                              std::vector<observe::Observation>& observations,
                                               SamplesByAddress& samples);
 
 /// True if the primary lists a synchronous standby of this name.

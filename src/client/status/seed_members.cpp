@@ -14,7 +14,7 @@
 #include <map>
 #include <set>
 
-namespace patroni::discovery {
+namespace patroni::status {
 namespace {
 
 constexpr std::chrono::milliseconds k_min_hang_time{500};
@@ -33,7 +33,7 @@ Discovery from_status(const Origin& seed, const MemberStatus& status) {
     const std::string rest =
         ", so only this member is known. For the others, list all members, or use the DCS or "
         "registrator as the source";
-    if (!topology::has_cluster_route(status)) {
+    if (!observe::has_cluster_route(status)) {
         discovery.problems.push_back(
             {"seed_without_cluster", seed.text(),
              "Patroni " + status.patroni_version +
@@ -49,7 +49,7 @@ Discovery from_status(const Origin& seed, const MemberStatus& status) {
 /// results decide which of them get `GET /cluster`.
 class SeedQueries : public std::enable_shared_from_this<SeedQueries> {
 public:
-    SeedQueries(monitoring::Dispatcher& dispatcher, Request request,
+    SeedQueries(requests::Dispatcher& dispatcher, discovery::Request request,
                 Callback<void(Result<Discovery>)> done)
         : dispatcher_(dispatcher), request_(std::move(request)), done_(std::move(done)) {}
 
@@ -112,21 +112,21 @@ private:
             }
             errors_.emplace(seed, status.error());
             results_.push_back(
-                topology::status_result(status.error(), started_at_, silent_since(seeds()[seed])));
+                observe::status_result(status.error(), started_at_, silent_since(seeds()[seed])));
         } else if (is_of_other_cluster(*status)) {
             results_.emplace_back();
-        } else if (status->version && !topology::has_cluster_route(*status)) {
+        } else if (status->version && !observe::has_cluster_route(*status)) {
             if (!first_response_) {
                 return finish(seed, from_status(seeds()[seed], *status));
             }
             results_.emplace_back();
         } else {
-            results_.push_back(topology::status_result(*status, wall_now()));
+            results_.push_back(observe::status_result(*status, wall_now()));
             if (!first_response_) {
                 first_response_ = FirstResponse{seed, *status};
             }
             config_ = request_.roster->config_of(status->scope);
-            if (topology::is_leader_with_dcs(results_.back(), config_, request_.is_repeated)) {
+            if (observe::is_leader_with_dcs(results_.back(), config_, request_.is_repeated)) {
                 return get_next_cluster();
             }
         }
@@ -137,7 +137,7 @@ private:
     }
 
     /// Returns nullopt if none of the seeds that were queried is left.
-    std::optional<std::size_t> next_recipient(const topology::Recipients& recipients) const {
+    std::optional<std::size_t> next_recipient(const observe::Recipients& recipients) const {
         for (const std::size_t seed : recipients.members) {
             if (!asked_.contains(seed)) {
                 return seed;
@@ -151,8 +151,7 @@ private:
     }
 
     void get_next_cluster() {
-        const auto recipients =
-            topology::choose_recipients(results_, config_, request_.is_repeated);
+        const auto recipients = observe::choose_recipients(results_, config_, request_.is_repeated);
         if (const auto seed = next_recipient(recipients)) {
             asked_.insert(*seed);
             asked_at_ = steady_now();
@@ -165,7 +164,7 @@ private:
         }
         if (const auto seed = recipients.without_dcs) {
             errors_.insert_or_assign(
-                *seed, topology::cluster_not_requested(seeds()[*seed], *results_[*seed].contact));
+                *seed, observe::cluster_not_requested(seeds()[*seed], *results_[*seed].contact));
         }
         if (results_.size() < seeds().size()) {
             return get_next_status();
@@ -177,19 +176,19 @@ private:
     void on_cluster(std::size_t seed, Result<rest::ClusterResponse> response) {
         const Origin& origin = seeds()[seed];
         if (response && response->overview && response->overview->members.empty()) {
-            response = no_member_listed(origin);
+            response = discovery::no_member_listed(origin);
         }
         if (response) {
-            return finish(seed, response->overview
-                                    ? members_of_overview(origin, std::move(*response->overview))
-                                    : from_status(origin, *response->status));
+            return finish(seed, response->overview ? discovery::members_of_overview(
+                                                         origin, std::move(*response->overview))
+                                                   : from_status(origin, *response->status));
         }
         const Error& error = response.error();
         const bool is_still_slow = results_[seed].slowness && error.kind == ErrorKind::timeout;
         if (!is_still_slow) {
             errors_.insert_or_assign(seed, error);
         }
-        if (!topology::may_try_next_member(error, steady_now() - asked_at_)) {
+        if (!observe::may_try_next_member(error, steady_now() - asked_at_)) {
             return fail(seed);
         }
         get_next_cluster();
@@ -220,14 +219,14 @@ private:
         done_(std::move(discovery));
     }
 
-    monitoring::Dispatcher& dispatcher_;
-    Request request_;
+    requests::Dispatcher& dispatcher_;
+    discovery::Request request_;
     Callback<void(Result<Discovery>)> done_;
     WallTime started_at_ = wall_now();
     /// A seed that is only slow may have lost its DCS, and the next attempt has more time.
     bool has_short_deadline_ =
         request_.is_repeated && request_.deadline - steady_now() < k_min_hang_time;
-    std::vector<topology::StatusResult> results_;  ///< Of the first seeds.
+    std::vector<observe::StatusResult> results_;  ///< Of the first seeds.
     std::optional<FirstResponse> first_response_;
     Value config_;                         ///< Of its cluster, as far as it is known.
     std::set<std::size_t> asked_;          ///< The seeds that got `GET /cluster`.
@@ -238,17 +237,17 @@ private:
 
 }  // namespace
 
-Operation find_members(monitoring::Dispatcher& dispatcher, const Request& request,
+Operation find_members(requests::Dispatcher& dispatcher, const discovery::Request& request,
                        Callback<void(Result<Discovery>)> done) {
     if (request.seeds.kind != Seeds::Kind::api || request.published) {
-        return discover(dispatcher.http(), request, std::move(done));
+        return discovery::discover(dispatcher.http(), request, std::move(done));
     }
     auto finish = [done = std::move(done)](Result<Discovery> found) mutable {
-        done(finish_discovery(std::move(found), Seeds::Kind::api));
+        done(discovery::finish_discovery(std::move(found), Seeds::Kind::api));
     };
     auto queries = std::make_shared<SeedQueries>(dispatcher, request, std::move(finish));
     queries->get_next_status();
     return operation_of(queries);
 }
 
-}  // namespace patroni::discovery
+}  // namespace patroni::status

@@ -9,7 +9,7 @@
 #include <deque>
 #include <utility>
 
-namespace patroni::discovery {
+namespace patroni::status {
 namespace {
 
 constexpr std::chrono::milliseconds k_time_limit{1200};
@@ -19,7 +19,7 @@ constexpr std::size_t k_max_containers = 5;
 /// Examines one server after the other, until one of them may still begin to work.
 class Examination : public std::enable_shared_from_this<Examination> {
 public:
-    Examination(monitoring::Dispatcher& dispatcher, const Request& request, Error symptom,
+    Examination(requests::Dispatcher& dispatcher, const discovery::Request& request, Error symptom,
                 Callback<void(Diagnosis)> done)
         : dispatcher_(dispatcher),
           source_(request.seeds),
@@ -27,7 +27,7 @@ public:
           deadline_(std::min(request.deadline, steady_now() + k_time_limit)),
           symptom_(std::move(symptom)),
           done_(std::move(done)),
-          peer_(peer_of(source_)),
+          peer_(discovery::peer_of(source_)),
           servers_(source_.endpoints.begin(), source_.endpoints.end()) {}
 
     void start() {
@@ -56,9 +56,10 @@ private:
             dcs::must_find_endpoints(source_) || servers_.empty()) {
             return done_({symptom_, {}});
         }
-        Advice advice = advice_for_error(source_, peer_, symptom_);
+        discovery::Advice advice = discovery::advice_for_error(source_, peer_, symptom_);
         const bool is_missing = symptom_.kind == ErrorKind::not_found;
-        if (advice.cure == Advice::Cure::time && !doubts_port(symptom_) && !is_missing) {
+        if (advice.cure == discovery::Advice::Cure::time && !discovery::doubts_port(symptom_) &&
+            !is_missing) {
             return done_({symptom_, std::move(advice)});
         }
         // The server of the symptom is first, because the advice must fit that error.
@@ -75,7 +76,7 @@ private:
         if (has_symptom(servers_.front())) {
             return on_error(symptom_);
         }
-        if (peer_ == Peer::store) {
+        if (peer_ == discovery::Peer::store) {
             return read(source_, then(&Examination::on_listing));
         }
         step_ = dispatcher_.get_status(
@@ -85,8 +86,8 @@ private:
 
     void read(Seeds source, Callback<void(Result<Discovery>)> next) {
         source.endpoints = {servers_.front()};
-        step_ = discover(dispatcher_.http(), {std::move(source), member_tls_, deadline_},
-                         std::move(next));
+        step_ = discovery::discover(dispatcher_.http(), {std::move(source), member_tls_, deadline_},
+                                    std::move(next));
     }
 
     void on_listing(Result<Discovery> listed) {
@@ -94,9 +95,9 @@ private:
             return on_error(std::move(listed).error());
         }
         if (source_.kind != Seeds::Kind::registrator || listed->members.empty()) {
-            return finish(Advice::Cure::time);
+            return finish(discovery::Advice::Cure::time);
         }
-        peer_ = Peer::container;
+        peer_ = discovery::Peer::container;
         first_.reset();
         servers_.clear();
         for (const DiscoveredMember& member : listed->members) {
@@ -109,33 +110,35 @@ private:
 
     void on_status(Result<MemberStatus> status) {
         if (status) {
-            return finish(Advice::Cure::time);
+            return finish(discovery::Advice::Cure::time);
         }
         on_error(std::move(status).error());
     }
 
     void on_error(Error error) {
         error_ = std::move(error);
-        if (peer_ == Peer::store && error_.kind == ErrorKind::not_found) {
+        if (peer_ == discovery::Peer::store && error_.kind == ErrorKind::not_found) {
             servers_.resize(1);  // The other servers of a DCS have the same keys,
             first_.reset();      // and one that works is enough.
-            similar_ = similar_sources(source_);
+            similar_ = discovery::similar_sources(source_);
             return read_similar();
         }
-        if (peer_ == Peer::store && error_.kind == ErrorKind::unauthorized) {
+        if (peer_ == discovery::Peer::store && error_.kind == ErrorKind::unauthorized) {
             servers_.resize(1);  // Each check of a password costs etcd much time.
         }
-        if (!doubts_port(error_)) {
+        if (!discovery::doubts_port(error_)) {
             return on_advice({});
         }
-        auto tls =
-            peer_ == Peer::store ? std::make_shared<const TlsSettings>(source_.tls) : member_tls_;
-        step_ = identify_port(dispatcher_.http(), servers_.front(), error_, std::move(tls),
-                              deadline_, then(&Examination::on_identity));
+        auto tls = peer_ == discovery::Peer::store
+                       ? std::make_shared<const TlsSettings>(source_.tls)
+                       : member_tls_;
+        step_ =
+            discovery::identify_port(dispatcher_.http(), servers_.front(), error_, std::move(tls),
+                                     deadline_, then(&Examination::on_identity));
     }
 
-    void on_identity(PortIdentity identity) {
-        on_advice(advice_for_port(source_, peer_, servers_.front(), identity));
+    void on_identity(discovery::PortIdentity identity) {
+        on_advice(discovery::advice_for_port(source_, peer_, servers_.front(), identity));
     }
 
     void read_similar() {
@@ -147,41 +150,41 @@ private:
 
     void on_similar(Result<Discovery> found) {
         if (found && !found->members.empty()) {
-            return on_advice(advice_for_similar(similar_.front(), *found));
+            return on_advice(discovery::advice_for_similar(similar_.front(), *found));
         }
         similar_.erase(similar_.begin());
         read_similar();
     }
 
     /// Without a remedy, the error itself decides.
-    void on_advice(Advice advice) {
+    void on_advice(discovery::Advice advice) {
         if (advice.remedy.empty()) {
-            advice = advice_for_error(source_, peer_, error_);
+            advice = discovery::advice_for_error(source_, peer_, error_);
         }
         if (!first_) {
             first_ = Diagnosis{error_, advice};
         }
         servers_.pop_front();
-        if (advice.cure == Advice::Cure::time || servers_.empty()) {
+        if (advice.cure == discovery::Advice::Cure::time || servers_.empty()) {
             return finish(advice.cure);
         }
         examine_server();
     }
 
-    void finish(Advice::Cure cure) {
+    void finish(discovery::Advice::Cure cure) {
         Diagnosis diagnosis = first_.value_or(Diagnosis{symptom_, {}});
         diagnosis.advice.cure = cure;
         done_(std::move(diagnosis));
     }
 
-    monitoring::Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     Seeds source_;
     std::shared_ptr<const TlsSettings> member_tls_;
     transport::SteadyTime deadline_;
     Error symptom_;
     Callback<void(Diagnosis)> done_;
 
-    Peer peer_;
+    discovery::Peer peer_;
     std::deque<Origin> servers_;  ///< The first one is being examined.
     Error error_;                 ///< Of that server.
     std::vector<Seeds> similar_;  ///< Still to be read there.
@@ -192,12 +195,12 @@ private:
 
 }  // namespace
 
-Operation diagnose_source(monitoring::Dispatcher& dispatcher, const Request& request, Error symptom,
-                          Callback<void(Diagnosis)> done) {
+Operation diagnose_source(requests::Dispatcher& dispatcher, const discovery::Request& request,
+                          Error symptom, Callback<void(Diagnosis)> done) {
     const auto examination =
         std::make_shared<Examination>(dispatcher, request, std::move(symptom), std::move(done));
     examination->start();
     return operation_of(examination);
 }
 
-}  // namespace patroni::discovery
+}  // namespace patroni::status

@@ -4,11 +4,11 @@
 #include "discovery/source_advice.hpp"
 #include "requests/dispatcher.hpp"
 
-namespace patroni::discovery {
+namespace patroni::status {
 
 struct Diagnosis {
     Error error;
-    Advice advice;
+    discovery::Advice advice;
 };
 
 /// Finds out why a source has never worked, for a Client and a Monitor alike. `symptom` is the
@@ -17,7 +17,7 @@ struct Diagnosis {
 ///
 /// The cure is a change only if each endpoint shows a mistake. `done` is called within about a
 /// second, and never from within this function. After a cancel, there is no advice.
-Operation diagnose_source(monitoring::Dispatcher& dispatcher, const Request& request, Error symptom,
-                          Callback<void(Diagnosis)> done);
+Operation diagnose_source(requests::Dispatcher& dispatcher, const discovery::Request& request,
+                          Error symptom, Callback<void(Diagnosis)> done);
 
-}  // namespace patroni::discovery
+}  // namespace patroni::status

@@ -69,7 +69,7 @@ std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
     return std::max<std::size_t>(requests_to({&cluster, 1}, requests) + other_requests, 1);
 }
 
-StatusRound::StatusRound(monitoring::Dispatcher& dispatcher, discovery::Request request,
+StatusRound::StatusRound(requests::Dispatcher& dispatcher, discovery::Request request,
                          std::shared_ptr<RoundMemory> memory,
                          Callback<void(Result<StatusReport>)> done)
     : dispatcher_(dispatcher),
@@ -143,14 +143,14 @@ OverviewSchedule::Responses StatusRound::responses_of(const Indices& members) co
 }
 
 /// A hung PostgreSQL explains a missing response without an outage of the DCS.
-std::optional<topology::Slowness> StatusRound::slowness_of(std::size_t member) const {
-    const topology::Observation& seen = members_.observations()[member];
+std::optional<observe::Slowness> StatusRound::slowness_of(std::size_t member) const {
+    const observe::Observation& seen = members_.observations()[member];
     if (seen.answer || seen.notes.is_postgres_hung) {
         return std::nullopt;
     }
     const WallTime start = wall_now() - duration_cast<microseconds>(steady_now() - started_at_);
     const auto& silent_since = members_.discovery().members[member].memory.silent_since;
-    return topology::status_result(seen.answer.error(), start, silent_since).slowness;
+    return observe::status_result(seen.answer.error(), start, silent_since).slowness;
 }
 
 StatusRound::Indices StatusRound::all_members() const {
@@ -395,7 +395,7 @@ void StatusRound::remember_list() {
     const auto& read = schedule("").last();
     const bool has_hung_member = std::ranges::any_of(
         members_.observations(),
-        [](const topology::Observation& seen) { return seen.notes.is_postgres_hung; });
+        [](const observe::Observation& seen) { return seen.notes.is_postgres_hung; });
     const bool has_seed_responded = std::ranges::any_of(responses, [&](const auto& one) {
         return std::ranges::count(seeds_.endpoints, one.api) > 0;
     });
@@ -487,9 +487,9 @@ Result<StatusReport> StatusRound::make_report() {
     }
     members_.discovery().alarm = memory_->alarm;
     StatusReport report =
-        topology::assemble_report(members_.discovery(), members_.observations(), overviews_,
-                                  {.has_other_clusters = found.has_other_clusters(),
-                                   .system_identifier = seeds_.system_identifier});
+        report::assemble_report(members_.discovery(), members_.observations(), overviews_,
+                                {.has_other_clusters = found.has_other_clusters(),
+                                 .system_identifier = seeds_.system_identifier});
     if (report.clusters.empty() && !seeds_.system_identifier.empty()) {
         report.problems.push_back({std::string(to_string(ErrorKind::not_found)), seeds_.directory,
                                    "no cluster there is known to have the system identifier " +
@@ -500,7 +500,7 @@ Result<StatusReport> StatusRound::make_report() {
         report.problems.push_back(*unread_alarms_);
     }
     if (accepts_published_) {
-        topology::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
+        report::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
     }
     members_.roster().on_report(report, memory_->poll.only_scope);
     report.store = members_.discovery().store;

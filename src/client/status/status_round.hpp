@@ -65,7 +65,7 @@ bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster)
 class StatusRound : public std::enable_shared_from_this<StatusRound> {
 public:
     /// `memory` is nullptr for a single round.
-    StatusRound(monitoring::Dispatcher& dispatcher, discovery::Request request,
+    StatusRound(requests::Dispatcher& dispatcher, discovery::Request request,
                 std::shared_ptr<RoundMemory> memory, Callback<void(Result<StatusReport>)> done);
 
     void start();
@@ -73,7 +73,7 @@ public:
     std::vector<std::string> waiting_for() const { return members_.waiting_for(); }
     /// The responses behind the report.
     const MemberPoll& members() const noexcept { return members_; }
-    const std::vector<topology::OverviewAnswer>& overviews() const noexcept { return overviews_; }
+    const std::vector<observe::OverviewAnswer>& overviews() const noexcept { return overviews_; }
 
 private:
     using Indices = std::vector<std::size_t>;  ///< Of members.
@@ -81,7 +81,7 @@ private:
     discovery::Request with_memory(discovery::Request request) const;
     OverviewSchedule& schedule(const std::string& key);
     OverviewSchedule::Responses responses_of(const Indices& members) const;
-    std::optional<topology::Slowness> slowness_of(std::size_t member) const;
+    std::optional<observe::Slowness> slowness_of(std::size_t member) const;
     Indices all_members() const;
     std::size_t index_of(const std::string& api, const Indices& members) const;
 
@@ -106,7 +106,7 @@ private:
     void finish(Result<StatusReport> report);
     Result<StatusReport> make_report();
 
-    monitoring::Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     transport::SteadyTime deadline_;
     Seeds seeds_;
     dcs::Backend* store_;
@@ -121,7 +121,7 @@ private:
     std::optional<Error> error_;  ///< Of the repeated poll.
     std::optional<Problem> unread_alarms_;
     std::vector<std::weak_ptr<OverviewQuery>> queries_;
-    std::vector<topology::OverviewAnswer> overviews_;
+    std::vector<observe::OverviewAnswer> overviews_;
     std::vector<Discovery> stored_;  ///< Patroni's keys beside those of registrator.
     std::size_t pending_ = 0;
     bool is_cancelled_ = false;

@@ -23,7 +23,7 @@ ClientCore::ClientCore(boost::asio::io_context& context, HttpClient::Options opt
       kept_(context, options_.idle_limit) {
     options_.max_connections = std::max<std::size_t>(1, options_.max_connections);
     const NoFork no_fork;
-    protocol::prepare_header_table();
+    http_protocol::prepare_header_table();
     shared_->kept().push_back(&kept_);
 }
 
@@ -39,15 +39,16 @@ std::unique_ptr<Stream> ClientCore::take_idle_connection(const Call& call) {
     return stream;
 }
 
-Operation ClientCore::start(Call call, Callback<void(Result<protocol::Response>)> done) {
+Operation ClientCore::start(Call call, Callback<void(Result<http_protocol::Response>)> done) {
     if (call.budget) {
         if (auto refusal = call.budget->refusal(steady_now())) {
             refuse(*std::move(refusal), call.origin, std::move(done));
             return {};
         }
     }
-    auto exchange = protocol::HttpExchange::create(
-        call.request, protocol::host_header(call.origin.address), call.keep_alive, call.limits);
+    auto exchange = http_protocol::HttpExchange::create(
+        call.request, http_protocol::host_header(call.origin.address), call.keep_alive,
+        call.limits);
     if (!exchange) {
         refuse(std::move(exchange).error(), call.origin, std::move(done));
         return {};
@@ -93,7 +94,7 @@ Operation ClientCore::wait(std::chrono::milliseconds time, Callback<void()> done
 }
 
 void ClientCore::refuse(Error error, const Origin& origin,
-                        Callback<void(Result<protocol::Response>)> done) {
+                        Callback<void(Result<http_protocol::Response>)> done) {
     error.endpoint = origin.text();
     boost::asio::post(context_, [weak = weak_from_this(), error = std::move(error),
                                  done = std::move(done)]() mutable {

@@ -25,7 +25,7 @@ class ClientCore final : public SharedParts::Waiter,
 public:
     ClientCore(boost::asio::io_context& context, HttpClient::Options options);
 
-    Operation start(Call call, Callback<void(Result<protocol::Response>)> done);
+    Operation start(Call call, Callback<void(Result<http_protocol::Response>)> done);
     Operation wait(std::chrono::milliseconds time, Callback<void()> done);
     void close();
     void add(std::weak_ptr<HttpClient::Companion> companion);
@@ -61,7 +61,8 @@ private:
         bool is_acquired = false;      ///< Acquired in SharedParts.
     };
 
-    void refuse(Error error, const Origin& origin, Callback<void(Result<protocol::Response>)> done);
+    void refuse(Error error, const Origin& origin,
+                Callback<void(Result<http_protocol::Response>)> done);
     void on_host_free(const HostPort& address) override;
     /// Returns false if another client uses the host; `on_host_free` is called later.
     bool acquire(const HostPort& address, Host& host);

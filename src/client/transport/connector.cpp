@@ -176,10 +176,10 @@ void Connector::begin_handshake() {
 }
 
 void Connector::on_proxy_ready() {
-    if (protocol::uses_forward_proxy(origin_)) {
+    if (http_protocol::uses_forward_proxy(origin_)) {
         return on_host_ready();
     }
-    auto tunnel = protocol::Tunnel::create(origin_);
+    auto tunnel = http_protocol::Tunnel::create(origin_);
     if (!tunnel) {
         return finish(std::move(tunnel).error());
     }

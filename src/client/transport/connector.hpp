@@ -81,7 +81,7 @@ private:
     std::optional<Socket> socket_;
     std::unique_ptr<Stream> stream_;
     bool is_at_proxy_;  ///< The current step concerns the proxy.
-    std::optional<protocol::Tunnel> tunnel_;
+    std::optional<http_protocol::Tunnel> tunnel_;
     std::optional<Error> best_error_;  ///< Of the addresses that failed.
 };
 

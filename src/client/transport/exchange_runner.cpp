@@ -10,9 +10,9 @@
 namespace patroni::transport {
 namespace {
 
-using protocol::ExchangeEvent;
-using protocol::HttpExchange;
-using protocol::StreamEnd;
+using http_protocol::ExchangeEvent;
+using http_protocol::HttpExchange;
+using http_protocol::StreamEnd;
 
 /// After this many steps or bytes, other connections have their turn. Otherwise fast peers would
 /// delay the deadlines.

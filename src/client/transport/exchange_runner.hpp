@@ -35,7 +35,7 @@ public:
     };
 
     /// The references must live until `done` or close().
-    ExchangeRunner(Environment environment, protocol::HttpExchange& exchange,
+    ExchangeRunner(Environment environment, http_protocol::HttpExchange& exchange,
                    std::unique_ptr<Stream> stream);
 
     /// `done` is called once, possibly from within start(), with a code only if TLS failed.
@@ -63,7 +63,7 @@ private:
     void finish(std::error_code tls_code = {});
 
     Environment environment_;
-    protocol::HttpExchange& exchange_;
+    http_protocol::HttpExchange& exchange_;
     std::unique_ptr<Stream> stream_;
     Callback<void(std::error_code)> done_;
     Phase phase_ = Phase::writing;

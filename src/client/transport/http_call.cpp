@@ -16,10 +16,10 @@
 
 namespace patroni::transport {
 
-using protocol::HttpExchange;
+using http_protocol::HttpExchange;
 
 HttpCall::HttpCall(ClientCore& core, std::weak_ptr<void> core_alive, Call call,
-                   HttpExchange exchange, Callback<void(Result<protocol::Response>)> done,
+                   HttpExchange exchange, Callback<void(Result<http_protocol::Response>)> done,
                    std::uint64_t number)
     : core_(core),
       core_alive_(std::move(core_alive)),
@@ -60,13 +60,13 @@ bool HttpCall::await_earlier_request() {
     }
     trace("wait for the response to the same earlier request");
     awaits_earlier_ = true;
-    exchange_.resume(protocol::ExchangeEvent::sent(exchange_.unsent().size()));
+    exchange_.resume(http_protocol::ExchangeEvent::sent(exchange_.unsent().size()));
     on_kept_stream_ = true;
     use(std::move(stream));
     return true;
 }
 
-void HttpCall::remember_if_unanswered(const Result<protocol::Response>& result) {
+void HttpCall::remember_if_unanswered(const Result<http_protocol::Response>& result) {
     if (result || result.error().kind != ErrorKind::timeout || exchange_.received_bytes() > 0) {
         return core_.unanswered().forget(*key_);
     }
@@ -132,18 +132,18 @@ void HttpCall::use(std::unique_ptr<Stream> stream) {
     });
 }
 
-Result<protocol::Response> HttpCall::take_response() {
-    protocol::Response response = exchange_.take_response();
+Result<http_protocol::Response> HttpCall::take_response() {
+    http_protocol::Response response = exchange_.take_response();
     // The response to HEAD has no body.
     if (!response.body.empty() &&
         equals_ignoring_case(response.header("Content-Encoding").value_or(""), "gzip")) {
-        auto plain = protocol::gunzip(response.body, call_.limits.body_bytes);
+        auto plain = http_protocol::gunzip(response.body, call_.limits.body_bytes);
         if (!plain) {
             return exchange_.failure(plain.error().kind, plain.error().message);
         }
         response.body = *std::move(plain);
     }
-    response.secrets = protocol::secrets_of(call_.request);
+    response.secrets = http_protocol::secrets_of(call_.request);
     // Otherwise it is the certificate of a proxy.
     if (call_.origin.tls) {
         response.certificate = runner_->certificate();
@@ -169,7 +169,7 @@ void HttpCall::on_received() {
 /// The sink may cancel this call or destroy the client.
 void HttpCall::forward_to_sink() {
     const auto self = shared_from_this();
-    const protocol::Response* head = exchange_.head();
+    const http_protocol::Response* head = exchange_.head();
     if (head == nullptr || head->status != 200) {
         return;
     }
@@ -223,8 +223,9 @@ bool HttpCall::retry(Delivery delivery) {
     if (!on_kept_stream_ || !is_safe) {
         return false;
     }
-    auto again = HttpExchange::create(call_.request, protocol::host_header(call_.origin.address),
-                                      call_.keep_alive, call_.limits);
+    auto again =
+        HttpExchange::create(call_.request, http_protocol::host_header(call_.origin.address),
+                             call_.keep_alive, call_.limits);
     if (!again) {
         return false;
     }
@@ -262,7 +263,7 @@ void HttpCall::abandon() {
 }
 
 /// The callback is posted, so that it never runs within the function that started the call.
-void HttpCall::finish(Result<protocol::Response> result) {
+void HttpCall::finish(Result<http_protocol::Response> result) {
     if (phase_ == Phase::ended) {
         return;
     }
@@ -276,8 +277,8 @@ void HttpCall::finish(Result<protocol::Response> result) {
         Error& error = result.error();
         // A response that is not HTTP may echo the request.
         if (!error.server_text.empty()) {
-            error.server_text = protocol::hide_secrets(error.server_text.raw(),
-                                                       protocol::secrets_of(call_.request));
+            error.server_text = http_protocol::hide_secrets(
+                error.server_text.raw(), http_protocol::secrets_of(call_.request));
         }
         if (error.endpoint.empty()) {
             error.endpoint = call_.origin.text();
@@ -325,7 +326,7 @@ void HttpCall::trace(std::string_view text) {
                 std::string(text));
 }
 
-void HttpCall::log_result(const Result<protocol::Response>& result) {
+void HttpCall::log_result(const Result<http_protocol::Response>& result) {
     if (!core_.log().is_enabled(LogLevel::warning)) {
         return;
     }

@@ -27,8 +27,8 @@ class HttpCall : public std::enable_shared_from_this<HttpCall> {
 public:
     /// `core` is not used after `core_alive` has expired. `number` must grow from call to call.
     HttpCall(ClientCore& core, std::weak_ptr<void> core_alive, Call call,
-             protocol::HttpExchange exchange, Callback<void(Result<protocol::Response>)> done,
-             std::uint64_t number);
+             http_protocol::HttpExchange exchange,
+             Callback<void(Result<http_protocol::Response>)> done, std::uint64_t number);
 
     const Call& call() const noexcept { return call_; }
     /// The lowest one is next.
@@ -47,10 +47,10 @@ private:
 
     /// Returns false if the request must be sent.
     bool await_earlier_request();
-    void remember_if_unanswered(const Result<protocol::Response>& result);
+    void remember_if_unanswered(const Result<http_protocol::Response>& result);
     void connect();
     void use(std::unique_ptr<Stream> stream);
-    Result<protocol::Response> take_response();
+    Result<http_protocol::Response> take_response();
     void on_tls_failure(std::error_code code);
     void on_exchange_failed();
     /// Repeats the request on a new connection if a kept one was closed. Returns false if that is
@@ -59,25 +59,25 @@ private:
     void on_deadline();
     void on_received();
     void forward_to_sink();
-    void finish(Result<protocol::Response> result);
+    void finish(Result<http_protocol::Response> result);
     void release();
     void trace(std::string_view text);
-    void log_result(const Result<protocol::Response>& result);
+    void log_result(const Result<http_protocol::Response>& result);
     /// Without the query, which may contain a token.
     std::string path() const;
 
     ClientCore& core_;
     std::weak_ptr<void> core_alive_;
     Call call_;
-    protocol::HttpExchange exchange_;
-    Callback<void(Result<protocol::Response>)> done_;
+    http_protocol::HttpExchange exchange_;
+    Callback<void(Result<http_protocol::Response>)> done_;
     std::uint64_t number_;
     SteadyTime started_at_ = steady_now();
     std::optional<Deadline> deadline_;
     std::shared_ptr<Connector> connector_;
     std::shared_ptr<ExchangeRunner> runner_;
-    std::optional<Result<protocol::Response>> result_;  ///< Until the callback runs.
-    std::optional<UnansweredCalls::Key> key_;           ///< With `Call::occupies_server`.
+    std::optional<Result<http_protocol::Response>> result_;  ///< Until the callback runs.
+    std::optional<UnansweredCalls::Key> key_;                ///< With `Call::occupies_server`.
     Phase phase_ = Phase::queued;
     bool on_kept_stream_ = false;
     bool awaits_earlier_ = false;  ///< It has sent no request of its own.

@@ -10,19 +10,19 @@
 namespace patroni::transport {
 namespace {
 
-using Done = Callback<void(Result<protocol::Response>)>;
+using Done = Callback<void(Result<http_protocol::Response>)>;
 
 /// Turns a plain HTTP request into one for a forward proxy.
 Done by_proxy(Call& call, Done done) {
-    protocol::Request& request = call.request;
+    http_protocol::Request& request = call.request;
     request.target.insert(0, call.origin.text());
-    if (auto login = protocol::proxy_authorization(*call.origin.way)) {
+    if (auto login = http_protocol::proxy_authorization(*call.origin.way)) {
         request.headers.push_back(*std::move(login));
     }
     return [way = call.origin.way, request,
-            done = std::move(done)](Result<protocol::Response> result) mutable {
+            done = std::move(done)](Result<http_protocol::Response> result) mutable {
         if (result && result->status == 407) {
-            Error error = protocol::proxy_error(*way, request, *std::move(result));
+            Error error = http_protocol::proxy_error(*way, request, *std::move(result));
             error.message.insert(0, "the proxy " + way->text() + ": ");
             result = std::move(error);
         }
@@ -41,11 +41,11 @@ HttpClient::~HttpClient() {
     core_->close();
 }
 
-Operation HttpClient::start(Call call, Callback<void(Result<protocol::Response>)> done) {
+Operation HttpClient::start(Call call, Callback<void(Result<http_protocol::Response>)> done) {
     if (const auto proxy = std::exchange(call.origin.proxy, nullptr)) {
         return proxy->start(*this, std::move(call), std::move(done));
     }
-    if (protocol::uses_forward_proxy(call.origin)) {
+    if (http_protocol::uses_forward_proxy(call.origin)) {
         done = by_proxy(call, std::move(done));
     }
     return core_->start(std::move(call), std::move(done));

@@ -51,17 +51,17 @@ struct Deadlines {
 /// Receives a response with status 200 while it arrives, for streams of events that never end. Any
 /// other response is returned whole. Both functions may cancel the call.
 struct BodySink {
-    Callback<void(const protocol::Response& head)> head;  ///< Called once, without a body.
-    Callback<void(std::string_view)> body;                ///< Never called with an empty part.
+    Callback<void(const http_protocol::Response& head)> head;  ///< Called once, without a body.
+    Callback<void(std::string_view)> body;                     ///< Never called with an empty part.
 };
 
 struct Call {
     Origin origin;
     /// The host behind `origin` if that forwards the request: calls queue for this host.
     std::optional<HostPort> behind = std::nullopt;
-    protocol::Request request;
+    http_protocol::Request request;
     Deadlines deadlines;
-    protocol::ResponseLimits limits;
+    http_protocol::ResponseLimits limits;
     std::shared_ptr<const TlsSettings> tls;  ///< nullptr: the defaults.
     std::shared_ptr<Budget> budget;          ///< Shared by all calls of one operation, or nullptr.
     /// Keeps the connection for the next call, for etcd and Consul. Patroni closes it after each
@@ -135,7 +135,7 @@ public:
 
     /// `done` is called once, never from within start(). Errors: resolve connect_refused
     /// unreachable timeout reset tls protocol limit cancelled config.
-    Operation start(Call call, Callback<void(Result<protocol::Response>)> done);
+    Operation start(Call call, Callback<void(Result<http_protocol::Response>)> done);
 
     /// See Resolver::find_services.
     Operation find_services(std::string name, Callback<void(Result<ServiceRecords>)> done);

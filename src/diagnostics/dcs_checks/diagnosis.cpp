@@ -55,13 +55,13 @@ public:
         call.limits.body_bytes = k_max_body_bytes;
         call.tls = std::make_shared<TlsSettings>(seeds_.tls);
         http_.start(std::move(call),
-                    [self = shared_from_this()](Result<protocol::Response> response) {
+                    [self = shared_from_this()](Result<http_protocol::Response> response) {
                         self->on_version(std::move(response));
                     });
     }
 
 private:
-    void on_version(Result<protocol::Response> response) {
+    void on_version(Result<http_protocol::Response> response) {
         if (!response) {
             return fail(std::move(response).error());
         }

@@ -26,7 +26,7 @@ namespace patroni {
 namespace {
 
 /// nullopt: the result does not show the health of the node.
-std::optional<bool> etcd_health(const Result<protocol::Response>& response) {
+std::optional<bool> etcd_health(const Result<http_protocol::Response>& response) {
     if (!response) {
         const ErrorKind kind = response.error().kind;
         const bool is_down = kind == ErrorKind::connect_refused || kind == ErrorKind::unreachable ||
@@ -35,7 +35,7 @@ std::optional<bool> etcd_health(const Result<protocol::Response>& response) {
     }
     const auto document = codec::parse_json(response->body);
     const Value* health = document ? document->find("health") : nullptr;
-    return health != nullptr ? settings::parse_bool(*health) : std::nullopt;
+    return health != nullptr ? cluster_settings::parse_bool(*health) : std::nullopt;
 }
 
 /// Lists the nodes of etcd, resolves their names, and checks their health. Each of these steps
@@ -64,7 +64,7 @@ public:
     const std::vector<EtcdNode>& nodes() const { return nodes_; }
 
 private:
-    using OnResponse = Callback<void(const Result<protocol::Response>&)>;
+    using OnResponse = Callback<void(const Result<http_protocol::Response>&)>;
     using SharedSession = std::shared_ptr<dcs::etcd3::Session>;
 
     /// The step ends after that many tenths of the whole time.
@@ -94,7 +94,7 @@ private:
         std::ranges::for_each(std::exchange(operations_, {}), &Operation::cancel);
     }
 
-    void send(const Origin& origin, protocol::Request request, OnResponse done) {
+    void send(const Origin& origin, http_protocol::Request request, OnResponse done) {
         transport::Call call;
         call.origin = origin;
         call.request = std::move(request);
@@ -103,7 +103,7 @@ private:
         call.limits.body_bytes = std::size_t{1024} * 1024;
         call.tls = std::make_shared<TlsSettings>(seeds_.tls);
         operations_.push_back(
-            http_.start(std::move(call), counted<protocol::Response>(std::move(done))));
+            http_.start(std::move(call), counted<http_protocol::Response>(std::move(done))));
     }
 
     /// A login costs etcd a password hash. So only one endpoint gets it, and only after a refusal.
@@ -139,17 +139,17 @@ private:
     }
 
     void send_in_session(const Origin& endpoint, const SharedSession& session,
-                         protocol::Request request) {
+                         http_protocol::Request request) {
         send(endpoint, std::move(request), [this, endpoint, session](const auto& response) {
             auto detour = response ? session->handle(*response, "list the nodes") : std::nullopt;
-            if (auto* next = detour ? std::get_if<protocol::Request>(&*detour) : nullptr) {
+            if (auto* next = detour ? std::get_if<http_protocol::Request>(&*detour) : nullptr) {
                 return send_in_session(endpoint, session, std::move(*next));
             }
             on_list(endpoint, response);
         });
     }
 
-    void on_list(const Origin& endpoint, const Result<protocol::Response>& response) {
+    void on_list(const Origin& endpoint, const Result<http_protocol::Response>& response) {
         if (!response) {
             error_ = to_line(response.error());
             return;
@@ -214,7 +214,7 @@ private:
         std::map<EtcdNode*, std::vector<std::optional<bool>>> results;
         for (EtcdNode& node : nodes_) {
             for (const Origin& url : health_urls(node)) {
-                protocol::Request request;
+                http_protocol::Request request;
                 request.target = "/health";
                 const std::size_t index = results[&node].size();
                 results[&node].emplace_back(false);  // Until it responds.

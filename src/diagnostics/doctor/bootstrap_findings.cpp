@@ -67,10 +67,10 @@ void add_unused_keys(const Value& written, const Value* used, const std::string&
         }
         return;
     }
-    const bool is_used =
-        used != nullptr && (written.is_container() || used->is_container()
-                                ? written == *used
-                                : settings::scalar_text(written) == settings::scalar_text(*used));
+    const bool is_used = used != nullptr && (written.is_container() || used->is_container()
+                                                 ? written == *used
+                                                 : cluster_settings::scalar_text(written) ==
+                                                       cluster_settings::scalar_text(*used));
     if (!written.is_null() && !is_used) {
         keys.push_back(shown_word(path));
     }

@@ -37,7 +37,7 @@ struct MemberFacts {
 
 /// An admin host can have a copy of the file of a member.
 bool may_be_copy(const HostFacts& host, const MemberHealth& member) {
-    const auto api = topology::published_api(member);
+    const auto api = observe::published_api(member);
     const MemberConfig* config = host.config.whole();
     const DataDirectory* data = host.data.whole();
     if (!host.is_local || config == nullptr || !config->pid.empty()) {
@@ -73,7 +73,7 @@ public:
         ConfiguredLogin superuser;
         if (request.configured) {
             own_ = {request.configured->configuration};
-            superuser = config::superuser_for(*request.configured, request.seeds);
+            superuser = client_config::superuser_for(*request.configured, request.seeds);
         }
         const SqlOptions& sql = request.options.client.sql;
         postgres::ServerLogin login = postgres::choose_login(

@@ -132,7 +132,7 @@ std::string quorum_advice(const Seeds& seeds, bool is_slow) {
            (is_consul(seeds) ? "consul operator raft list-peers -stale=true"
             : is_zookeeper   ? "zkServer.sh status, on each server"
                              : "etcdctl endpoint status --endpoints=" +
-                                 joined(seeds.endpoints, ",", &Origin::text));
+                                   joined(seeds.endpoints, ",", &Origin::text));
 }
 
 /// The connection works, but the response is wrong or missing.
@@ -233,7 +233,7 @@ std::string member_tls_advice(const Error& error) {
 
 /// For a member that does not respond in time.
 std::string silence_advice(const MemberHealth& member) {
-    if (topology::notes_of(member).is_postgres_hung) {
+    if (observe::notes_of(member).is_postgres_hung) {
         return "Check the disk of that host, and whether the processes of PostgreSQL are stopped.";
     }
     if (member.error->delivery != Delivery::not_sent) {
@@ -361,7 +361,7 @@ std::string member_advice(const MemberHealth& member, const Seeds& seeds) {
             return "A proxy in front of Patroni requires credentials. Patroni itself answers reads "
                    "without them.";
         case ErrorKind::conflict:
-            return std::string(topology::find_problem_kind(problem_kind::name_mismatch)->advice);
+            return std::string(report::find_problem_kind(problem_kind::name_mismatch)->advice);
         default:
             return error.delivery == Delivery::answered
                        ? "Another web server listens there. " + std::string(k_api_port)
@@ -384,7 +384,7 @@ std::string stopped_advice(const ClusterStatus& cluster, const MemberHealth& mem
 }
 
 std::string replication_advice(const MemberHealth& member) {
-    if (topology::notes_of(member).receipt == topology::Movement::stands_still) {
+    if (observe::notes_of(member).receipt == observe::Movement::stands_still) {
         return "Check the network between it and its upstream, its disk, and whether its WAL "
                "receiver is stopped. After wal_receiver_timeout it connects again.";
     }
@@ -398,7 +398,7 @@ std::string replication_advice(const MemberHealth& member) {
 
 std::string reason_advice(std::string_view reason, const ClusterStatus& cluster,
                           const MemberHealth& member) {
-    const auto* kind = topology::find_problem_kind(reason);
+    const auto* kind = report::find_problem_kind(reason);
     if (kind != nullptr && !kind->advice.empty()) {
         return std::string(kind->advice);
     }

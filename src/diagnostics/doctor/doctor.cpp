@@ -64,7 +64,7 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
         checked.error = "not_found";
         checked.advice =
             "If it should have one, kubectl describe statefulset shows why it has none.";
-    } else if (topology::is_missing_container(member) || advice::is_only_remembered(member)) {
+    } else if (observe::is_missing_container(member) || advice::is_only_remembered(member)) {
         checked.message =
             "was seen earlier, but is no longer listed. " + advice::forget_advice(member);
         checked.error = "not_found";
@@ -110,7 +110,7 @@ void check_clusters(const StatusReport& status, const Request& request, DoctorRe
         const bool is_of_checked_cluster =
             std::ranges::count(status.clusters, problem.where, &ClusterStatus::scope) > 0;
         if ((problem.kind == problem_kind::two_system_identifiers && is_of_checked_cluster) ||
-            problem.kind == "addresses_unreachable" || topology::hides_container(problem)) {
+            problem.kind == "addresses_unreachable" || report::hides_container(problem)) {
             faults.push_back(problem.where + ": " + problem.message);
         }
     }
@@ -279,7 +279,7 @@ void check_members(const Request& request, const StoreCheck& store, Deadline end
         auto status = read_status_patiently(client, request, store, end);
         if (request.seeds.kind == Seeds::Kind::registrator && !request.seeds.scope.empty()) {
             status.clusters = {
-                topology::select_cluster(status.clusters, request.seeds.scope).value()};
+                observe::select_cluster(status.clusters, request.seeds.scope).value()};
         }
         // A login that hangs must not take the time of the hosts, which show why.
         const auto time_left = end - std::chrono::steady_clock::now();
@@ -451,14 +451,16 @@ DoctorReport examine(const Request& request) {
 }  // namespace
 
 Request request_for(const Seeds& seeds, const DoctorOptions& options) {
-    Request request{
-        .seeds = seeds, .options = options, .environment = config::Environment::of_process()};
+    Request request{.seeds = seeds,
+                    .options = options,
+                    .environment = client_config::Environment::of_process()};
     request.options.timeout = std::min<std::chrono::milliseconds>(
         or_default(options.timeout, DoctorOptions().timeout), std::chrono::hours(1));
     if (options.config_file) {
         const auto file = options.config_file->empty() ? std::nullopt : options.config_file;
         request.configured =
-            config::load({.path = file}, request.environment, config::Dialect::patctl).value();
+            client_config::load({.path = file}, request.environment, client_config::Dialect::patctl)
+                .value();
         (void)request.configured->store.value();  // Each of them throws its error.
         (void)request.configured->members.value();
     }

@@ -26,8 +26,8 @@ struct Request {
     Seeds seeds;
     DoctorOptions options = {};
     /// Has a DCS and valid settings for the members.
-    std::optional<config::Settings> configured = {};
-    config::Environment environment = {};
+    std::optional<client_config::Settings> configured = {};
+    client_config::Environment environment = {};
     std::string source = {};  ///< The options of `patctl` that select the source, for commands.
     std::shared_ptr<SudoLogin> sudo = {};  ///< Set by `with_sudo`.
     /// Further time for the hosts. One that does not accept the connection of ssh gets none of it.
@@ -68,7 +68,7 @@ Conclusion conclusion_of(const DoctorReport& report);
 
 /// Returns the configured values for the DCS and the members, with their places. `store` is the
 /// section of the DCS. Secrets are "(set)".
-std::vector<DoctorReport::Setting> used_settings(const config::Configuration& configuration,
+std::vector<DoctorReport::Setting> used_settings(const client_config::Configuration& configuration,
                                                  const std::string& store);
 
 }  // namespace patroni::doctor

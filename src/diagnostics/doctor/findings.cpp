@@ -64,7 +64,7 @@ bool ClusterFacts::has_waiting_commits() const {
 }
 
 bool ClusterFacts::is_blocked_by_strict_mode() const {
-    if (topology::commit_path(status).is_blocked_by_strict_mode()) {
+    if (report::commit_path(status).is_blocked_by_strict_mode()) {
         return true;
     }
     // After a host has failed, the leader lists its connection for wal_sender_timeout.
@@ -92,13 +92,13 @@ const Value* ClusterFacts::dynamic_value(std::string_view key) const {
 
 std::optional<bool> ClusterFacts::is_on(std::string_view member, const std::string& key) const {
     if (const Value* own = host(member).configured("postgresql." + key)) {
-        return settings::is_set(own);
+        return cluster_settings::is_set(own);
     }
     const Value& shared = host(member).dynamic_or_copy(dynamic);
     if (shared.is_null()) {
         return std::nullopt;
     }
-    return settings::is_set(value_at(shared, "postgresql." + key));
+    return cluster_settings::is_set(value_at(shared, "postgresql." + key));
 }
 
 const LogSummary* ClusterFacts::postgres_log(std::string_view member) const {
@@ -147,7 +147,8 @@ bool ClusterFacts::lacks_patroni(const HostFacts& host) const {
 
 std::string ClusterFacts::upstream_of(std::string_view member) const {
     const MemberHealth* found = status.find(member);
-    const std::string tagged = found != nullptr ? settings::replicates_from(found->tags) : "";
+    const std::string tagged =
+        found != nullptr ? cluster_settings::replicates_from(found->tags) : "";
     if (!tagged.empty()) {
         return escape_untrusted(tagged);
     }

@@ -111,7 +111,7 @@ std::string refusal_in(const HostShell::Output& output, const postgres::Paramete
                                 [&](std::string_view one) { return contains(line, one); });
         if (is_refusal) {
             return escape_untrusted(
-                postgres::without_password(
+                server_files::without_password(
                     std::string(line.substr(label == std::string_view::npos ? 0 : label)),
                     postgres::password_in(login)),
                 300);
@@ -157,7 +157,7 @@ Read<Attempt> attempt(HostShell& shell, const HostFacts& host, const char* datab
                    .network_error = network_error_in(*output)};
     if (failed.refusal.empty() && failed.network_error.empty()) {
         return shell.gap_of(
-            {.errors = postgres::without_password(output->errors, postgres::password_in(login)),
+            {.errors = server_files::without_password(output->errors, postgres::password_in(login)),
              .status = output->status});
     }
     return failed;
@@ -174,8 +174,9 @@ Read<Attempt> attempt_rewind(HostShell& shell, const HostFacts& host,
 /// Returns the address at which Patroni reaches its own PostgreSQL.
 postgres::Parameters local_address(const HostFacts& host) {
     const Postmaster& postmaster = *host.running();
-    return {{"host", config::local_host(host.config.seen()->configuration,
-                                        {postmaster.socket_directory, postmaster.listen_address})},
+    return {{"host",
+             client_config::local_host(host.config.seen()->configuration,
+                                       {postmaster.socket_directory, postmaster.listen_address})},
             {"port", postmaster.port}};
 }
 
@@ -190,13 +191,13 @@ std::string socket_directory(const HostFacts& host) {
         host.config.seen()->text("postgresql.parameters.unix_socket_directories");
     const std::string_view directory =
         postmaster != nullptr ? postmaster->socket_directory : trim(split(configured, ',').front());
-    const bool is_used = settings::is_set(host.configured("postgresql.use_unix_socket")) ||
+    const bool is_used = cluster_settings::is_set(host.configured("postgresql.use_unix_socket")) ||
                          (postmaster != nullptr && postmaster->listen_address.empty());
     return std::string(is_used && directory.starts_with('/') ? directory : "");
 }
 
 postgres::Parameters configured_login(const MemberConfig& config, const std::string& purpose) {
-    return postgres::parameters_of(config::configured_login(config.configuration, purpose));
+    return postgres::parameters_of(client_config::configured_login(config.configuration, purpose));
 }
 
 postgres::Query open_session(HostShell& shell, const HostFacts& host) {
@@ -259,7 +260,7 @@ Read<std::vector<RefusedLogin>> test_logins(HostShell& shell, const HostFacts& h
     std::vector<RefusedLogin> refused;
     const auto login = configured_login(*host.config.seen(), "replication");
     for (const MemberHealth* target : targets) {
-        const auto server = topology::published_postgres(*target);
+        const auto server = observe::published_postgres(*target);
         if (!server || !is_host(server->host) || login.empty()) {
             continue;
         }

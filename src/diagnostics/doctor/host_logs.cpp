@@ -46,7 +46,7 @@ public:
         : shell_(shell),
           host_(host),
           config_(*host.config.seen()),
-          dynamic_(host.dynamic_or_copy(dynamic), {}, config::Dialect::patronictl) {}
+          dynamic_(host.dynamic_or_copy(dynamic), {}, client_config::Dialect::patronictl) {}
 
     /// If the files of PostgreSQL have an error, Patroni's configuration still has the value. It is
     /// empty if neither has one.
@@ -59,7 +59,7 @@ public:
         for (const Value* configured :
              {host_.parameter(name), dynamic_.find(std::string("postgresql.parameters.") + name)}) {
             if (value.empty() && configured != nullptr && !configured->is_container()) {
-                value = settings::scalar_text(*configured);
+                value = cluster_settings::scalar_text(*configured);
             }
         }
         return value;
@@ -121,7 +121,7 @@ private:
     HostShell& shell_;
     const HostFacts& host_;
     const MemberConfig& config_;
-    config::Configuration dynamic_;
+    client_config::Configuration dynamic_;
 };
 
 /// Returns an empty text if it is unknown.
@@ -184,7 +184,7 @@ Read<LogSummary> read_postgres_log(LogReader& reader, const Read<LogText>& outpu
     if (collector.whole() == nullptr) {
         return collector.failure();
     }
-    const bool has_collector = settings::postgres_boolean(*collector.whole()) == true;
+    const bool has_collector = cluster_settings::postgres_boolean(*collector.whole()) == true;
     const auto file =
         has_collector || collector.whole()->empty() ? reader.postgres_file() : Read<LogText>();
     if (file.gap()) {

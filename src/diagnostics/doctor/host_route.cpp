@@ -14,7 +14,7 @@
 namespace patroni::doctor {
 namespace {
 
-Words variables_of(const config::Environment& environment) {
+Words variables_of(const client_config::Environment& environment) {
     const auto listed = environment.names();
     std::set<std::string> names(listed.begin(), listed.end());
     names.insert({"PATH", "KUBECONFIG"});  // An option can set the second one.
@@ -29,8 +29,8 @@ Words variables_of(const config::Environment& environment) {
 
 /// The name of a member without a key is often that of its host.
 std::string host_of(const MemberHealth& member) {
-    const auto api = topology::published_api(member);
-    const auto postgres = topology::published_postgres(member);
+    const auto api = observe::published_api(member);
+    const auto postgres = observe::published_postgres(member);
     if (api && postgres && is_local_host(api->address.host)) {
         return postgres->host;
     }

@@ -29,7 +29,7 @@ bool is_authority(std::string_view setting) {
 
 /// A relative name is examined only if the working directory of Patroni is known.
 std::vector<TlsFile> files_of_patroni(const MemberConfig& config) {
-    const std::string store(config::store_section(config.configuration));
+    const std::string store(client_config::store_section(config.configuration));
     std::vector<std::string> settings = {store + ".cacert", store + ".cert", store + ".key"};
     for (const char* key : {"restapi.cafile", "restapi.certfile", "restapi.keyfile", "ctl.cacert",
                             "ctl.certfile", "ctl.keyfile"}) {

@@ -119,7 +119,7 @@ Commands commands_of_patroni(const HostFacts& host, const Value& dynamic) {
     }
     add("recovery_conf", "restore_command");
     for (const Value& method : codec::list_field(section, "create_replica_methods")) {
-        add(settings::scalar_text(method), "command");
+        add(cluster_settings::scalar_text(method), "command");
     }
     for (const std::string key : {"pre_promote", "before_stop"}) {
         commands["postgresql." + key] = codec::text_field(section, key);
@@ -197,7 +197,7 @@ Read<HostShell::Facts> test_other_apis(HostShell& shell, const HostFacts& host,
     }
     Words arguments{host.config.seen()->search_path};
     for (const MemberHealth& member : status.members) {
-        const auto api = topology::published_api(member);
+        const auto api = observe::published_api(member);
         if (member.name != host.member && member.observed_at && api && !is_behind_proxy(api)) {
             arguments.insert(arguments.end(),
                              {member.name, api->tls ? "https" : "http", api->address.host,

@@ -28,7 +28,7 @@ bool is_refused(const MemberConfig& sender, const MemberConfig& receiver) {
 }
 
 std::optional<Finding> different_logins(const ClusterFacts& cluster) {
-    if (!settings::is_truthy(cluster.dynamic_value("failsafe_mode"))) {
+    if (!cluster_settings::is_truthy(cluster.dynamic_value("failsafe_mode"))) {
         return std::nullopt;
     }
     for (const HostFacts& sender : cluster.hosts) {

@@ -119,7 +119,7 @@ std::optional<Gap> hidden_process(const HostShell& shell, const Read<Processes>&
 
 /// A file that does not exist is a read that was not attempted.
 FoundConfig load(HostShell& shell, const Start& start) {
-    config::Texts files;
+    client_config::Texts files;
     if (start.file) {
         const auto read = shell.facts(k_read_files, {*start.file});
         if (read.whole() == nullptr) {
@@ -130,12 +130,12 @@ FoundConfig load(HostShell& shell, const Start& start) {
         }
         files.assign(read.whole()->begin(), read.whole()->end());
     }
-    config::Environment environment;
+    client_config::Environment environment;
     environment.variable = [&](const std::string& name) {
         const auto found = start.variables.find(name);
         return found != start.variables.end() ? std::optional(found->second) : std::nullopt;
     };
-    auto configuration = config::load_member(start.file, files, environment);
+    auto configuration = client_config::load_member(start.file, files, environment);
     if (!configuration) {
         return {Gap{escape_untrusted(to_line(configuration.error()), 400), "Correct that file"},
                 configuration.error()};
@@ -167,9 +167,9 @@ Read<std::vector<Start>> possible_starts(HostShell& shell, const Read<Processes>
 
 /// A host can have several members, and a copied file can have the name of another one.
 int similarity(const MemberConfig& config, const MemberHealth& member) {
-    const auto api = topology::published_api(member);
+    const auto api = observe::published_api(member);
     return (api && config.api_address() == api->address ? 2 : 0) +
-           (config.text("name") == topology::name_in_patroni(member) ? 1 : 0);
+           (config.text("name") == observe::name_in_patroni(member) ? 1 : 0);
 }
 
 }  // namespace
@@ -177,7 +177,7 @@ int similarity(const MemberConfig& config, const MemberHealth& member) {
 std::string MemberConfig::text(std::string_view key) const {
     const Value* value = configuration.find(key);
     return value != nullptr && !value->is_null() && !value->is_container()
-               ? settings::scalar_text(*value)
+               ? cluster_settings::scalar_text(*value)
                : std::string();
 }
 
@@ -187,12 +187,12 @@ std::string MemberConfig::path(std::string_view key) const {
 }
 
 std::string MemberConfig::argument() const {
-    const config::Place* place = configuration.place("");
+    const client_config::Place* place = configuration.place("");
     return place != nullptr ? place->source : "";
 }
 
 std::string MemberConfig::file() const {
-    const config::Place* place = configuration.place("name");
+    const client_config::Place* place = configuration.place("name");
     return place != nullptr ? escape_untrusted(place->source) : "its patroni.yml";
 }
 
@@ -211,8 +211,8 @@ std::optional<HostPort> MemberConfig::api_address() const {
     return address ? std::optional(*std::move(address)) : std::nullopt;
 }
 
-FoundConfig local_member_config(HostShell& shell, const config::Configuration& own) {
-    const config::Place* place = own.place("");
+FoundConfig local_member_config(HostShell& shell, const client_config::Configuration& own) {
+    const client_config::Place* place = own.place("");
     const MemberConfig given{own};
     const Read<Processes> processes = running_patronis(shell);
     if (processes.whole() == nullptr) {

@@ -14,7 +14,7 @@ namespace patroni::doctor {
 
 /// The configuration of a Patroni on a host, with the variables of its process.
 struct MemberConfig {
-    config::Configuration configuration = config::Configuration();
+    client_config::Configuration configuration = client_config::Configuration();
     std::string pid = {};          ///< Empty if no running Patroni with it is visible.
     std::string directory = ".";   ///< The working directory of that process.
     std::string search_path = {};  ///< Its PATH.
@@ -44,7 +44,7 @@ struct FoundConfig {
 };
 
 /// Returns the configuration of the running Patroni that has the same file as `own`, or else `own`.
-FoundConfig local_member_config(HostShell& shell, const config::Configuration& own);
+FoundConfig local_member_config(HostShell& shell, const client_config::Configuration& own);
 
 /// Searches the running Patronis, the units of systemd and the usual files.
 FoundConfig find_member_config(HostShell& shell, const std::string& scope,

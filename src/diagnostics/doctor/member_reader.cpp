@@ -21,7 +21,7 @@ std::vector<const MemberHealth*> future_upstreams(const ClusterStatus& status,
     upstreams.insert(upstreams.begin(), status.leader());
     std::erase_if(upstreams, [&](const MemberHealth* one) {
         return one == nullptr || one->name == member.name || one->can_take_over == false ||
-               !settings::replicates_from(member.tags).empty();
+               !cluster_settings::replicates_from(member.tags).empty();
     });
     upstreams.resize(std::min(upstreams.size(), k_max_upstreams));
     return upstreams;
@@ -58,7 +58,7 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     if (!can_log_in(host)) {
         return;
     }
-    if (member.observed_at && !topology::notes_of(member).is_postgres_hung) {
+    if (member.observed_at && !observe::notes_of(member).is_postgres_hung) {
         host.own_refusal = test_own_login(shell, host);
     }
     if (host.refuses_patroni()) {

@@ -155,7 +155,7 @@ void add_obstacles(const ClusterFacts& cluster, std::vector<Finding>& findings) 
                                 .effect = "The cluster accepts no writes",
                                 .remedy = watchdog_remedy(member.name)});
         } else if (member.can_take_over == false && member.role_source == FactSource::live &&
-                   !settings::allows_promotion(member.tags)) {
+                   !cluster_settings::allows_promotion(member.tags)) {
             const std::string name = escape_untrusted(member.name);
             findings.push_back({.kind = "no_candidate",
                                 .cause = "cannot be promoted: it " + member.obstacle,

@@ -26,7 +26,7 @@ std::string address_of(const MemberHealth& member, const ServerFacts& leader) {
     if (login != leader.logins.end()) {
         return login->address;
     }
-    const auto postgres = topology::published_postgres(member);
+    const auto postgres = observe::published_postgres(member);
     const bool has_ip = postgres && !address_bytes(postgres->host).empty();
     return has_ip ? postgres->host : "";
 }

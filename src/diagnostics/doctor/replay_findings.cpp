@@ -103,7 +103,7 @@ void add_delay(const ClusterFacts& cluster, std::vector<Finding>& findings) {
             shortest = std::min(shortest, server.replay->delay);
         }
     }
-    if (const auto configured = settings::delay_of_all_replicas(cluster.dynamic);
+    if (const auto configured = cluster_settings::delay_of_all_replicas(cluster.dynamic);
         cluster.servers.empty() && configured.count() > 0) {
         shortest = configured;
         for (const MemberHealth* member : cluster.status.successors()) {

@@ -63,7 +63,7 @@ std::optional<LogError> cause_for(const MemberHealth& member, const ClusterFacts
     const auto log = cluster.log_of(member.name);
     auto error = find_error(log, LogArea::replication);
     const bool follows_primary =
-        cluster.status.primary && settings::replicates_from(member.tags).empty();
+        cluster.status.primary && cluster_settings::replicates_from(member.tags).empty();
     if (error && error->known->needs_primary && !follows_primary) {
         error.reset();
     }
@@ -88,7 +88,7 @@ std::optional<LogError> cause_for(const MemberHealth& member, const ClusterFacts
 bool names_other_member(const LogError& error, const MemberHealth& member,
                         const ClusterFacts& cluster) {
     return std::ranges::any_of(cluster.status.members, [&](const MemberHealth& other) {
-        const auto slot = codec::slot_name_from_member_name(topology::name_in_patroni(other));
+        const auto slot = codec::slot_name_from_member_name(observe::name_in_patroni(other));
         return &other != &member && contains(error.text, "slot \"" + slot + '"');
     });
 }

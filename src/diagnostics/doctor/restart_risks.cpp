@@ -39,7 +39,7 @@ std::set<HbaLine> configured_hba_lines(const ClusterFacts& cluster, const HostFa
     if (has_own_file || list == nullptr || list->if_array() == nullptr) {
         return {};
     }
-    return hba_lines(joined(*list->if_array(), "\n", &settings::scalar_text));
+    return hba_lines(joined(*list->if_array(), "\n", &cluster_settings::scalar_text));
 }
 
 /// The options after the method can have a password.

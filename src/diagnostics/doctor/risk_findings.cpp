@@ -155,7 +155,7 @@ void add_unusable_programs(const ClusterFacts& cluster, const HostFacts& host,
         return;
     }
     const MemberHealth* member = cluster.status.find(host.member);
-    const bool can_lead = member == nullptr || settings::allows_promotion(member->tags);
+    const bool can_lead = member == nullptr || cluster_settings::allows_promotion(member->tags);
     std::set<std::string> reported;  // One script often serves all callbacks.
     for (const NeededFile& file : *host.needed_files.seen()) {
         const bool is_needed = can_lead || file.setting != "archive_command";
@@ -199,7 +199,7 @@ void add_trade_offs(const ClusterFacts& cluster, const MemberHealth& leader,
     }
     // It exists since Patroni 3.0.
     if (leader.patroni_version >= "3" && !cluster.dynamic.is_null() &&
-        !settings::is_truthy(cluster.dynamic_value("failsafe_mode"))) {
+        !cluster_settings::is_truthy(cluster.dynamic_value("failsafe_mode"))) {
         findings.push_back({.kind = "no_failsafe_mode",
                             .cause = "failsafe_mode is off",
                             .severity = std::nullopt,
@@ -220,7 +220,7 @@ std::vector<Finding> risk_findings(const ClusterFacts& cluster) {
         add_new(restart_risks(cluster, server), findings);
     }
     for (const MemberHealth* member : cluster.status.successors()) {
-        if (settings::allows_promotion(member->tags)) {
+        if (cluster_settings::allows_promotion(member->tags)) {
             add_new(promotion_risks(cluster, member->name), findings);
         }
     }

@@ -126,7 +126,7 @@ struct ServerFacts {
     std::optional<std::set<std::string>> roles = {};  ///< nullopt unless all of them were read.
 
     // Only for a superuser.
-    postgres::ServerFiles files = {};
+    server_files::ServerFiles files = {};
     Read<std::vector<HbaRule>> hba_rules = {};
     std::string hba_text = {};          ///< The whole of pg_hba.conf, which can have passwords.
     bool was_program_replaced = false;  ///< The installed `postgres` is not the running one.

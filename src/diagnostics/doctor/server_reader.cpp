@@ -368,7 +368,7 @@ private:
         if (!facts_.is_superuser) {
             return;
         }
-        const auto files = postgres::server_files(query_, {}, {});
+        const auto files = server_files::server_files(query_, {}, {});
         if (files) {
             facts_.files = *files;
         }

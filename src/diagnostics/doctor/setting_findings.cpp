@@ -12,12 +12,12 @@
 namespace patroni::doctor {
 namespace {
 
-using postgres::SettingLine;
+using server_files::SettingLine;
 
 /// True if Patroni takes this parameter only from the dynamic configuration. Paths can be local.
 bool is_dynamic_only(const std::string& name) {
-    const auto* setting = settings::find_dynamic_setting("postgresql.parameters." + name);
-    return setting != nullptr && setting->reading != settings::Reading::text;
+    const auto* setting = cluster_settings::find_dynamic_setting("postgresql.parameters." + name);
+    return setting != nullptr && setting->reading != cluster_settings::Reading::text;
 }
 
 bool is_altered(const SettingLine& line) {
@@ -34,7 +34,7 @@ std::map<std::string, std::vector<SettingLine>> lines_by_name(const ServerFacts&
 }
 
 void add_start_faults(const ServerFacts& server, std::vector<Finding>& findings) {
-    if (const auto faults = postgres::start_faults(server.files); !faults.empty()) {
+    if (const auto faults = server_files::start_faults(server.files); !faults.empty()) {
         findings.push_back({.kind = "invalid_setting",
                             .cause = "is running, but its PostgreSQL would not start again",
                             .member = server.member,
@@ -48,7 +48,7 @@ void add_overrides(const ServerFacts& server, std::vector<Finding>& findings) {
     for (const auto& [name, lines] : lines_by_name(server)) {
         const SettingLine& last = lines.back();
         if (name == "default_transaction_read_only" && !server.is_standby &&
-            settings::postgres_boolean(last.value) == true) {
+            cluster_settings::postgres_boolean(last.value) == true) {
             findings.push_back({.kind = "read_only",
                                 .cause = "is the primary, but default_transaction_read_only is on",
                                 .severity = Severity::critical,
@@ -114,19 +114,20 @@ void add_local_overrides(const ClusterFacts& cluster, const ServerFacts& server,
 }
 
 /// True if the value that Patroni uses instead is the same, so that nothing is missed.
-bool is_in_effect(const HostFacts& host, const settings::MisplacedSetting& wrong,
+bool is_in_effect(const HostFacts& host, const setting_checks::MisplacedSetting& wrong,
                   const Value& dynamic) {
     const Value* written = host.configured(wrong.name);
-    const auto* setting = settings::find_dynamic_setting(wrong.dynamic_name);
+    const auto* setting = cluster_settings::find_dynamic_setting(wrong.dynamic_name);
     if (written == nullptr || setting == nullptr) {
         return false;
     }
     if (const Value* used = value_at(dynamic, wrong.dynamic_name)) {
-        return settings::scalar_text(*used) == settings::scalar_text(*written);
+        return cluster_settings::scalar_text(*used) == cluster_settings::scalar_text(*written);
     }
     const bool is_quorum =
-        settings::is_quorum_mode(Value::object({{wrong.dynamic_name, *written}}));
-    return !is_quorum && settings::read_number(*setting, *written) == setting->default_value;
+        cluster_settings::is_quorum_mode(Value::object({{wrong.dynamic_name, *written}}));
+    return !is_quorum &&
+           cluster_settings::read_number(*setting, *written) == setting->default_value;
 }
 
 /// Patroni before 1.0 has no dynamic configuration, and reads everything from the file.
@@ -137,9 +138,9 @@ void add_misplaced_settings(const ClusterFacts& cluster, const HostFacts& host,
         return;
     }
     for (const auto& wrong :
-         settings::misplaced_in_file(host.config.seen()->configuration.value())) {
+         setting_checks::misplaced_in_file(host.config.seen()->configuration.value())) {
         // Without a place in a file, Patroni or the environment has derived it.
-        const config::Place* place = host.config.seen()->configuration.place(wrong.name);
+        const client_config::Place* place = host.config.seen()->configuration.place(wrong.name);
         if (!is_in_effect(host, wrong, dynamic) && place != nullptr && place->line > 0) {
             findings.push_back(as_risk({.kind = "ignored_setting",
                                         .cause = "has " + shown_word(wrong.name) + " in " +
@@ -170,19 +171,19 @@ void add_dynamic_faults(const ClusterFacts& cluster, std::vector<Finding>& findi
     if (cluster.dynamic.if_object() == nullptr) {
         return;
     }
-    settings::ServerVersions versions;
+    setting_checks::ServerVersions versions;
     for (const MemberHealth& member : cluster.status.members) {
         if (member.server_version) {
             versions.insert(*member.server_version);
         }
     }
-    auto faults = settings::config_faults(cluster.dynamic, Value::object(), versions);
+    auto faults = setting_checks::config_faults(cluster.dynamic, Value::object(), versions);
     // The other harmless ones are requirements that the running servers already meet.
-    std::erase_if(faults, [](const settings::ConfigFault& fault) {
+    std::erase_if(faults, [](const setting_checks::ConfigFault& fault) {
         return fault.is_harmless && !fault.problem.starts_with("has no effect");
     });
     faults.resize(std::min(faults.size(), k_max_faults));
-    for (const settings::ConfigFault& fault : faults) {
+    for (const setting_checks::ConfigFault& fault : faults) {
         findings.push_back({.kind = "ignored_setting",
                             .cause = "In the dynamic configuration, " + shown_word(fault.setting) +
                                      " is not used as written",

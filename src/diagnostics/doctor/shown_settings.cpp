@@ -85,11 +85,11 @@ std::string shown(std::string_view path, const Value& value) {
 }
 
 /// Adds each value of a section with its full key, such as `etcd3.hosts[0]`, and its place.
-void collect(const config::Configuration& configuration, const Value& value,
+void collect(const client_config::Configuration& configuration, const Value& value,
              const std::string& path, std::vector<DoctorReport::Setting>& settings) {
     if (const auto* fields = value.if_object()) {
         for (const auto& [key, item] : *fields) {
-            collect(configuration, item, config::Section::item(path, key), settings);
+            collect(configuration, item, client_config::Section::item(path, key), settings);
         }
         return;
     }
@@ -109,7 +109,7 @@ void collect(const config::Configuration& configuration, const Value& value,
 
 }  // namespace
 
-std::vector<DoctorReport::Setting> used_settings(const config::Configuration& configuration,
+std::vector<DoctorReport::Setting> used_settings(const client_config::Configuration& configuration,
                                                  const std::string& store) {
     std::vector<DoctorReport::Setting> settings;
     const std::array<std::string, 5> sections = {"scope", "namespace", "citus", store, "ctl"};

@@ -51,11 +51,11 @@ bool ignores_failover_slots(const ClusterStatus& status) {
 
 bool uses_slots(const ClusterFacts& cluster) {
     const Value* setting = cluster.dynamic_value("postgresql.use_slots");
-    return setting == nullptr || settings::parse_bool(*setting) == true;
+    return setting == nullptr || cluster_settings::parse_bool(*setting) == true;
 }
 
 SlotOwner owner_of(const Slot& slot, const ClusterFacts& cluster) {
-    if (topology::is_slot_of_member(cluster.status, slot.name)) {
+    if (observe::is_slot_of_member(cluster.status, slot.name)) {
         return SlotOwner::member;
     }
     if (slot.has_failover && ignores_failover_slots(cluster.status)) {

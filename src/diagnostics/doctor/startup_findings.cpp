@@ -83,10 +83,10 @@ Found taken_name(const ClusterFacts& cluster, const HostFacts& host) {
         return std::nullopt;
     }
     const std::string name = config->text("name");
-    const MemberHealth* other = topology::find_by_name_in_patroni(cluster.status, name);
+    const MemberHealth* other = observe::find_by_name_in_patroni(cluster.status, name);
     const auto address = config->api_address();
     if (other == nullptr || !other->observed_at || !other->discovered.api || !address ||
-        topology::published_api(*other)->address == *address) {
+        observe::published_api(*other)->address == *address) {
         return std::nullopt;
     }
     return Finding{.kind = "name_is_taken",
@@ -181,7 +181,7 @@ std::string place_in_store(const MemberConfig& config) {
     const std::string configured = config.text("namespace");
     auto parts = split(configured, '/');
     std::erase(parts, "");
-    return std::string(config::store_section(config.configuration)) + ", namespace " +
+    return std::string(client_config::store_section(config.configuration)) + ", namespace " +
            (parts.empty() ? "service" : shown_word(joined(parts, "/")));
 }
 
@@ -430,7 +430,7 @@ Found changed_file(const ClusterFacts& cluster, const HostFacts& host) {
         return std::nullopt;
     }
     const std::string name = config->text("name");
-    const MemberHealth* named = topology::find_by_name_in_patroni(cluster.status, name);
+    const MemberHealth* named = observe::find_by_name_in_patroni(cluster.status, name);
     const bool is_taken = named != nullptr && named->name != host.member;
     const bool lacks_data = config->data_directory().empty() ||
                             (host.data.whole() != nullptr && host.data.whole()->version.empty());

@@ -33,7 +33,7 @@ bool is_direct(const StatusReport& status) {
 
 bool has_replica_in_doubt(const ClusterStatus& cluster) {
     return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
-        return member.healthy && topology::notes_of(member).is_progress_in_doubt;
+        return member.healthy && observe::notes_of(member).is_progress_in_doubt;
     });
 }
 

@@ -131,7 +131,7 @@ void add_node_count(std::size_t count, const std::string& evidence,
 }
 
 /// `partner_addrs` can include the own address.
-void add_raft_risks(const config::Configuration& configuration, DoctorReport& report) {
+void add_raft_risks(const client_config::Configuration& configuration, DoctorReport& report) {
     const Value* partners = configuration.find("raft.partner_addrs");
     const Value* own = configuration.find("raft.self_addr");
     if (own != nullptr && partners != nullptr && partners->if_array() != nullptr) {

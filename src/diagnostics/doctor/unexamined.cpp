@@ -12,7 +12,7 @@ namespace {
 
 /// The first line of an error of libpq, without the password.
 std::string reason_of(const postgres::QueryFailure& failure, const std::string& password) {
-    const std::string text = postgres::without_password(failure.text, password);
+    const std::string text = server_files::without_password(failure.text, password);
     return escape_untrusted(trim(text.substr(0, text.find('\n'))), 300);
 }
 

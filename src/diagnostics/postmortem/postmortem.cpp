@@ -31,7 +31,7 @@ Source read_source(const doctor::Request& request) {
     try {
         const auto report =
             Client(request.seeds, request.options.client).status(request.options.timeout);
-        source.status = topology::select_cluster(report.clusters, request.seeds.scope).value();
+        source.status = observe::select_cluster(report.clusters, request.seeds.scope).value();
         source.past.ttl = source.status.ttl;
         source.past.has_synchronous_mode = source.status.sync.has_value();
         if (!is_store(request.seeds.kind)) {
@@ -47,7 +47,7 @@ Source read_source(const doctor::Request& request) {
             source.published = one.scope == source.status.scope ? one : source.published;
         }
         source.past.has_failsafe_mode =
-            settings::is_truthy(source.published.config.find("failsafe_mode"));
+            cluster_settings::is_truthy(source.published.config.find("failsafe_mode"));
         if (const auto key = source.published.keys.find("history");
             key != source.published.keys.end()) {
             source.past.history = codec::decode_history(key->second.value).value().entries;

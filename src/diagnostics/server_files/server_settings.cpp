@@ -10,14 +10,15 @@
 #include <cmath>
 #include <string_view>
 
-namespace patroni::postgres {
+namespace patroni::server_files {
 namespace {
 
-using settings::number_in;
-using settings::postgres_boolean;
+using cluster_settings::number_in;
+using cluster_settings::postgres_boolean;
 
 /// Returns nullopt if this user may not read them, or the server is older than 9.5.
-std::optional<std::vector<SettingLine>> read_lines(Connection& connection, std::string_view name) {
+std::optional<std::vector<SettingLine>> read_lines(postgres::Connection& connection,
+                                                   std::string_view name) {
     // `name` comes from the server, so it needs no quoting.
     const auto answer = connection.query(
         "SELECT sourcefile || ':' || sourceline, setting FROM pg_catalog.pg_file_settings WHERE "
@@ -48,7 +49,7 @@ std::string without_password(std::string text, std::string_view password) {
 namespace {
 
 Error query_error(const HostPort& postgres, std::string_view text,
-                  const config::Environment& environment) {
+                  const client_config::Environment& environment) {
     const std::string why =
         without_password(std::string(text), environment.set("PGPASSWORD").value_or(""));
     return Error{.kind = ErrorKind::unreachable,
@@ -56,8 +57,9 @@ Error query_error(const HostPort& postgres, std::string_view text,
                             "settings: " + escape_untrusted(trim(why), 300)};
 }
 
-Result<Connection> connect_to(const HostPort& postgres, const ServerLogin& login) {
-    const config::Environment& environment = login.environment;
+Result<postgres::Connection> connect_to(const HostPort& postgres,
+                                        const postgres::ServerLogin& login) {
+    const client_config::Environment& environment = login.environment;
     auto connection = login.connect(postgres, {{"fallback_application_name", "libpatroni"}},
                                     std::chrono::seconds(2));
     if (!connection) {
@@ -65,7 +67,8 @@ Result<Connection> connect_to(const HostPort& postgres, const ServerLogin& login
     }
     if (!connection->is_open()) {
         return query_error(
-            postgres, without_password(connection->failure().text, password_in(login.parameters)),
+            postgres,
+            without_password(connection->failure().text, postgres::password_in(login.parameters)),
             environment);
     }
     return connection;
@@ -90,8 +93,8 @@ ServerSetting setting_of(const std::vector<std::optional<std::string>>& row) {
             .context = text(14)};
 }
 
-Result<ServerSettings> read_settings(const Query& query, const HostPort& postgres,
-                                     const config::Environment& environment) {
+Result<ServerSettings> read_settings(const postgres::Query& query, const HostPort& postgres,
+                                     const client_config::Environment& environment) {
     // A value that is set for this user (ALTER ROLE) hides the server's.
     const auto answer = query(
         "SELECT lower(name), setting, unit, vartype, min_val, max_val, "
@@ -116,7 +119,7 @@ Result<ServerSettings> read_settings(const Query& query, const HostPort& postgre
 }  // namespace
 
 std::string ServerSetting::fault_of(const Value& wanted) const {
-    const std::string given = settings::scalar_text(wanted);
+    const std::string given = cluster_settings::scalar_text(wanted);
     const std::string shown = escape_untrusted(given, 60);
     if (type == "enum") {
         const std::string words = to_lower(choices);
@@ -135,7 +138,7 @@ std::string ServerSetting::fault_of(const Value& wanted) const {
     const auto lowest = number_in(least, {});
     const auto highest = number_in(most, {});
     if (!number) {
-        return shown + " is not valid: expected a number" + settings::valid_units(unit);
+        return shown + " is not valid: expected a number" + cluster_settings::valid_units(unit);
     }
     return lowest && highest && (*number < *lowest || *number > *highest)
                ? shown + " is not from " + least + " to " + most +
@@ -148,8 +151,8 @@ bool ServerSetting::differs_from(const Value& wanted) const {
 }
 
 bool ServerSetting::is_same(const Value& one, const Value& other) const {
-    const std::string left = settings::scalar_text(one);
-    const std::string right = settings::scalar_text(other);
+    const std::string left = cluster_settings::scalar_text(one);
+    const std::string right = cluster_settings::scalar_text(other);
     if (type == "integer" || type == "real") {
         const auto a = number_in(left, unit);
         const auto b = number_in(right, unit);
@@ -163,7 +166,8 @@ bool ServerSetting::is_same(const Value& one, const Value& other) const {
 }
 
 Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
-                                       const ServerLogin& login, std::string_view lines_of) {
+                                       const postgres::ServerLogin& login,
+                                       std::string_view lines_of) {
     if (!postgres || !login.is_possible()) {
         return ServerSettings();
     }
@@ -171,8 +175,8 @@ Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
     if (!connection) {
         return connection.error();
     }
-    auto settings = read_settings(std::bind_front(&Connection::query, &*connection), *postgres,
-                                  login.environment);
+    auto settings = read_settings(std::bind_front(&postgres::Connection::query, &*connection),
+                                  *postgres, login.environment);
     if (!settings) {
         return settings;
     }
@@ -182,17 +186,17 @@ Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
     return settings;
 }
 
-Result<ServerFiles> server_files(const HostPort& postgres, const ServerLogin& login) {
+Result<ServerFiles> server_files(const HostPort& postgres, const postgres::ServerLogin& login) {
     auto connection = connect_to(postgres, login);
     if (!connection) {
         return connection.error();
     }
-    return server_files(std::bind_front(&Connection::query, &*connection), postgres,
+    return server_files(std::bind_front(&postgres::Connection::query, &*connection), postgres,
                         login.environment);
 }
 
-Result<ServerFiles> server_files(const Query& query, const HostPort& postgres,
-                                 const config::Environment& environment) {
+Result<ServerFiles> server_files(const postgres::Query& query, const HostPort& postgres,
+                                 const client_config::Environment& environment) {
     // This query comes first: it updates `pending_restart` in its own session.
     const auto answer = query(R"(
         SELECT lower(name), sourcefile || ':' || sourceline, setting, error
@@ -225,4 +229,4 @@ Result<ServerFiles> server_files(const Query& query, const HostPort& postgres,
     return files;
 }
 
-}  // namespace patroni::postgres
+}  // namespace patroni::server_files

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::postgres {
+namespace patroni::server_files {
 
 /// A line of a configuration file that sets a parameter, even without effect.
 struct SettingLine {
@@ -58,7 +58,8 @@ using ServerSettings = std::map<std::string, ServerSetting, std::less<>>;
 /// Queries a server for 2 s at most. Returns an empty map without a login. `lines_of`: the
 /// parameter, in lower case, whose `lines` are needed.
 Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
-                                       const ServerLogin& login, std::string_view lines_of = {});
+                                       const postgres::ServerLogin& login,
+                                       std::string_view lines_of = {});
 
 /// A row of `pg_file_settings`. All texts come from the server.
 struct FileSetting {
@@ -76,9 +77,9 @@ struct ServerFiles {
 };
 
 /// Queries a server for 2 s at most. It is an Error if the user may not read `pg_file_settings`.
-Result<ServerFiles> server_files(const HostPort& postgres, const ServerLogin& login);
+Result<ServerFiles> server_files(const HostPort& postgres, const postgres::ServerLogin& login);
 /// The same on an open connection. The other arguments are for messages.
-Result<ServerFiles> server_files(const Query& query, const HostPort& postgres,
-                                 const config::Environment& environment);
+Result<ServerFiles> server_files(const postgres::Query& query, const HostPort& postgres,
+                                 const client_config::Environment& environment);
 
-}  // namespace patroni::postgres
+}  // namespace patroni::server_files

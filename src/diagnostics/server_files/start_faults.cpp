@@ -8,7 +8,7 @@
 #include <array>
 #include <map>
 
-namespace patroni::postgres {
+namespace patroni::server_files {
 namespace {
 
 const ServerSetting* running_setting(const ServerFiles& files, std::string_view name) {
@@ -43,20 +43,20 @@ std::string line_fault(const ServerFiles& files, const FileSetting& row) {
         return {};
     }
     const std::int64_t version = running_version(files);
-    const auto rule = settings::postgres_setting_rule(row.name, version);
+    const auto rule = cluster_settings::postgres_setting_rule(row.name, version);
     std::string fault;
-    if (rule && rule->type == settings::SettingType::any) {
-        fault = settings::parameter_text_fault(row.name, row.line.value, version);
+    if (rule && rule->type == cluster_settings::SettingType::any) {
+        fault = setting_checks::parameter_text_fault(row.name, row.line.value, version);
     } else if (rule && rule->max_value > rule->min_value) {
-        fault = settings::parameter_number_fault(row.name, *rule, row.line.value, version);
+        fault = setting_checks::parameter_number_fault(row.name, *rule, row.line.value, version);
     }
     return fault.empty() && !is_inconclusive ? escape_untrusted(row.error, 200) : fault;
 }
 
 /// The last line of each parameter. Patroni repeats its command line in postgresql.conf, and that
 /// takes precedence over ALTER SYSTEM.
-settings::Parameters next_parameters(const ServerFiles& files) {
-    settings::Parameters parameters;
+cluster_settings::Parameters next_parameters(const ServerFiles& files) {
+    cluster_settings::Parameters parameters;
     for (const FileSetting& row : files.lines) {
         const ServerSetting* setting = running_setting(files, row.name);
         if (setting == nullptr || setting->source != "command line" ||
@@ -100,7 +100,7 @@ std::vector<std::string> start_faults(const ServerFiles& files) {
         }
     }
     for (const auto& [name, problem] :
-         settings::parameter_conflicts(next_parameters(files), running_version(files))) {
+         cluster_settings::parameter_conflicts(next_parameters(files), running_version(files))) {
         faults.push_back(name + ": " + problem);
     }
     for (const std::string& line : files.invalid_hba_lines) {
@@ -111,4 +111,4 @@ std::vector<std::string> start_faults(const ServerFiles& files) {
     return faults;
 }
 
-}  // namespace patroni::postgres
+}  // namespace patroni::server_files

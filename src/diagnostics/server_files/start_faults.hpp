@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::postgres {
+namespace patroni::server_files {
 
 /// Returns `server_version_num`; 0 if it is unknown.
 std::int64_t running_version(const ServerFiles& files);
@@ -14,4 +14,4 @@ std::int64_t running_version(const ServerFiles& files);
 /// Returns the reasons why this server would not start again, escaped.
 std::vector<std::string> start_faults(const ServerFiles& files);
 
-}  // namespace patroni::postgres
+}  // namespace patroni::server_files

@@ -13,16 +13,16 @@
 #include <map>
 #include <utility>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 /// Adds every setting below a map, with its full name. An empty map is a value, and so is a map
 /// where Patroni expects another type. A key with dots gets quotes, because it is no path.
 void flatten(const Value& value, const std::string& name, std::vector<ConfigChange>& settings) {
     const Value::Object* fields = value.if_object();
-    const DynamicSetting* known = find_dynamic_setting(name);
+    const cluster_settings::DynamicSetting* known = cluster_settings::find_dynamic_setting(name);
     if (fields == nullptr || (fields->empty() && !name.empty()) ||
-        (known != nullptr && known->reading != Reading::map)) {
+        (known != nullptr && known->reading != cluster_settings::Reading::map)) {
         settings.push_back({name, {}, value});
         return;
     }
@@ -90,35 +90,37 @@ std::vector<ConfigChange> flattened(const Value& config) {
 }
 
 bool is_same_value(const ConfigChange& change) {
-    const std::string old_text = scalar_text(change.before);
-    const std::string new_text = scalar_text(change.now);
-    const auto* known = find_dynamic_setting(change.setting);
-    if (known != nullptr && known->reading != Reading::text) {
-        return known->reading == Reading::word  // All others are the same level.
+    const std::string old_text = cluster_settings::scalar_text(change.before);
+    const std::string new_text = cluster_settings::scalar_text(change.now);
+    const auto* known = cluster_settings::find_dynamic_setting(change.setting);
+    if (known != nullptr && known->reading != cluster_settings::Reading::text) {
+        return known->reading == cluster_settings::Reading::word  // All others are the same level.
                    ? equals_ignoring_case(old_text, "logical") ==
                          equals_ignoring_case(new_text, "logical")
-                   : read_number(*known, change.before).value_or(known->default_value) ==
-                         read_number(*known, change.now).value_or(known->default_value);
+                   : cluster_settings::read_number(*known, change.before)
+                             .value_or(known->default_value) ==
+                         cluster_settings::read_number(*known, change.now)
+                             .value_or(known->default_value);
     }
     const auto name = std::string_view(change.setting).substr(k_parameters.size());
-    const auto rules = postgres_setting_rules(name);
-    switch (rules.empty() ? SettingType::any : rules.back().type) {
-        case SettingType::boolean:
-        case SettingType::word_or_boolean:
-            if (const auto flag = parse_bool(change.before)) {
-                return flag == parse_bool(change.now);
+    const auto rules = cluster_settings::postgres_setting_rules(name);
+    switch (rules.empty() ? cluster_settings::SettingType::any : rules.back().type) {
+        case cluster_settings::SettingType::boolean:
+        case cluster_settings::SettingType::word_or_boolean:
+            if (const auto flag = cluster_settings::parse_bool(change.before)) {
+                return flag == cluster_settings::parse_bool(change.now);
             }
             break;
-        case SettingType::integer:
-        case SettingType::real: {
+        case cluster_settings::SettingType::integer:
+        case cluster_settings::SettingType::real: {
             const auto unit = rules.back().unit;
-            const auto a = number_in(old_text, unit);
-            const auto b = number_in(new_text, unit);
+            const auto a = cluster_settings::number_in(old_text, unit);
+            const auto b = cluster_settings::number_in(new_text, unit);
             return a && b && std::nearbyint(*a) == std::nearbyint(*b);
         }
-        case SettingType::word:
+        case cluster_settings::SettingType::word:
             break;
-        case SettingType::any:
+        case cluster_settings::SettingType::any:
             return old_text == new_text;
     }
     return equals_ignoring_case(old_text, new_text);
@@ -149,4 +151,4 @@ std::vector<ConfigChange> config_changes(const Value& before, const Value& now) 
     return changes;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 inline constexpr std::string_view k_parameters = "postgresql.parameters.";
 
@@ -33,4 +33,4 @@ bool is_same_value(const ConfigChange& change);
 /// Escaped, at most 60 characters.
 std::string shown(const Value& value);
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -19,7 +19,7 @@
 #include <set>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 /// A Patroni after 4.1 has these sections also for one role, such as `parameters_replica`.
@@ -49,15 +49,16 @@ constexpr std::array k_since = {
 };
 
 /// Patroni checks only a lower limit of the parameters that it passes on the command line.
-std::string upper_limit_fault(const DynamicSetting& setting, const Value& value,
+std::string upper_limit_fault(const cluster_settings::DynamicSetting& setting, const Value& value,
                               const ServerVersions& versions) {
-    const auto number = read_number(setting, value);
-    if (!setting.name.starts_with(k_parameters) || setting.reading != Reading::parse_int ||
-        !number) {
+    const auto number = cluster_settings::read_number(setting, value);
+    if (!setting.name.starts_with(k_parameters) ||
+        setting.reading != cluster_settings::Reading::parse_int || !number) {
         return {};
     }
-    const ConfigFault fault = parameter_fault(setting.name.substr(k_parameters.size()),
-                                              Value(*parse_int(value, setting.unit)), versions);
+    const ConfigFault fault =
+        parameter_fault(setting.name.substr(k_parameters.size()),
+                        Value(*cluster_settings::parse_int(value, setting.unit)), versions);
     return fault.is_harmless ? std::string() : fault.problem;
 }
 
@@ -65,7 +66,8 @@ std::string upper_limit_fault(const DynamicSetting& setting, const Value& value,
 std::string name_fault(std::string_view name) {
     // The first part that Patroni does not know may be the mistake.
     std::size_t end = name.find('.');
-    while (end != std::string_view::npos && find_dynamic_setting(name.substr(0, end))) {
+    while (end != std::string_view::npos &&
+           cluster_settings::find_dynamic_setting(name.substr(0, end))) {
         end = name.find('.', end + 1);
     }
     const bool is_map = end != std::string_view::npos;
@@ -73,20 +75,20 @@ std::string name_fault(std::string_view name) {
     const std::string_view level = name.substr(0, name.rfind('.') + 1);
     const std::string_view last = name.substr(level.size());
     if (!is_map && (level.empty() || level == "postgresql.") &&
-        !postgres_setting_rules(last).empty()) {
+        !cluster_settings::postgres_setting_rules(last).empty()) {
         return "is a PostgreSQL parameter: use -p " + std::string(last) +
                "=VALUE, or postgresql.parameters." + std::string(last);
     }
     std::vector<std::string_view> known;
-    for (const DynamicSetting& setting : dynamic_settings()) {
+    for (const cluster_settings::DynamicSetting& setting : cluster_settings::dynamic_settings()) {
         if (setting.name.substr(0, setting.name.rfind('.') + 1) == level &&
-            (!is_map || setting.reading == Reading::map)) {
+            (!is_map || setting.reading == cluster_settings::Reading::map)) {
             known.push_back(setting.name.substr(level.size()));
         }
     }
     std::string similar = std::string(closest(last, known));
     if (similar.empty() && level.empty() && !is_map) {
-        const auto parameter = similar_postgres_setting(last);
+        const auto parameter = cluster_settings::similar_postgres_setting(last);
         similar = parameter.empty() ? "" : std::string(k_parameters) + std::string(parameter);
     } else if (!similar.empty()) {
         similar.insert(0, level);
@@ -121,7 +123,8 @@ std::optional<std::string> name_for_all_roles(std::string_view name) {
 
 ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions) {
     if (auto general = name_for_all_roles(setting.setting)) {
-        if (general->starts_with(k_parameters) && find_dynamic_setting(*general)) {
+        if (general->starts_with(k_parameters) &&
+            cluster_settings::find_dynamic_setting(*general)) {
             return {{}, "has no effect, because all roles must have the same value", true};
         }
         return fault_of({*std::move(general), setting.before, setting.now}, versions);
@@ -139,7 +142,7 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
                 "has no effect, because Patroni reads no key with dots. Remove it with "
                 "null, and set it again"};
     }
-    if (const auto* known = find_dynamic_setting(name); known != nullptr) {
+    if (const auto* known = cluster_settings::find_dynamic_setting(name); known != nullptr) {
         if (std::string fault = patroni_setting_fault(*known, setting.now); !fault.empty()) {
             return {{}, std::move(fault)};
         }
@@ -165,16 +168,16 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
 }
 
 /// What the parameters need from each other, and from the hosts. `section` begins their names.
-std::vector<ConfigFault> start_faults(const Parameters& parameters, const std::string& section,
-                                      const ServerVersions& versions) {
+std::vector<ConfigFault> start_faults(const cluster_settings::Parameters& parameters,
+                                      const std::string& section, const ServerVersions& versions) {
     std::vector<ConfigFault> faults;
     for (const std::int64_t version :
          versions.empty() ? ServerVersions{k_newest_postgres} : versions) {
-        for (auto& [name, problem] : parameter_conflicts(parameters, version)) {
+        for (auto& [name, problem] : cluster_settings::parameter_conflicts(parameters, version)) {
             faults.push_back(with_doubt_if_newer({section + name, std::move(problem)}, versions));
         }
     }
-    for (auto& [name, problem] : host_requirements(parameters)) {
+    for (auto& [name, problem] : cluster_settings::host_requirements(parameters)) {
         faults.push_back({section + name, std::move(problem), true});
     }
     return faults;
@@ -182,11 +185,11 @@ std::vector<ConfigFault> start_faults(const Parameters& parameters, const std::s
 
 /// The same for the general parameters, and for what those of each role add to them.
 std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions& versions) {
-    const Parameters general = parameters_of(config);
+    const cluster_settings::Parameters general = cluster_settings::parameters_of(config);
     auto faults = start_faults(general, std::string(k_parameters), versions);
     for (const std::string_view role : k_role_suffixes) {
         const std::string section = "parameters" + std::string(role);
-        Parameters merged = parameters_of(config, section);
+        cluster_settings::Parameters merged = cluster_settings::parameters_of(config, section);
         if (merged.empty()) {
             continue;
         }
@@ -213,7 +216,8 @@ std::vector<ConfigFault> recovery_conf_faults(const Value& config) {
             continue;
         }
         const std::string name = setting.setting.substr(k_section.size());
-        if (parameter_of(config, name) != scalar_text(setting.now)) {
+        if (cluster_settings::parameter_of(config, name) !=
+            cluster_settings::scalar_text(setting.now)) {
             faults.push_back({.setting = setting.setting,
                               .problem = "has no effect while postgresql.parameters has " + cause +
                                          ": use " + std::string(k_parameters) +
@@ -252,12 +256,13 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
     std::ranges::move(slot_faults(config, versions), std::back_inserter(faults));
     const Value* standby = config.find("standby_cluster");
     const auto* source = standby != nullptr ? standby->if_object() : nullptr;
-    if (source != nullptr && !is_standby_cluster(config) &&
-        std::ranges::any_of(*source, [](const auto& field) { return is_set(&field.second); })) {
+    if (source != nullptr && !cluster_settings::is_standby_cluster(config) &&
+        std::ranges::any_of(
+            *source, [](const auto& field) { return cluster_settings::is_set(&field.second); })) {
         faults.push_back(
             {"standby_cluster", "has no effect without a host, a port or a restore_command"});
     }
-    if (!has_time_to_retry(config)) {
+    if (!cluster_settings::has_time_to_retry(config)) {
         faults.push_back(
             {"ttl",
              "must be at least loop_wait + 2 * retry_timeout. Raise ttl, or lower these two"});
@@ -289,7 +294,7 @@ std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
 }
 
 std::string problem_of_role_section(const Version& patroni) {
-    if (is_newer_than_known(patroni)) {
+    if (cluster_settings::is_newer_than_known(patroni)) {
         return "may have no effect. Look up whether Patroni " + to_string(patroni) +
                " has settings for one role";
     }
@@ -306,14 +311,14 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
     std::vector<ConfigFault> faults;
     for (const ConfigChange& change : changes) {
         if (*versions.begin() < k_quorum && change.setting == "synchronous_mode" &&
-            is_quorum_mode(Value::object({{change.setting, change.now}}))) {
+            cluster_settings::is_quorum_mode(Value::object({{change.setting, change.now}}))) {
             faults.push_back(
                 {change.setting,
                  "quorum needs Patroni 4.0 or later; earlier versions treat it as off"});
         }
         if (*versions.begin() < k_quorum &&
             change.setting == "postgresql.parameters.wal_log_hints" &&
-            parse_bool(change.now) == false) {
+            cluster_settings::parse_bool(change.now) == false) {
             faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
         }
         if (!change.now.is_null() && name_for_all_roles(change.setting)) {
@@ -342,11 +347,11 @@ std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& c
         }
         const auto name = std::string_view(change.setting).substr(k_parameters.size());
         const bool waits =
-            versions.empty()
-                ? needs_restart(name, 0)
-                : std::ranges::any_of(versions, [&](std::int64_t version) {
-                      return postgres_setting_rule(name, version) && needs_restart(name, version);
-                  });
+            versions.empty() ? cluster_settings::needs_restart(name, 0)
+                             : std::ranges::any_of(versions, [&](std::int64_t version) {
+                                   return cluster_settings::postgres_setting_rule(name, version) &&
+                                          cluster_settings::needs_restart(name, version);
+                               });
         if (waits && !is_same_value(change)) {
             names.push_back(escape_untrusted(name));
         }
@@ -354,4 +359,4 @@ std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& c
     return names;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 // Checks of a new dynamic configuration. Patroni accepts any configuration: with a `ttl` of "abc"
 // it ignores all of it, and it replaces a wrong parameter by its default. Only its log says so.
@@ -53,4 +53,4 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
 std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& changes,
                                               const ServerVersions& versions = {});
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 /// Removes the token at the beginning of `rest`. Between quotes, two quotes stand for one.
@@ -43,4 +43,4 @@ std::vector<HbaField> hba_fields(std::string_view line) {
     }
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 struct HbaToken {
     std::string text;        ///< Without its quotes.
@@ -18,4 +18,4 @@ using HbaField = std::vector<HbaToken>;
 /// Empty for a comment.
 std::vector<HbaField> hba_fields(std::string_view line);
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 struct Keyword {
@@ -203,4 +203,4 @@ std::string hba_fault(const Value::Array& lines, std::int64_t version) {
     return {};
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 struct HbaLine {
     std::size_t number = 0;  ///< Of the entry in the list where it ends, from 1.
@@ -24,4 +24,4 @@ std::vector<HbaLine> hba_records(const Value::Array& lines, std::int64_t version
 /// be secret.
 std::string hba_fault(const Value::Array& lines, std::int64_t version);
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

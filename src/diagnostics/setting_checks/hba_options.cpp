@@ -7,7 +7,7 @@
 #include <initializer_list>
 #include <map>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 using Options = std::map<std::string, std::string, std::less<>>;
@@ -139,4 +139,4 @@ std::string hba_option_fault(const HbaMethod& method, std::int64_t version) {
     return {};
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

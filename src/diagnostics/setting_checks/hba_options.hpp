@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 struct HbaMethod {
     std::string_view connection_type;
@@ -20,4 +20,4 @@ struct HbaMethod {
 /// option, because that can be secret.
 std::string hba_option_fault(const HbaMethod& method, std::int64_t version);
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

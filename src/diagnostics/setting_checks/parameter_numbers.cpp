@@ -7,12 +7,13 @@
 #include <array>
 #include <cmath>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 /// 64 and "kB" are "64kB"; 16 and "8kB" are "128kB".
 std::string limit_text(double limit, std::string_view unit) {
-    if (const auto block = parse_quantity(unit); block && block->unit != nullptr && limit > 0) {
+    if (const auto block = cluster_settings::parse_quantity(unit);
+        block && block->unit != nullptr && limit > 0) {
         limit *= block->number;
         unit = block->unit->name;
     }
@@ -22,14 +23,15 @@ std::string limit_text(double limit, std::string_view unit) {
 }
 
 /// What an older version cannot read. Empty: it can.
-std::string newer_notation(const SettingRule& rule, std::string_view value, std::int64_t version) {
-    const Unit* unit = parse_quantity(value)->unit;
+std::string newer_notation(const cluster_settings::SettingRule& rule, std::string_view value,
+                           std::int64_t version) {
+    const cluster_settings::Unit* unit = cluster_settings::parse_quantity(value)->unit;
     const std::string_view unit_name = unit != nullptr ? unit->name : "";
     if ((unit_name == "B" && version < 110000) || (unit_name == "us" && version < 120000)) {
         return "the unit " + std::string(unit_name);
     }
-    if (rule.type == SettingType::integer && version < 120000 && !contains(value, "0x") &&
-        value.find_first_of(".eE") != std::string_view::npos) {
+    if (rule.type == cluster_settings::SettingType::integer && version < 120000 &&
+        !contains(value, "0x") && value.find_first_of(".eE") != std::string_view::npos) {
         return "a fraction or an exponent";
     }
     return {};
@@ -55,20 +57,20 @@ std::string expected_within_range(std::string_view name, double number) {
 
 }  // namespace
 
-std::string parameter_number_fault(std::string_view name, const SettingRule& rule,
+std::string parameter_number_fault(std::string_view name, const cluster_settings::SettingRule& rule,
                                    std::string_view value, std::int64_t version) {
     const auto instead = [&](const std::string& wanted) {
         return "expected " + wanted + ", not " + in_quotes(escape_untrusted(value, 60));
     };
-    const auto exact = number_in(value, rule.unit);
+    const auto exact = cluster_settings::number_in(value, rule.unit);
     if (!exact) {
-        return instead("a number" + valid_units(rule.unit));
+        return instead("a number" + cluster_settings::valid_units(rule.unit));
     }
     if (const std::string notation = newer_notation(rule, value, version); !notation.empty()) {
         return instead("a number without " + notation);
     }
     double number = *exact;
-    if (rule.type == SettingType::integer) {
+    if (rule.type == cluster_settings::SettingType::integer) {
         number = version < 120000 ? std::trunc(number) : std::nearbyint(number);
     }
     if (number < rule.min_value) {
@@ -81,4 +83,4 @@ std::string parameter_number_fault(std::string_view name, const SettingRule& rul
     return wanted.empty() ? wanted : instead(wanted);
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

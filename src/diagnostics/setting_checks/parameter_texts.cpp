@@ -10,7 +10,7 @@
 #include <set>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 using Words = std::vector<std::string_view>;
@@ -27,7 +27,7 @@ bool is_one_of(const Words& words, std::string_view word) {
 /// Removes the first item from `rest`. nullopt: it is empty, or its quotes are not closed.
 std::optional<std::string> take_list_item(std::string_view& rest) {
     const bool is_quoted = rest.starts_with('"');
-    const std::size_t end = is_quoted ? quoted_name_length(rest)
+    const std::size_t end = is_quoted ? cluster_settings::quoted_name_length(rest)
                                       : std::min(rest.find_first_of(", \t\r\f"), rest.size());
     if (end == 0) {
         return std::nullopt;
@@ -93,7 +93,7 @@ std::string log_destination_fault(std::string_view value, std::int64_t version) 
 /// A list since PostgreSQL 18. The former booleans are valid only alone.
 std::string log_connections_fault(std::string_view value, std::int64_t /*version*/) {
     const auto items = list_items(value);
-    if (items && items->size() == 1 && parse_bool(items->front())) {
+    if (items && items->size() == 1 && cluster_settings::parse_bool(items->front())) {
         return {};
     }
     return word_list_fault(
@@ -148,7 +148,7 @@ std::string standby_names_fault(std::string_view value, std::int64_t version) {
     if (version < 90600) {
         return name_list_fault(value, version);
     }
-    if (parse_standby_names(value, version)) {
+    if (cluster_settings::parse_standby_names(value, version)) {
         return {};
     }
     return expected_text(R"(standby names such as pg2, "pg-2" in double quotes, or 2 (pg2, pg3))",
@@ -168,7 +168,7 @@ std::string log_timezone_fault(std::string_view value, std::int64_t /*version*/)
 /// Unlike `log_timezone`, it can be a number of hours or an interval.
 std::string timezone_fault(std::string_view value, std::int64_t version) {
     constexpr double k_hours_of_week = 168;
-    const auto hours = python_float(std::string(value));
+    const auto hours = cluster_settings::python_float(std::string(value));
     if ((hours && *hours > -k_hours_of_week && *hours < k_hours_of_week) ||
         to_lower(value).starts_with("interval")) {
         return {};
@@ -231,8 +231,9 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 4> k_word_li
       "all heap heap2 btree hash gin gist sequence spgist brin generic"}}};
 
 bool is_identifier(std::string_view part) {
-    return !part.empty() && !is_digit(part.front()) &&
-           std::ranges::all_of(part, [](char c) { return starts_identifier(c) || is_digit(c); });
+    return !part.empty() && !is_digit(part.front()) && std::ranges::all_of(part, [](char c) {
+        return cluster_settings::starts_identifier(c) || is_digit(c);
+    });
 }
 
 }  // namespace
@@ -264,4 +265,4 @@ std::string parameter_text_fault(std::string_view name, std::string_view value,
     return {};
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -9,17 +9,17 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 /// Finds a name or a value that makes its line in postgresql.conf a syntax error.
 std::string parameter_line_fault(std::string_view name, std::string_view value);
 
 /// Checks the unit and the range of a number.
-std::string parameter_number_fault(std::string_view name, const SettingRule& rule,
+std::string parameter_number_fault(std::string_view name, const cluster_settings::SettingRule& rule,
                                    std::string_view value, std::int64_t version);
 
 /// Checks a text with a syntax of its own, such as a list of words or a time zone.
 std::string parameter_text_fault(std::string_view name, std::string_view value,
                                  std::int64_t version);
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

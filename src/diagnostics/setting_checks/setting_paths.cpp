@@ -2,7 +2,7 @@
 
 #include <string>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 /// Decides whether a key stays as it is, given its new and its stored value.
@@ -97,4 +97,4 @@ bool has_paths(std::string_view section) {
     return !section.starts_with("postgresql.parameters") && section.size() < k_longest_section;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 /// Splits a full name into the keys of nested maps.
 std::vector<std::string> setting_path(std::string_view name);
@@ -25,4 +25,4 @@ void remove_setting(Value& config, std::string_view name);
 /// False for the maps of parameters. `section` is empty, or ends with a dot.
 bool has_paths(std::string_view section);
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -11,7 +11,7 @@
 #include <ranges>
 #include <utility>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 enum class Place { dynamic, file, both };
@@ -71,7 +71,8 @@ constexpr auto k_recovery_parameters = std::to_array<std::string_view>(
 const std::vector<Row>& all_settings() {
     static const std::vector<Row> rows = [] {
         std::vector<Row> all;
-        for (const DynamicSetting& setting : dynamic_settings()) {
+        for (const cluster_settings::DynamicSetting& setting :
+             cluster_settings::dynamic_settings()) {
             const bool is_in_both =
                 setting.name.starts_with("postgresql") && setting.name != "postgresql.use_slots";
             if (!setting.name.starts_with(k_parameters)) {
@@ -142,7 +143,7 @@ std::optional<MisplacedSetting> misplaced_key(std::string_view name, Place writt
             }
         }
     }
-    if (!postgres_setting_rules(key).empty()) {
+    if (!cluster_settings::postgres_setting_rules(key).empty()) {
         // The dynamic configuration has its own checks for the names of parameters.
         const bool is_outside = name == key || name == "postgresql." + std::string(key);
         return is_outside && written_in == Place::file
@@ -180,7 +181,7 @@ std::optional<MisplacedSetting> misplaced_in_dynamic(std::string_view name) {
 }
 
 std::string parameter_that_hides_recovery_conf(const Value& config) {
-    for (const auto& [name, value] : parameters_of(config)) {
+    for (const auto& [name, value] : cluster_settings::parameters_of(config)) {
         if (std::ranges::contains(k_recovery_parameters, name)) {
             return name;
         }
@@ -202,4 +203,4 @@ std::vector<MisplacedSetting> misplaced_in_file(const Value& file) {
     return found;
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

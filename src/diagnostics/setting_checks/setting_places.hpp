@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 struct MisplacedSetting {
     std::string name;   ///< As written, up to the part that is at the wrong place.
@@ -28,4 +28,4 @@ std::string parameter_that_hides_recovery_conf(const Value& config);
 /// Like `misplaced_in_dynamic`, for all settings in the file of a member, outside of `bootstrap`.
 std::vector<MisplacedSetting> misplaced_in_file(const Value& file);
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 constexpr std::array<std::string_view, 3> k_sections = {"permanent_replication_slots",
@@ -45,8 +45,9 @@ std::string spelling_fault(const Value& fields, std::span<const std::string_view
 
 /// Patroni reads only the first section that is set; empty: there is none.
 std::string_view section_in_effect(const Value& config) {
-    const auto* found = std::ranges::find_if(
-        k_sections, [&](std::string_view name) { return is_set(config.find(name)); });
+    const auto* found = std::ranges::find_if(k_sections, [&](std::string_view name) {
+        return cluster_settings::is_set(config.find(name));
+    });
     return found == k_sections.end() ? "" : *found;
 }
 
@@ -55,11 +56,12 @@ bool is_logical(const Value& slot) {
     const Value* type = slot.find("type");
     const std::string* word = type != nullptr ? type->if_string() : nullptr;
     return type != nullptr ? word != nullptr && *word == "logical"
-                           : is_set(slot.find("database")) || is_set(slot.find("plugin"));
+                           : cluster_settings::is_set(slot.find("database")) ||
+                                 cluster_settings::is_set(slot.find("plugin"));
 }
 
 std::string slot_fault(std::string_view name, const Value& slot) {
-    if (is_set(&slot) && slot.if_object() == nullptr) {
+    if (cluster_settings::is_set(&slot) && slot.if_object() == nullptr) {
         return std::ranges::count(k_slot_fields, name) > 0
                    ? "is not a slot. Indent it below the name of its slot"
                    : "expected a map with the type of the slot, such as {type: physical}";
@@ -68,7 +70,7 @@ std::string slot_fault(std::string_view name, const Value& slot) {
         return "is not a valid slot name: use at most 63 lower-case letters, digits and "
                "underscores";
     }
-    if (!is_set(&slot)) {
+    if (!cluster_settings::is_set(&slot)) {
         return {};
     }
     if (auto mistake = spelling_fault(slot, k_slot_fields); !mistake.empty()) {
@@ -78,14 +80,14 @@ std::string slot_fault(std::string_view name, const Value& slot) {
     if (type != nullptr && !is_one_of(*type, "physical", "logical")) {
         return "expected the type physical or logical";
     }
-    const bool has_database = is_set(slot.find("database"));
-    const bool has_plugin = is_set(slot.find("plugin"));
+    const bool has_database = cluster_settings::is_set(slot.find("database"));
+    const bool has_plugin = cluster_settings::is_set(slot.find("plugin"));
     if (is_logical(slot) && !(has_database && has_plugin)) {
         return std::string("a logical slot needs a ") + (has_database ? "plugin" : "database") +
                (has_database || has_plugin ? "" : " and a plugin");
     }
     const Value* cluster = slot.find("cluster_type");
-    return is_set(cluster) && !is_one_of(*cluster, "primary", "standby")
+    return cluster_settings::is_set(cluster) && !is_one_of(*cluster, "primary", "standby")
                ? "expected the cluster_type primary or standby"
                : std::string();
 }
@@ -101,14 +103,14 @@ std::string matcher_fault(const Value& matcher) {
     bool has_any = false;
     for (const std::string_view name : k_matcher_fields) {
         const Value* field = matcher.find(name);
-        if (is_set(field) && field->if_string() == nullptr) {
+        if (cluster_settings::is_set(field) && field->if_string() == nullptr) {
             return std::string(name) + " is not a string";
         }
-        has_any = has_any || is_set(field);
+        has_any = has_any || cluster_settings::is_set(field);
     }
     const Value* type = matcher.find("type");
     return !has_any ? "matches every slot. Name the slot"
-           : is_set(type) && !is_one_of(*type, "physical", "logical")
+           : cluster_settings::is_set(type) && !is_one_of(*type, "physical", "logical")
                ? "has a type other than physical and logical"
                : std::string();
 }
@@ -116,7 +118,7 @@ std::string matcher_fault(const Value& matcher) {
 void add_logical_slot_faults(const std::string& setting, const Value& config,
                              const ServerVersions& versions, std::vector<ConfigFault>& faults) {
     constexpr std::int64_t k_first_with_logical = 110000;
-    if (is_standby_cluster(config)) {
+    if (cluster_settings::is_standby_cluster(config)) {
         faults.push_back(
             {setting, "has no effect in a standby cluster, because it is logical", true});
     }
@@ -127,7 +129,7 @@ void add_logical_slot_faults(const std::string& setting, const Value& config,
 }
 
 bool has_logical_wal(const Value& config) {
-    return equals_ignoring_case(parameters_of(config)["wal_level"], "logical");
+    return equals_ignoring_case(cluster_settings::parameters_of(config)["wal_level"], "logical");
 }
 
 /// The first one; empty: there is none.
@@ -144,7 +146,7 @@ std::string logical_slot_in(const Value& config) {
 bool are_slots_used(const Value& config) {
     const Value* postgres = config.find("postgresql");
     const Value* use_slots = postgres != nullptr ? postgres->find("use_slots") : nullptr;
-    return use_slots == nullptr || is_truthy(use_slots);
+    return use_slots == nullptr || cluster_settings::is_truthy(use_slots);
 }
 
 /// The slots that Patroni maintains with this configuration, by name.
@@ -250,7 +252,7 @@ SlotChanges slot_changes(const Value& before, const Value& config, const Cluster
         }
     }
     for (const auto& [name, slot] : *next.if_object()) {
-        if (is_logical(slot) && !is_standby_cluster(config) &&
+        if (is_logical(slot) && !cluster_settings::is_standby_cluster(config) &&
             !is_same_slot(slot, old.find(name))) {
             changes.copied.push_back(name);
         }
@@ -277,4 +279,4 @@ std::optional<ConfigFault> wal_level_fault(const Value& config, const Value& bef
                        is_newer_than_tables(versions)};
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

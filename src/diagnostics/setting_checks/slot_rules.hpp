@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 /// Faults in `slots` (and its older names) and `ignore_slots`. Patroni does not create a slot with
 /// a fault, and only logs an error.
@@ -32,4 +32,4 @@ SlotChanges slot_changes(const Value& before, const Value& config, const Cluster
 std::optional<ConfigFault> wal_level_fault(const Value& config, const Value& before,
                                            const ServerVersions& versions);
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 // Each `skip_` function removes one part of a POSIX zone, and returns false if it is invalid.
@@ -73,14 +73,14 @@ bool is_time_zone(std::string_view text) {
     if (name == "localtime" || name == "posixrules") {
         return true;
     }
-    return std::ranges::any_of(time_zone_names(),
+    return std::ranges::any_of(cluster_settings::time_zone_names(),
                                [&](auto known) { return equals_ignoring_case(known, name); }) ||
            (!text.starts_with(':') && is_posix_zone(text));
 }
 
 std::string_view similar_time_zone(std::string_view text) {
     // A similar abbreviation is another zone.
-    return contains(text, "/") ? closest(text, time_zone_names()) : "";
+    return contains(text, "/") ? closest(text, cluster_settings::time_zone_names()) : "";
 }
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -9,10 +9,11 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 
 /// The problem of a setting that Patroni itself uses.
-std::string patroni_setting_fault(const DynamicSetting& setting, const Value& value);
+std::string patroni_setting_fault(const cluster_settings::DynamicSetting& setting,
+                                  const Value& value);
 
 /// Why the parameter would be no valid line of postgresql.conf, in any version.
 std::string notation_fault(std::string_view name, const Value& value);
@@ -25,4 +26,4 @@ ConfigFault parameter_fault(std::string_view name, const Value& value,
 /// Without known versions, lines are correct if any version accepts them.
 std::string hba_fault(const Value& value, const ServerVersions& versions);
 
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

@@ -4,7 +4,7 @@
 
 #include <variant>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 template <class T>
@@ -65,4 +65,4 @@ void refuse_unless_accepted(OperationPlan& plan) {
     }
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -4,7 +4,7 @@
 #include <patroni/operation_plan.hpp>
 #include <patroni/types/finding.hpp>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 bool accepts_data_loss(const Action& action);
 
@@ -17,4 +17,4 @@ void refuse_unless_accepted(Finding& finding, const Action& action);
 /// The same for the findings that a plan has.
 void refuse_unless_accepted(OperationPlan& plan);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 using Reasons = std::vector<std::string>;
@@ -41,7 +41,7 @@ void add_reasons_of_source(const StatusReport& report, Reasons& reasons) {
     const bool is_directory_unread =
         report.is_remembered && report.source == to_string(Seeds::Kind::registrator);
     for (const Problem& problem : report.problems) {
-        if (is_directory_unread || topology::hides_container(problem) ||
+        if (is_directory_unread || report::hides_container(problem) ||
             problem.kind == "not_host_port") {
             reasons.push_back(escape_untrusted(problem.where + ": " + problem.message));
         }
@@ -59,8 +59,7 @@ void add_reasons_of_namesakes(const ClusterStatus& cluster, const StatusReport& 
             reasons.push_back(escape_untrusted(other.members.front().name) +
                               " may be a member, but reports no system identifier yet");
         } else if (cluster.has_problem(problem_kind::two_system_identifiers)) {
-            if (std::string warning = topology::namesake_warning(cluster, other);
-                !warning.empty()) {
+            if (std::string warning = observe::namesake_warning(cluster, other); !warning.empty()) {
                 reasons.push_back(std::move(warning));
             }
         }
@@ -72,7 +71,7 @@ bool may_be_removed(const MemberHealth& member) {
     if (member.postgres_listens == true || advice::is_responding(member)) {
         return false;
     }
-    return member.role == Role::gone || topology::is_container(member.discovered);
+    return member.role == Role::gone || observe::is_container(member.discovered);
 }
 
 }  // namespace
@@ -121,4 +120,4 @@ bool may_have_removed_member(const ClusterStatus& cluster, const StatusReport& r
            std::ranges::count(report.problems, "unplaced_container", &Problem::kind) > 0;
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

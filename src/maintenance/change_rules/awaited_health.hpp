@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 std::optional<std::string> missing_primary(const ClusterStatus& cluster);
 
@@ -19,4 +19,4 @@ std::optional<std::string> missing_members(const ClusterStatus& cluster, std::si
 /// True if `missing_health` can advise to forget a member.
 bool may_have_removed_member(const ClusterStatus& cluster, const StatusReport& report);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

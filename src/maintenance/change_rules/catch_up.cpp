@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 bool accepts_candidate_behind(const OperationPlan& plan) {
     const auto* failover = std::get_if<FailOver>(&plan.action);
@@ -63,4 +63,4 @@ void apply_catch_up(const CatchUp& result, OperationPlan& plan) {
     }
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
-using topology::WalPosition;
+using observe::WalPosition;
 
-/// The result of `maintenance::await_catch_up`.
+/// The result of `change_steps::await_catch_up`.
 struct CatchUp {
     /// The position that the primary reported at the beginning; nullopt if it reported none.
     std::optional<WalPosition> primary;
@@ -40,4 +40,4 @@ std::chrono::milliseconds catch_up_timeout(const OperationPlan& plan,
 /// Adds the warnings to the plan, and the refusal unless its action accepts the loss.
 void apply_catch_up(const CatchUp& result, OperationPlan& plan);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -15,7 +15,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 const MemberHealth* named_candidate(const CheckedChange& change) {
@@ -98,7 +98,7 @@ void check_candidate_role(CheckedChange& change) {
 void check_candidate_stream(CheckedChange& change) {
     const bool is_named = change.plan.leader_request->candidate.has_value();
     const MemberHealth* next = next_leader(change);
-    if (!is_immediate(change) || next == nullptr || !topology::has_lost_stream(*next) ||
+    if (!is_immediate(change) || next == nullptr || !report::has_lost_stream(*next) ||
         (!is_named && advice::choose_candidate(change.now))) {
         return;
     }
@@ -187,7 +187,7 @@ std::string why_leader_is_missing(const ClusterStatus& now) {
                          " did not respond, or the source does not list it";
     }
     const bool has_only_replicas = std::ranges::all_of(now.members, [](const MemberHealth& one) {
-        return advice::is_responding(one) && topology::is_replica(one.role);
+        return advice::is_responding(one) && observe::is_replica(one.role);
     });
     return now.lock_source == FactSource::none && has_only_replicas
                ? "the source lists only replicas, and the leader lock was not read"
@@ -225,7 +225,7 @@ void check_old_primaries(CheckedChange& change) {
         now.has_problem(problem_kind::unfenced_leader) ||
         std::ranges::any_of(now.members,
                             [](const MemberHealth& member) {
-                                return topology::notes_of(member).postgres_refuses_logins;
+                                return observe::notes_of(member).postgres_refuses_logins;
                             }) ||
         (holder != nullptr && holder->postgres_listens == true);
     for (std::string& line : advice::fencing_lines(now)) {
@@ -274,7 +274,7 @@ void check_replay(CheckedChange& change) {
         if (!is_eligible) {
             continue;
         }
-        if (std::string pause = topology::paused_promotion(member); !pause.empty()) {
+        if (std::string pause = report::paused_promotion(member); !pause.empty()) {
             // Only a running leader has something to lose.
             const bool stops_writes = is_immediate(change) && change.now.leader() != nullptr;
             change.add(Finding::Kind::ineligible_candidate,
@@ -339,4 +339,4 @@ void check_timing(CheckedChange& change) {
     }
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 struct CheckedChange {
     const OperationPlan& plan;
@@ -37,4 +37,4 @@ void check_switchover(CheckedChange& change);
 void check_failover(CheckedChange& change);
 void check_timing(CheckedChange& change);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

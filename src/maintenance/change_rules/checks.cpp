@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 using advice::is_responding;
@@ -75,7 +75,7 @@ void check_reinitialized_member(CheckedChange& change, const MemberHealth& membe
                         "copy fails as well, after its data was deleted. Check its PostgreSQL log "
                         "first");
     }
-    if (settings::may_be_delayed(member.tags)) {
+    if (cluster_settings::may_be_delayed(member.tags)) {
         change.warn(Finding::Kind::risk, member.name,
                     name +
                         " has the tags of a delayed replica. Its delayed data would be lost, "
@@ -196,7 +196,7 @@ void check_removal(CheckedChange& change) {
 
 void warn_of_unknown_patroni(const ClusterStatus& now, std::vector<Finding>& findings) {
     const auto member = std::ranges::find_if(now.members, [](const MemberHealth& one) {
-        return settings::is_newer_than_known(one.patroni_version);
+        return cluster_settings::is_newer_than_known(one.patroni_version);
     });
     if (member != now.members.end()) {
         findings.push_back({.kind = Finding::Kind::not_checked,
@@ -304,4 +304,4 @@ std::vector<Finding> maintenance_risks(const ClusterStatus& now, bool has_dcs) {
     return risks;
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

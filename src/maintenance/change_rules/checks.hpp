@@ -7,7 +7,7 @@
 
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// True if there are checks for this plan, so that the status of the cluster is needed.
 bool needs_checks(const OperationPlan& plan);
@@ -32,4 +32,4 @@ std::vector<Finding> timing_risks(const OperationPlan& plan, const ClusterStatus
 /// Risks while members of a cluster are down for maintenance.
 std::vector<Finding> maintenance_risks(const ClusterStatus& now, bool has_dcs);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

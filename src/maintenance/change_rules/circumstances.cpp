@@ -6,7 +6,7 @@
 
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 constexpr std::size_t k_mark_digits = 8;
@@ -58,4 +58,4 @@ std::optional<std::string> Circumstances::find_new(std::string_view marks) const
     return unseen.empty() ? std::nullopt : std::optional(unseen.begin()->second);
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

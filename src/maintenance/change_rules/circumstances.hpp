@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// A fingerprint is that of its task, followed by a short mark for each circumstance. So it also
 /// approves a plan that has fewer warnings.
@@ -34,4 +34,4 @@ private:
     std::map<std::string, std::string> changes_;  ///< By mark: what has happened if it is new.
 };
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

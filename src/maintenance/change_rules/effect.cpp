@@ -10,7 +10,7 @@
 #include <chrono>
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 /// Has one operator for each action, which is true if the cluster shows the result.
@@ -80,7 +80,7 @@ public:
     /// response, the configuration must show the mode as well.
     bool operator()(const SetPause& action) const {
         return (!is_unanswered() || now_.config.is_null() ||
-                settings::is_truthy(now_.config.find("pause")) == action.on) &&
+                cluster_settings::is_truthy(now_.config.find("pause")) == action.on) &&
                std::ranges::all_of(now_.members, [&](const PublishedMember& member) {
                    return plan_.seen.find(member.name) == nullptr || !member.api ||
                           codec::is_down(member.pod) || member.paused == action.on;
@@ -88,7 +88,8 @@ public:
     }
     bool operator()(const ChangeConfig& action) const {
         Value config = now_.config;
-        return config.if_object() != nullptr && !settings::patch_config(config, action.patch);
+        return config.if_object() != nullptr &&
+               !cluster_settings::patch_config(config, action.patch);
     }
     /// The leader follows the configuration one HA loop later.
     bool operator()(const DemoteCluster&) const {
@@ -150,7 +151,7 @@ private:
     /// nullopt: the configuration is unknown.
     std::optional<bool> is_configured_standby() const {
         return now_.config.if_object() != nullptr
-                   ? std::optional(settings::is_standby_cluster(now_.config))
+                   ? std::optional(cluster_settings::is_standby_cluster(now_.config))
                    : std::nullopt;
     }
 
@@ -182,4 +183,4 @@ std::optional<Outcome> observed_outcome(const OperationPlan& plan, const Outcome
     return Observation(plan, outcome, now, interrupted).outcome();
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// Returns the final outcome if the cluster shows it; nullopt: read it again later. The response of
 /// a member is not enough, because it only means that Patroni has begun. No I/O.
@@ -17,4 +17,4 @@ std::optional<Outcome> observed_outcome(const OperationPlan& plan, const Outcome
                                         const Cluster& now,
                                         const std::set<std::string>& interrupted = {});
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -13,7 +13,7 @@
 #include <type_traits>
 #include <variant>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 using codec::array_of;
@@ -124,10 +124,10 @@ private:
         const Value before = plan_.seen.config.is_null() ? Value::object() : plan_.seen.config;
         Value after = action.replaces ? Value::object() : before;
         if (action.patch.if_object() != nullptr) {
-            settings::patch_config(after, action.patch);
+            cluster_settings::patch_config(after, action.patch);
         }
-        return array_of(settings::config_changes(before, after),
-                        [](const settings::ConfigChange& change) {
+        return array_of(setting_checks::config_changes(before, after),
+                        [](const setting_checks::ConfigChange& change) {
                             return Value(Value::Array{change.setting, change.before, change.now});
                         });
     }
@@ -163,4 +163,4 @@ std::string fingerprint(const Value& facts) {
     return digest->substr(0, k_digits);
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

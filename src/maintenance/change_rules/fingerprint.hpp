@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// The fingerprint of a dry run without a step. No plan has it.
 inline constexpr const char* k_approves_nothing = "none";
@@ -21,4 +21,4 @@ Value action_facts(const OperationPlan& plan);
 /// Throws Failure if OpenSSL cannot compute it.
 std::string fingerprint(const Value& facts);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -6,7 +6,7 @@
 
 #include <string_view>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 /// The response of Python's HTTP server if Patroni has no such call.
@@ -25,7 +25,7 @@ bool is_idle(std::string_view value) {
 }  // namespace
 
 /// Without a candidate, patronictl sends null.
-protocol::Request to_http(const LeaderRequest& request, bool old) {
+http_protocol::Request to_http(const LeaderRequest& request, bool old) {
     const bool switchover = request.kind == LeaderRequest::Kind::switchover;
     Value body = Value::object();
     body.set("candidate", request.candidate ? Value(*request.candidate) : Value());
@@ -35,14 +35,14 @@ protocol::Request to_http(const LeaderRequest& request, bool old) {
     if (request.scheduled_at) {
         body.set("scheduled_at", *request.scheduled_at);
     }
-    protocol::Request http;
+    http_protocol::Request http;
     http.method = "POST";
     http.target = switchover && !old ? "/switchover" : "/failover";
     http.body = codec::to_json(body, codec::JsonStyle::python);
     return http;
 }
 
-bool is_too_old(const LeaderRequest& request, const protocol::Response& response) {
+bool is_too_old(const LeaderRequest& request, const http_protocol::Response& response) {
     return request.kind == LeaderRequest::Kind::switchover &&
            response.status == k_not_implemented &&
            response.body.find("Server does not support this operation") != std::string::npos;
@@ -82,4 +82,4 @@ std::variant<StoreWrite, NoWrite> decide_write(const LeaderRequest& request, con
     return StoreWrite::put_if(now.path + "failover", failover_value(request), key->second.revision);
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

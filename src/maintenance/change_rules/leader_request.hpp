@@ -9,14 +9,14 @@
 #include <string>
 #include <variant>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// `POST /switchover` or `POST /failover`. `old`: for Patroni before 1.4, where `/failover` with a
 /// leader is a switchover.
-protocol::Request to_http(const LeaderRequest& request, bool old = false);
+http_protocol::Request to_http(const LeaderRequest& request, bool old = false);
 
 /// True if this Patroni has no `/switchover`, so that the `old` request must be sent.
-bool is_too_old(const LeaderRequest& request, const protocol::Response& response);
+bool is_too_old(const LeaderRequest& request, const http_protocol::Response& response);
 
 /// The value of the key `failover` in the DCS.
 std::string failover_value(const LeaderRequest& request);
@@ -30,4 +30,4 @@ struct NoWrite {
 /// key is none: Patroni writes it after each request.
 std::variant<StoreWrite, NoWrite> decide_write(const LeaderRequest& request, const Cluster& now);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

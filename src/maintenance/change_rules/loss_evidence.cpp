@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 /// Patroni publishes the position of the shutdown checkpoint, and then releases the leader lock.
@@ -44,7 +44,7 @@ void LossEvidence::on_old_primary(const MemberStatus& status) {
     }
     if (status.role == Role::primary) {
         last_position_ = std::max(last_position_, status.location);
-    } else if (timeline_ && !topology::is_stream(topology::kind_of(status).wal_source)) {
+    } else if (timeline_ && !observe::is_stream(observe::kind_of(status).wal_source)) {
         last_position_ = std::max(last_position_, status.replayed_location);
     }
 }
@@ -93,4 +93,4 @@ DataLoss LossEvidence::result(const std::string& new_leader) const {
                                          ", and the final position of " + old + " was not seen"};
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// Whether a leader change has lost WAL.
 struct DataLoss {
@@ -47,4 +47,4 @@ private:
     std::optional<Lsn> switch_point_;
 };
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 /// PostgreSQL shortens longer application names, and replaces characters that are not ASCII.
@@ -97,12 +97,12 @@ std::set<std::string> awaited_standbys(const OperationPlan& plan) {
     std::set<std::string> names;
     for (const PublishedMember& member : plan.seen.members) {
         const bool streams_from_leader =
-            topology::kind_of(member, plan.seen).wal_source == topology::WalSource::leader &&
-            settings::replicates_from(member.tags).empty();
+            observe::kind_of(member, plan.seen).wal_source == observe::WalSource::leader &&
+            cluster_settings::replicates_from(member.tags).empty();
         // A delayed replica connects again only after its delay.
         const bool reconnects =
             (has_request(plan, leader->name) || has_request(plan, member.name)) &&
-            !settings::may_be_delayed(member.tags);
+            !cluster_settings::may_be_delayed(member.tags);
         if (streams_from_leader && reconnects && is_valid_application_name(member.name)) {
             names.insert(member.name);
         }
@@ -110,4 +110,4 @@ std::set<std::string> awaited_standbys(const OperationPlan& plan) {
     return names;
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

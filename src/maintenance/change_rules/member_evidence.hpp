@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// Collects what the members of a plan report about its effect on them. No I/O.
 class MemberEvidence {
@@ -48,4 +48,4 @@ private:
 /// follows immediately would not find them.
 std::set<std::string> awaited_standbys(const OperationPlan& plan);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

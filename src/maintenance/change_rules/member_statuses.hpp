@@ -5,9 +5,9 @@
 #include <map>
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// The responses to `GET /patroni`, by member name.
 using Statuses = std::map<std::string, MemberStatus>;
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

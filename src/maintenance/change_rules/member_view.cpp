@@ -6,14 +6,13 @@
 #include "codec/dcs_values.hpp"
 #include "observe/cluster_choice.hpp"
 
-namespace patroni::change {
+namespace patroni::change_rules {
 Result<std::vector<Cluster>> clusters_of_members(const StatusReport& report,
                                                  Result<ClusterStatus> status) {
     if (status) {
         Cluster cluster = advice::cluster_of(*status);
         for (const ClusterStatus& other : report.clusters) {
-            if (std::string warning = topology::namesake_warning(*status, other);
-                !warning.empty()) {
+            if (std::string warning = observe::namesake_warning(*status, other); !warning.empty()) {
                 cluster.problems.push_back(
                     {problem_kind::two_system_identifiers, cluster.scope, std::move(warning)});
             }
@@ -30,9 +29,9 @@ void add_config(Cluster& cluster, std::string_view text) {
     auto [config, problem] = codec::read_config(text);
     if (!config.is_null()) {
         cluster.config = std::move(config);
-        cluster.paused = settings::is_truthy(cluster.config.find("pause"));
-        cluster.standby_cluster = settings::is_standby_cluster(cluster.config);
-        problem = settings::ignored_reason(cluster.config);
+        cluster.paused = cluster_settings::is_truthy(cluster.config.find("pause"));
+        cluster.standby_cluster = cluster_settings::is_standby_cluster(cluster.config);
+        problem = cluster_settings::ignored_reason(cluster.config);
     }
     if (!problem.empty()) {
         cluster.problems.push_back(
@@ -40,4 +39,4 @@ void add_config(Cluster& cluster, std::string_view text) {
     }
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// Converts a report of the members to the form that is read from a DCS, so that a change can be
 /// planned and verified without one.
@@ -20,4 +20,4 @@ Result<std::vector<Cluster>> clusters_of_members(const StatusReport& report,
 /// gets a problem.
 void add_config(Cluster& cluster, std::string_view text);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

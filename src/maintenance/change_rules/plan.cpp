@@ -12,12 +12,12 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 std::vector<const PublishedMember*> candidates(const Cluster& seen) {
     std::vector<const PublishedMember*> found;
     for (const PublishedMember& member : seen.members) {
-        if (member.name != seen.leader && settings::allows_promotion(member.tags)) {
+        if (member.name != seen.leader && cluster_settings::allows_promotion(member.tags)) {
             found.push_back(&member);
         }
     }
@@ -80,7 +80,7 @@ void request_any_member(OperationPlan& plan, const char* call, std::string summa
 Value pending_on_leader(const OperationPlan& plan) {
     const PublishedMember* leader = find_leader(plan.seen);
     return leader != nullptr
-               ? settings::pending_changes(leader->pending_restart_reason, plan.seen.config)
+               ? cluster_settings::pending_changes(leader->pending_restart_reason, plan.seen.config)
                : Value();
 }
 
@@ -134,8 +134,8 @@ PlanDraft draft_plan(const Cluster& seen, Action action) {
     plan.seen = seen;
     resolve_aliases(plan);
     if (auto* edit = std::get_if<ChangeConfig>(&plan.action)) {
-        edit->patch = edit->replaces ? settings::config_with_paths(edit->patch, seen.config)
-                                     : settings::patch_with_paths(edit->patch, seen.config);
+        edit->patch = edit->replaces ? setting_checks::config_with_paths(edit->patch, seen.config)
+                                     : setting_checks::patch_with_paths(edit->patch, seen.config);
         keep_stored_spelling(edit->patch, seen.config);
     }
     if (seen.keys.empty() && seen.members.empty() && !seen.leader) {
@@ -168,4 +168,4 @@ WarningKinds warning_kinds(const OperationPlan& plan) {
     return kinds;
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

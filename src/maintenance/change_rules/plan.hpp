@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// Returns the requests and the risks of an action, or a `refusal` with the reason.
 OperationPlan make_plan(const Cluster& seen, Action action);
@@ -31,4 +31,4 @@ void check_silent_namesake(OperationPlan& plan, bool anyway);
 /// Makes `new_leader_alias` match `new_leader`.
 void set_new_leader_alias(Outcome& outcome, const Cluster& seen);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

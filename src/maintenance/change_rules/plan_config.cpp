@@ -15,7 +15,7 @@
 #include <iterator>
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 /// Why the configuration in the DCS cannot be read; empty: it can, or there is none.
@@ -60,8 +60,8 @@ void change_role(OperationPlan& plan, Role wanted, bool is_configured, std::stri
     request_any_member(plan, "PATCH /config", std::move(summary));
 }
 
-settings::ServerVersions versions_of(const Cluster& cluster) {
-    settings::ServerVersions versions;
+setting_checks::ServerVersions versions_of(const Cluster& cluster) {
+    setting_checks::ServerVersions versions;
     for (const PublishedMember& member : cluster.members) {
         if (member.server_version) {
             versions.insert(*member.server_version);
@@ -70,8 +70,8 @@ settings::ServerVersions versions_of(const Cluster& cluster) {
     return versions;
 }
 
-settings::PatroniVersions patroni_versions_of(const Cluster& cluster) {
-    settings::PatroniVersions versions;
+setting_checks::PatroniVersions patroni_versions_of(const Cluster& cluster) {
+    setting_checks::PatroniVersions versions;
     for (const PublishedMember& member : cluster.members) {
         if (const auto version = Version::parse(member.patroni_version)) {
             versions.insert(*version);
@@ -87,8 +87,8 @@ void warn_of_new_role(PlanDraft& plan, const Value& now) {
         const Value* next = now.find("standby_cluster")->find(field);
         return (old != nullptr ? *old : Value()) != (next != nullptr ? *next : Value());
     };
-    if (settings::is_standby_cluster(now)) {
-        if (!settings::is_standby_cluster(before)) {
+    if (cluster_settings::is_standby_cluster(now)) {
+        if (!cluster_settings::is_standby_cluster(before)) {
             add_effect(plan,
                        "the cluster becomes read-only, and its members become copies of the source "
                        "server");
@@ -98,7 +98,7 @@ void warn_of_new_role(PlanDraft& plan, const Value& now) {
                 "the standby cluster will replicate from another source. That fails if it is not a "
                 "copy of the same data");
         }
-    } else if (settings::is_standby_cluster(before)) {
+    } else if (cluster_settings::is_standby_cluster(before)) {
         add_effect(plan,
                    "the cluster stops replicating and accepts writes, so its source must no longer "
                    "be the primary for the same clients");
@@ -133,7 +133,7 @@ void warn_of_operator(PlanDraft& plan, const std::vector<std::string>& settings)
     }
 }
 
-std::string fault_text(const settings::ConfigFault& fault, const ChangeConfig& action) {
+std::string fault_text(const setting_checks::ConfigFault& fault, const ChangeConfig& action) {
     const auto place = action.places.find(fault.setting);
     return (place != action.places.end() ? place->second + ": " : "") +
            escape_untrusted(fault.setting, 128) + ": " + fault.problem;
@@ -144,8 +144,7 @@ void warn_of_blocked_commits(PlanDraft& plan, const ChangeConfig& action, const 
                              const Value& config) {
     const std::string leader = plan.seen.leader.value_or("");
     if (const auto fault = standby_names_fault(config, before, plan.seen)) {
-        const bool blocks =
-            topology::CommitPath(plan.seen, config).with_primary(leader).is_blocked();
+        const bool blocks = report::CommitPath(plan.seen, config).with_primary(leader).is_blocked();
         if (blocks) {
             warn(plan, Finding{.kind = Finding::Kind::no_standby,
                                .member = leader,
@@ -154,15 +153,15 @@ void warn_of_blocked_commits(PlanDraft& plan, const ChangeConfig& action, const 
             warn(plan, WarningKind::standby_names, fault_text(*fault, action));
         }
     }
-    if (settings::is_truthy(config.find("synchronous_mode_strict")) &&
-        !settings::is_truthy(before.find("synchronous_mode_strict"))) {
+    if (cluster_settings::is_truthy(config.find("synchronous_mode_strict")) &&
+        !cluster_settings::is_truthy(before.find("synchronous_mode_strict"))) {
         warn(plan, Finding{.kind = Finding::Kind::no_standby,
                            .member = leader,
                            .message = "synchronous_mode_strict blocks commits while there is no "
                                       "synchronous standby"});
     }
-    if (settings::is_read_only(config) && !settings::is_read_only(before) &&
-        !settings::is_standby_cluster(config)) {
+    if (cluster_settings::is_read_only(config) && !cluster_settings::is_read_only(before) &&
+        !cluster_settings::is_standby_cluster(config)) {
         warn(plan, Finding{.kind = Finding::Kind::downtime,
                            .member = leader,
                            .message = "with default_transaction_read_only, the primary rejects "
@@ -172,8 +171,8 @@ void warn_of_blocked_commits(PlanDraft& plan, const ChangeConfig& action, const 
 
 /// The delay belongs into the file of one member.
 void warn_of_delay(OperationPlan& plan, const Value& before, const Value& config) {
-    if (const auto delay = settings::delay_of_all_replicas(config);
-        delay.count() > 0 && delay != settings::delay_of_all_replicas(before)) {
+    if (const auto delay = cluster_settings::delay_of_all_replicas(config);
+        delay.count() > 0 && delay != cluster_settings::delay_of_all_replicas(before)) {
         warn(plan,
              Finding{.kind = Finding::Kind::replay_lag,
                      .severity = Finding::Severity::doubt,
@@ -185,7 +184,8 @@ void warn_of_delay(OperationPlan& plan, const Value& before, const Value& config
 }
 
 void warn_of_slot_changes(OperationPlan& plan, const Value& before, const Value& config) {
-    const settings::SlotChanges slots = settings::slot_changes(before, config, plan.seen);
+    const setting_checks::SlotChanges slots =
+        setting_checks::slot_changes(before, config, plan.seen);
     if (!slots.dropped.empty()) {
         warn(plan,
              Finding{.kind = Finding::Kind::risk,
@@ -203,11 +203,11 @@ void warn_of_slot_changes(OperationPlan& plan, const Value& before, const Value&
 
 /// Leaves out a map that is only empty before its first setting is added, or after its last one is
 /// removed.
-std::string summary_of(const std::vector<settings::ConfigChange>& changes) {
+std::string summary_of(const std::vector<setting_checks::ConfigChange>& changes) {
     std::vector<std::string> texts;
-    for (const settings::ConfigChange& change : changes) {
+    for (const setting_checks::ConfigChange& change : changes) {
         const bool is_empty_map = change.before == Value::object() || change.now == Value::object();
-        const auto is_below = [&](const settings::ConfigChange& other) {
+        const auto is_below = [&](const setting_checks::ConfigChange& other) {
             return other.setting.starts_with(change.setting + ".");
         };
         if (!is_empty_map || std::ranges::none_of(changes, is_below)) {
@@ -220,11 +220,11 @@ std::string summary_of(const std::vector<settings::ConfigChange>& changes) {
 /// Without a synchronous standby, strict mode sets `ANY 1 (*)`. In quorum mode, Patroni changes
 /// that only when a member streams, and its REST API does not show it.
 bool ends_strict_mode_in_vain(const Cluster& seen, const Value& before, const Value& config) {
-    using Mode = topology::CommitPath::Mode;
-    const topology::CommitPath now(seen, before);
+    using Mode = report::CommitPath::Mode;
+    const report::CommitPath now(seen, before);
     return seen.leader && now.mode() == Mode::strict && now.standbys().empty() &&
-           topology::CommitPath(seen, config).mode() == Mode::synchronous &&
-           settings::is_quorum_mode(config);
+           report::CommitPath(seen, config).mode() == Mode::synchronous &&
+           cluster_settings::is_quorum_mode(config);
 }
 
 struct ConfigReview {
@@ -234,12 +234,13 @@ struct ConfigReview {
 
 ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, const Value& before,
                            const Value& config) {
-    auto found = settings::config_faults(config, before, versions_of(seen));
-    std::ranges::copy(settings::version_faults(settings::config_changes(before, config),
-                                               patroni_versions_of(seen)),
+    auto found = setting_checks::config_faults(config, before, versions_of(seen));
+    std::ranges::copy(setting_checks::version_faults(setting_checks::config_changes(before, config),
+                                                     patroni_versions_of(seen)),
                       std::back_inserter(found));
-    std::ranges::copy(settings::slot_conflicts(config, before, seen), std::back_inserter(found));
-    if (auto fault = settings::wal_level_fault(config, before, versions_of(seen))) {
+    std::ranges::copy(setting_checks::slot_conflicts(config, before, seen),
+                      std::back_inserter(found));
+    if (auto fault = setting_checks::wal_level_fault(config, before, versions_of(seen))) {
         found.push_back(*std::move(fault));
     }
     if (ends_strict_mode_in_vain(seen, before, config)) {
@@ -248,11 +249,11 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
                                     "keeps waiting for a standby. Also set synchronous_mode=true"});
     }
     ConfigReview review;
-    for (const settings::ConfigFault& fault : found) {
+    for (const setting_checks::ConfigFault& fault : found) {
         const bool is_remark = fault.is_harmless && !fault.is_misplaced;
         (is_remark ? review.remarks : review.faults).push_back(fault_text(fault, action));
     }
-    if (auto ignored = settings::ignored_reason(config);
+    if (auto ignored = cluster_settings::ignored_reason(config);
         !ignored.empty() && review.faults.empty()) {
         review.faults.push_back(std::move(ignored));
     }
@@ -260,8 +261,8 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
 }
 
 void warn_of_restart(PlanDraft& plan, const Value& config,
-                     const std::vector<settings::ConfigChange>& changes) {
-    const auto waiting = settings::settings_for_restart(changes, versions_of(plan.seen));
+                     const std::vector<setting_checks::ConfigChange>& changes) {
+    const auto waiting = setting_checks::settings_for_restart(changes, versions_of(plan.seen));
     if (waiting.empty()) {
         return;
     }
@@ -332,14 +333,14 @@ void plan_action(PlanDraft& plan, const ChangeConfig& action) {
     }
     const Value before = unknown.empty() ? plan.seen.config : Value::object();
     Value config = action.replaces ? Value::object() : before;
-    if (action.patch.if_object() == nullptr || !settings::patch_config(config, action.patch) ||
-        config == plan.seen.config) {
+    if (action.patch.if_object() == nullptr ||
+        !cluster_settings::patch_config(config, action.patch) || config == plan.seen.config) {
         return refuse(plan, Reason::nothing_to_do, "the configuration already has these values");
     }
     if (auto problem = codec::unreadable_reason(config); !problem.empty()) {
         return refuse(plan, Reason::bad_request, std::move(problem));
     }
-    const auto changes = settings::config_changes(before, config);
+    const auto changes = setting_checks::config_changes(before, config);
     const ConfigReview review = review_config(plan.seen, action, before, config);
     if (!review.faults.empty() && !action.anyway) {
         return refuse(plan, Reason::bad_request, joined(review.faults, "; "));
@@ -361,7 +362,8 @@ void plan_action(PlanDraft& plan, const ChangeConfig& action) {
     warn_of_slot_changes(plan, before, config);
     warn_of_restart(plan, config, changes);
     std::vector<std::string> settings;
-    std::ranges::transform(changes, std::back_inserter(settings), &settings::ConfigChange::setting);
+    std::ranges::transform(changes, std::back_inserter(settings),
+                           &setting_checks::ConfigChange::setting);
     warn_of_operator(plan, settings);
 }
 
@@ -389,11 +391,12 @@ void plan_action(PlanDraft& plan, const DemoteCluster& action) {
                       "a standby cluster needs a host, a port or a restore command");
     }
     Value config = plan.seen.config.is_null() ? Value::object() : plan.seen.config;
-    const bool is_standby = settings::is_standby_cluster(config);
-    const bool is_changed = settings::patch_config(config, standby_patch(source, config));
+    const bool is_standby = cluster_settings::is_standby_cluster(config);
+    const bool is_changed = cluster_settings::patch_config(config, standby_patch(source, config));
     for (const PublishedMember& member : plan.seen.members) {
         const auto postgres = published_postgres(member.api, member.postgres);
-        if (postgres && settings::is_upstream(settings::upstream_of(config), *postgres)) {
+        if (postgres &&
+            cluster_settings::is_upstream(cluster_settings::upstream_of(config), *postgres)) {
             return refuse(plan, Reason::bad_request,
                           postgres->text() + " is the member " + in_quotes(member.name) +
                               " of this cluster. Name a server of the other site");
@@ -406,9 +409,9 @@ void plan_action(PlanDraft& plan, const DemoteCluster& action) {
 }
 
 void plan_action(PlanDraft& plan, const PromoteCluster&) {
-    change_role(plan, Role::primary, !settings::is_standby_cluster(plan.seen.config),
+    change_role(plan, Role::primary, !cluster_settings::is_standby_cluster(plan.seen.config),
                 "turn the standby cluster into a regular cluster");
     warn_of_new_role(plan, Value::object());
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

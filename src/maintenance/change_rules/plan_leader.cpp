@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 /// For a cluster without candidates: all members except the leader then have the tag.
@@ -52,8 +52,8 @@ bool is_synchronous(const OperationPlan& plan, std::string_view member) {
 std::string quorum_refusal(const OperationPlan& plan) {
     const PublishedMember* leader = find_leader(plan.seen);
     const bool is_quorum = plan.seen.quorum_mode && plan.seen.sync && leader != nullptr;
-    return is_quorum && settings::switchover_quorum(leader->patroni_version,
-                                                    plan.seen.sync->quorum.value_or(0), true) > 0
+    return is_quorum && cluster_settings::switchover_quorum(
+                            leader->patroni_version, plan.seen.sync->quorum.value_or(0), true) > 0
                ? "Patroni " + escape_untrusted(leader->patroni_version, 32) + " on the leader " +
                      in_quotes(leader->name) +
                      " refuses a named candidate while commits need a quorum. "
@@ -226,4 +226,4 @@ void plan_action(PlanDraft& plan, const CancelScheduledSwitchover&) {
         "cancel the switchover scheduled at " + shown_word(plan.seen.scheduled_switchover->at));
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

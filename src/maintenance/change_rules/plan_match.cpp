@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 std::string leader_text(const Cluster& cluster) {
@@ -75,4 +75,4 @@ Outcome refuse_other_plan(const OperationPlan& plan) {
                     "now " + state + ", and the plan would be to " + plan.summary);
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

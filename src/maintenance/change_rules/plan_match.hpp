@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// The refusal of a plan that is outdated by this change.
 Outcome mismatch(Reason reason, const std::string& change);
@@ -17,4 +17,4 @@ std::optional<Outcome> find_mismatch(const OperationPlan& plan, Cluster now);
 /// The refusal of a plan that differs from the one that the user has seen.
 Outcome refuse_other_plan(const OperationPlan& plan);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

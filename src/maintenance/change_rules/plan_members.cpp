@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 /// The leader is last, so a setting that prevents a restart is noticed on a replica. PostgreSQL
@@ -19,7 +19,7 @@ std::vector<const PublishedMember*> restart_order(const OperationPlan& plan) {
     for (const PublishedMember& member : plan.seen.members) {
         order.push_back(&member);
     }
-    const bool is_leader_first = settings::lowers_limits(pending_on_leader(plan));
+    const bool is_leader_first = cluster_settings::lowers_limits(pending_on_leader(plan));
     std::ranges::stable_partition(order, [&](const auto* member) {
         return (member->name == plan.seen.leader) == is_leader_first;
     });
@@ -70,7 +70,7 @@ void request_each_member(PlanDraft& plan, const WhichMembers& which, const char*
                           in_quotes(member->name) + " responds only at " + member->api->text() +
                               ", where a load balancer could send this request to another member. "
                               "Give its own address with " +
-                              std::string(topology::k_address_option));
+                              std::string(observe::k_address_option));
         }
         plan.requests.push_back({member->name, *member->api, call});
         names += (names.empty() ? "" : ", ") + in_quotes(member->name);
@@ -84,7 +84,7 @@ void request_each_member(PlanDraft& plan, const WhichMembers& which, const char*
 /// A standby stops if its primary has higher limits, such as `max_connections`.
 void warn_of_raised_limits(PlanDraft& plan) {
     const Value reason = pending_on_leader(plan);
-    const auto raised = settings::raised_limits(reason);
+    const auto raised = cluster_settings::raised_limits(reason);
     if (raised.empty() || !has_request(plan, *plan.seen.leader)) {
         return;
     }
@@ -104,12 +104,12 @@ void warn_of_raised_limits(PlanDraft& plan) {
 void warn_of_kept_limits(PlanDraft& plan) {
     const Cluster& seen = plan.seen;
     const PublishedMember* leader = find_leader(seen);
-    const auto kept_by_leader = settings::lowered_limits(pending_on_leader(plan));
+    const auto kept_by_leader = cluster_settings::lowered_limits(pending_on_leader(plan));
     for (const PlannedRequest& request : plan.requests) {
         if (leader != nullptr && request.member == leader->name && !seen.standby_cluster) {
             return;  // The replicas restart later, and then accept the lower limits.
         }
-        auto kept = settings::lowered_limits(settings::pending_changes(
+        auto kept = cluster_settings::lowered_limits(cluster_settings::pending_changes(
             seen.find(request.member)->pending_restart_reason, seen.config));
         if (!seen.standby_cluster) {
             std::erase_if(kept, [&](std::string_view limit) {
@@ -130,7 +130,7 @@ void warn_of_kept_limits(PlanDraft& plan) {
 void warn_of_overridden_settings(PlanDraft& plan) {
     for (const PublishedMember& member : plan.seen.members) {
         const Value& reason = member.pending_restart_reason;
-        const Value changes = settings::pending_changes(reason, plan.seen.config);
+        const Value changes = cluster_settings::pending_changes(reason, plan.seen.config);
         if (changes == reason || !has_request(plan, member.name)) {
             continue;
         }
@@ -257,4 +257,4 @@ void plan_action(PlanDraft& plan, const ReloadMembers& action) {
                         [](const PublishedMember&) { return true; });
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 template <class Function>
@@ -121,4 +121,4 @@ bool refuse_unknown_name(OperationPlan& plan, const std::optional<std::string>& 
     return true;
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// A plan while it is made.
 struct PlanDraft : OperationPlan {
@@ -66,4 +66,4 @@ bool has_request(const OperationPlan& plan, const std::string& member);
 const char* absence_reason(const OperationPlan& plan, const std::string& name);
 std::string names_of(const std::vector<const PublishedMember*>& members);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -4,7 +4,7 @@
 
 #include <tuple>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 /// Between two reads without a change.
@@ -20,11 +20,11 @@ auto state_of(const MemberStatus& status) {
 void ReadSchedule::on_statuses(const Statuses& statuses) {
     for (const auto& [member, status] : statuses) {
         const auto [last, is_new] = last_.try_emplace(member, status);
-        if (!topology::sees_no_lock(status) &&
+        if (!observe::sees_no_lock(status) &&
             (is_new || state_of(last->second) != state_of(status))) {
             has_changed_ = true;
         }
-        if (topology::has_new_dcs_contact(status, last->second.dcs_last_seen)) {
+        if (observe::has_new_dcs_contact(status, last->second.dcs_last_seen)) {
             has_reached_dcs_ = true;
         }
         last->second = status;
@@ -51,4 +51,4 @@ bool ReadSchedule::is_due(Time now) const {
     return has_changed_ || (has_reached_dcs_ && now - *read_at_ >= k_idle_interval);
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

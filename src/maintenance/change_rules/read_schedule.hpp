@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// Decides when a cluster may be read from its members again. No I/O.
 ///
@@ -32,4 +32,4 @@ private:
     std::optional<std::chrono::seconds> delay_;  ///< After a read that has failed.
 };
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

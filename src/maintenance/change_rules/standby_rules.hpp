@@ -7,11 +7,12 @@
 
 #include <optional>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// For a change after which `synchronous_standby_names` blocks commits, or has no effect. It is no
 /// refusal, because a standby such as pg_receivewal needs no Patroni.
-std::optional<settings::ConfigFault> standby_names_fault(const Value& config, const Value& before,
-                                                         const Cluster& seen);
+std::optional<setting_checks::ConfigFault> standby_names_fault(const Value& config,
+                                                               const Value& before,
+                                                               const Cluster& seen);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

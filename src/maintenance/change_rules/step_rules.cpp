@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 int badness(OutcomeKind kind) {
@@ -102,4 +102,4 @@ void accept_without_pending_restart(const Action& action, Result<Outcome>& outco
     }
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// Returns the change of the dynamic configuration, in which null deletes a key; nullopt if the
 /// action is none.
@@ -32,4 +32,4 @@ bool must_stop(const Action& action, const Result<Outcome>& last);
 /// Turns a refusal into `done` if a pending restart was the only condition.
 void accept_without_pending_restart(const Action& action, Result<Outcome>& outcome);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -10,19 +10,20 @@
 #include <algorithm>
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
-using settings::Reading;
-using settings::scalar_text;
-using settings::SettingType;
+using cluster_settings::Reading;
+using cluster_settings::scalar_text;
+using cluster_settings::SettingType;
 
 bool is_same_switch(const Value& stored, const Value& wanted) {
-    const auto is_on = settings::parse_bool(stored);
-    return is_on && is_on == settings::parse_bool(wanted);
+    const auto is_on = cluster_settings::parse_bool(stored);
+    return is_on && is_on == cluster_settings::parse_bool(wanted);
 }
 
-bool is_same_for(const settings::SettingRule& rule, const Value& stored, const Value& wanted) {
+bool is_same_for(const cluster_settings::SettingRule& rule, const Value& stored,
+                 const Value& wanted) {
     const bool is_same_word = equals_ignoring_case(scalar_text(stored), scalar_text(wanted));
     switch (rule.type) {
         case SettingType::boolean:
@@ -33,8 +34,8 @@ bool is_same_for(const settings::SettingRule& rule, const Value& stored, const V
             return is_same_word;
         case SettingType::integer:
         case SettingType::real: {
-            const auto number = settings::number_in(scalar_text(stored), rule.unit);
-            return number && number == settings::number_in(scalar_text(wanted), rule.unit);
+            const auto number = cluster_settings::number_in(scalar_text(stored), rule.unit);
+            return number && number == cluster_settings::number_in(scalar_text(wanted), rule.unit);
         }
         case SettingType::any:
             break;
@@ -44,23 +45,23 @@ bool is_same_for(const settings::SettingRule& rule, const Value& stored, const V
 
 bool has_same_meaning(const std::string& setting, const Value& stored, const Value& wanted) {
     // Patroni reads these itself, and accepts other spellings than PostgreSQL does.
-    if (const auto* known = settings::find_dynamic_setting(setting)) {
+    if (const auto* known = cluster_settings::find_dynamic_setting(setting)) {
         if (known->reading == Reading::is_truthy || known->reading == Reading::parse_bool) {
             return is_same_switch(stored, wanted);
         }
-        const auto number = settings::read_number(*known, stored);
+        const auto number = cluster_settings::read_number(*known, stored);
         return known->reading == Reading::parse_int && number &&
-               number == settings::read_number(*known, wanted);
+               number == cluster_settings::read_number(*known, wanted);
     }
-    if (!setting.starts_with(settings::k_parameters)) {
+    if (!setting.starts_with(setting_checks::k_parameters)) {
         return false;
     }
-    const auto rules =
-        settings::postgres_setting_rules(setting.substr(settings::k_parameters.size()));
+    const auto rules = cluster_settings::postgres_setting_rules(
+        setting.substr(setting_checks::k_parameters.size()));
     if (rules.empty()) {
         // The type of an extension's parameter is unknown. YAML has read `off` as false.
         return wanted.if_bool() != nullptr && stored.if_string() != nullptr &&
-               !settings::postgres_number(stored) && is_same_switch(stored, wanted);
+               !cluster_settings::postgres_number(stored) && is_same_switch(stored, wanted);
     }
     return std::ranges::all_of(rules,
                                [&](const auto& rule) { return is_same_for(rule, stored, wanted); });
@@ -89,4 +90,4 @@ void keep_stored_spelling(Value& patch, const Value& config) {
     }
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 
 /// Fingerprints have these values, so add a new one at the end.
 enum class WarningKind {
@@ -39,4 +39,4 @@ using WarningKinds = std::map<std::string, WarningKind>;
 /// Returns the kinds of the warnings that have no Finding in the plan.
 WarningKinds warning_kinds(const OperationPlan& plan);
 
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

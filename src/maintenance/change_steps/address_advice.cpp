@@ -5,16 +5,16 @@
 
 #include <algorithm>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 bool has_unreached_member(const Result<OperationResult>& sent) {
     if (!sent) {
-        return topology::is_unreached(sent.error());
+        return observe::is_unreached(sent.error());
     }
     return !sent->outcome.as_asked() &&
            std::ranges::any_of(sent->steps, [](const OperationResult::Step& step) {
-               return !step.outcome && topology::is_unreached(step.outcome.error());
+               return !step.outcome && observe::is_unreached(step.outcome.error());
            });
 }
 
@@ -57,4 +57,4 @@ void add_address_advice(const Session& session, StepsReport& report) {
     add_to_refusals(session, report.findings);
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

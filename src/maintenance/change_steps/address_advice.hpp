@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Reads a status if a request has not reached its member, and the task has not read one.
 void check_addresses(Session& session, const std::string& cluster,
@@ -17,4 +17,4 @@ void add_address_advice(const Session& session, std::string& message);
 void add_address_advice(const Session& session, ChangeReport& report);
 void add_address_advice(const Session& session, StepsReport& report);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -15,7 +15,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 /// The longest delay after the announced time.
@@ -39,7 +39,9 @@ public:
     WallTime at() const {
         return switchover() != nullptr ? *switchover()->at : *restart()->how.schedule;
     }
-    std::chrono::seconds loop_wait() const { return settings::loop_wait(plan_.seen.config); }
+    std::chrono::seconds loop_wait() const {
+        return cluster_settings::loop_wait(plan_.seen.config);
+    }
     /// False once Patroni may be in its last HA loop before the change.
     bool can_be_cancelled() const { return at() - wall_now() > loop_wait(); }
 
@@ -148,7 +150,8 @@ void set_new_leader(const SwitchLeader& switchover, const std::string& leader, O
 /// Patroni checks for a scheduled restart once per HA loop, and then sleeps until its time.
 std::chrono::seconds notice_for(const OperationPlan& plan, std::chrono::seconds wanted) {
     return std::holds_alternative<RestartMembers>(plan.action)
-               ? std::max(wanted, settings::loop_wait(plan.seen.config) + std::chrono::seconds(1))
+               ? std::max(wanted,
+                          cluster_settings::loop_wait(plan.seen.config) + std::chrono::seconds(1))
                : wanted;
 }
 
@@ -207,7 +210,7 @@ public:
         if (own.which.names.empty()) {
             return false;
         }
-        return send(change::make_plan(all->seen, own)) && own.which.names == members;
+        return send(change_rules::make_plan(all->seen, own)) && own.which.names == members;
     }
 
 private:
@@ -242,7 +245,7 @@ void plan_announcement(OperationPlan& plan, std::chrono::seconds notice) {
     plan.summary += ", announced " + std::to_string(notice_for(plan, notice).count()) +
                     " s in advance, so that patroni-router holds its clients";
     if (std::holds_alternative<RestartMembers>(plan.action)) {
-        change::warn_of_joint_restart(plan);
+        change_rules::warn_of_joint_restart(plan);
     }
     if (plan.seen.paused == true) {
         plan.refusal =
@@ -251,7 +254,7 @@ void plan_announcement(OperationPlan& plan, std::chrono::seconds notice) {
 }
 
 bool is_checked_twice(const OperationPlan& plan, std::chrono::seconds notice) {
-    return notice > settings::loop_wait(plan.seen.config) + k_second_check_time;
+    return notice > cluster_settings::loop_wait(plan.seen.config) + k_second_check_time;
 }
 
 Announcement::Announcement(Session& session, ChangeReport& report)
@@ -337,10 +340,10 @@ bool Announcement::withdraw_if_check_fails() {
 /// Returns why the change must not happen; nullopt if nothing speaks against it.
 std::optional<std::string> Announcement::check_again(Cluster now) {
     const RunOptions& options = session_.loop().options();
-    OperationPlan plan = change::make_plan(now, checked_.action);
+    OperationPlan plan = change_rules::make_plan(now, checked_.action);
     plan.scope = checked_.scope;
-    plan.refusal = change::find_mismatch(checked_, std::move(now));
-    change::check_silent_namesake(plan, options.anyway);
+    plan.refusal = change_rules::find_mismatch(checked_, std::move(now));
+    change_rules::check_silent_namesake(plan, options.anyway);
     if (!plan.refusal) {
         plan_announcement(plan, *options.announce);
     }
@@ -394,4 +397,4 @@ void Announcement::withdraw_from(const std::vector<std::string>& members, Reason
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

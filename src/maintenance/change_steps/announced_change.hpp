@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 constexpr std::string_view k_not_announced_when_paused =
     "Patroni announces nothing while the cluster is paused: resume it, or make the change without "
@@ -53,4 +53,4 @@ private:
     OperationPlan checked_;  ///< The plan without its time.
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -11,13 +11,13 @@
 #include <map>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
+using observe::position_of;
+using observe::WalPosition;
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
-using topology::position_of;
-using topology::WalPosition;
 
 constexpr milliseconds k_primary_timeout{2500};
 /// How long a member may take to publish its position, after its next HA loop.
@@ -39,7 +39,7 @@ public:
     CatchUpWait(Requests& requests, const OperationPlan& plan, milliseconds timeout)
         : requests_(requests), plan_(plan), timeout_(timeout) {}
 
-    Result<change::CatchUp> run() {
+    Result<change_rules::CatchUp> run() {
         if (primary_ != nullptr && !candidates_.empty() && find_target()) {
             await_candidates();
         }
@@ -119,14 +119,14 @@ private:
         }
     }
 
-    void note_responses(const change::Statuses& statuses) {
+    void note_responses(const change_rules::Statuses& statuses) {
         if (!statuses.empty() && !has_response_) {
             has_response_ = true;
             positions_.clear();  // Patroni does not promote a member that only has a member key.
         }
         for (const auto& [name, status] : statuses) {
             positions_[name] = position_of(status.standby_position(), status.timeline);
-            if (status.watchdog_failed || !settings::allows_promotion(status.tags)) {
+            if (status.watchdog_failed || !cluster_settings::allows_promotion(status.tags)) {
                 exclude(name);
             }
         }
@@ -172,7 +172,8 @@ private:
         if (has_response_) {
             return std::min(timeout_, k_catch_up_time);
         }
-        const milliseconds ha_loop = settings::loop_wait(plan_.seen.config) + k_publish_delay;
+        const milliseconds ha_loop =
+            cluster_settings::loop_wait(plan_.seen.config) + k_publish_delay;
         return std::min(timeout_, std::clamp(ha_loop, k_catch_up_time, 3 * k_catch_up_time));
     }
 
@@ -248,20 +249,20 @@ private:
     Requests& requests_;
     const OperationPlan& plan_;
     milliseconds timeout_;
-    const PublishedMember* primary_ = change::replaced_primary(plan_.seen);
-    Members candidates_ = change::possible_leaders(plan_);
+    const PublishedMember* primary_ = change_rules::replaced_primary(plan_.seen);
+    Members candidates_ = change_rules::possible_leaders(plan_);
     steady_clock::time_point begun_ = steady_clock::now();
     WalPosition target_;
     std::map<std::string, std::optional<WalPosition>> positions_;
     bool has_response_ = false;  ///< Of a candidate. Otherwise `positions_` are from the DCS.
-    change::CatchUp result_;
+    change_rules::CatchUp result_;
 };
 
 }  // namespace
 
-Result<change::CatchUp> await_catch_up(Requests& requests, const OperationPlan& plan,
-                                       milliseconds timeout) {
+Result<change_rules::CatchUp> await_catch_up(Requests& requests, const OperationPlan& plan,
+                                             milliseconds timeout) {
     return CatchUpWait(requests, plan, timeout).run();
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -5,7 +5,7 @@
 
 #include <chrono>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// How long a replica may take to receive the WAL that its primary has.
 constexpr std::chrono::milliseconds k_catch_up_time{10'000};
@@ -19,7 +19,7 @@ constexpr std::chrono::milliseconds k_catch_up_time{10'000};
 ///
 /// It waits `k_catch_up_time`, or one HA loop for the DCS, but never longer than `timeout`. Members
 /// get only `GET /patroni`. The only Error is an interruption.
-Result<change::CatchUp> await_catch_up(Requests& requests, const OperationPlan& plan,
-                                       std::chrono::milliseconds timeout);
+Result<change_rules::CatchUp> await_catch_up(Requests& requests, const OperationPlan& plan,
+                                             std::chrono::milliseconds timeout);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -6,20 +6,20 @@
 #include <string>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using std::chrono::milliseconds;
 
 LeaderResult result_of(const LeaderRequest& request, const Capability& call,
-                       protocol::Response response) {
+                       http_protocol::Response response) {
     LeaderResult result;
     static_cast<Outcome&>(result) = rest::outcome_of(call, response);
     const auto& wanted = request.candidate;
     if (result.new_leader && wanted && !wanted->empty() && result.new_leader != wanted) {
         result.reason = Reason::other_member_won;
     }
-    result.body = protocol::without_secrets(std::move(response)).body;
+    result.body = http_protocol::without_secrets(std::move(response)).body;
     return result;
 }
 
@@ -31,10 +31,11 @@ Result<LeaderResult> send_to_member(Requests& requests, const LeaderRequest& req
                      .message = "the member has no REST API address in the DCS"};
     }
     const Capability* call = &call_of(request);
-    auto response = requests.send(*request.api, change::to_http(request, false), timeout);
-    if (response && change::is_too_old(request, *response) && !requests.loop().is_cancelled()) {
+    auto response = requests.send(*request.api, change_rules::to_http(request, false), timeout);
+    if (response && change_rules::is_too_old(request, *response) &&
+        !requests.loop().is_cancelled()) {
         call = find_capability("POST", "/failover");
-        response = requests.send(*request.api, change::to_http(request, true), timeout);
+        response = requests.send(*request.api, change_rules::to_http(request, true), timeout);
     }
     if (!response) {
         return std::move(response).error();
@@ -82,8 +83,8 @@ void write_to_dcs(Requests& requests, const LeaderRequest& request, LeaderResult
             "no response from the member, and the DCS could not be read: " + now.error().message);
     }
     result.seen = *std::move(now);
-    auto decision = change::decide_write(request, *result.seen);
-    if (const auto* no = std::get_if<change::NoWrite>(&decision)) {
+    auto decision = change_rules::decide_write(request, *result.seen);
+    if (const auto* no = std::get_if<change_rules::NoWrite>(&decision)) {
         return set_unwritten(result, no->reason, "no response from the member; " + no->message);
     }
     if (requests.loop().is_cancelled()) {
@@ -116,4 +117,4 @@ Result<LeaderResult> change_leader(Requests& requests, const LeaderRequest& requ
     return result;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

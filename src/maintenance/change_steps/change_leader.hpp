@@ -7,7 +7,7 @@
 
 #include <chrono>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// `POST /switchover` or `POST /failover`.
 const Capability& call_of(const LeaderRequest& request);
@@ -22,4 +22,4 @@ const Capability& call_of(const LeaderRequest& request);
 Result<LeaderResult> change_leader(Requests& requests, const LeaderRequest& request,
                                    std::chrono::milliseconds timeout);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

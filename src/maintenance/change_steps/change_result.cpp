@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 bool is_unfenced(const ClusterStatus& cluster, const std::string& member) {
@@ -28,7 +28,8 @@ std::vector<std::string> not_running(Requests& requests, const ChangeReport& rep
             members.push_back(member);
         }
     }
-    const change::Statuses statuses = requests.poll(report.plan, members, k_member_poll_timeout);
+    const change_rules::Statuses statuses =
+        requests.poll(report.plan, members, k_member_poll_timeout);
     std::vector<std::string> names;
     for (const PublishedMember* member : members) {
         const auto found = statuses.find(member->name);
@@ -64,7 +65,7 @@ void check_running(Requests& requests, ChangeReport& report) {
 
 /// A loss makes a switchover fail. The user of a failover has accepted it.
 void Changer::report_loss(ChangeReport& report, LossCheck& check) {
-    using change::DataLoss;
+    using change_rules::DataLoss;
     if (!report.outcome || !report.outcome->new_leader ||
         report.outcome->kind != OutcomeKind::done) {
         return;
@@ -97,7 +98,7 @@ void Changer::conclude(const std::string& cluster, ChangeReport& report) {
         report.outcome = plan.refusal;
         if (is_already_done(cluster, plan)) {
             report.outcome->kind = OutcomeKind::done;
-            report.fingerprint = change::k_approves_nothing;
+            report.fingerprint = change_rules::k_approves_nothing;
         }
         return;
     }
@@ -233,4 +234,4 @@ std::optional<Finding> Changer::find_pending_restarts(const std::string& cluster
     return finding;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

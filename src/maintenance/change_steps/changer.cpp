@@ -25,7 +25,7 @@
 #include <random>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using std::chrono::steady_clock;
@@ -48,10 +48,10 @@ void set_not_demoted(OperationResult& result, const std::string& leader) {
 }
 
 void set_aliases(OperationResult& result, const Cluster& seen) {
-    change::set_new_leader_alias(result.outcome, seen);
+    change_rules::set_new_leader_alias(result.outcome, seen);
     for (OperationResult::Step& step : result.steps) {
         if (step.outcome) {
-            change::set_new_leader_alias(*step.outcome, seen);
+            change_rules::set_new_leader_alias(*step.outcome, seen);
         }
     }
 }
@@ -86,7 +86,7 @@ Result<OperationPlan> Changer::plan(const std::string& scope, std::optional<int>
                                          "use that DCS as the source";
         }
     }
-    change::check_silent_namesake(*planned, run_options().anyway);
+    change_rules::check_silent_namesake(*planned, run_options().anyway);
     if (run_options().announce) {
         plan_announcement(*planned, *run_options().announce);
     }
@@ -106,7 +106,7 @@ Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, Oper
     for (const PlannedRequest& request : all.requests) {
         restart.which.names = {request.member};
         one = plan(cluster, restart);
-        if (!one || is_approved(*one, change::action_facts(*one))) {
+        if (!one || is_approved(*one, change_rules::action_facts(*one))) {
             break;
         }
     }
@@ -115,7 +115,7 @@ Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, Oper
 
 Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& partner) {
     OperationPlan& plan = report.plan;
-    check_approval(plan, change::action_facts(plan));
+    check_approval(plan, change_rules::action_facts(plan));
     auto checked = run_checks(session_, plan, partner);
     if (!checked) {
         return std::move(checked).error();
@@ -133,7 +133,8 @@ std::string Changer::make_fingerprint(const OperationPlan& plan, const Value& ta
     const auto& [timeout, dry_run, waits, announce, anyway, approved_plans, stop, on_progress] =
         run_options();
     const std::int64_t notice = announce.value_or(std::chrono::seconds(-1)).count();
-    return change::fingerprint(Value::Array{change::cluster_facts(plan), task, notice, anyway});
+    return change_rules::fingerprint(
+        Value::Array{change_rules::cluster_facts(plan), task, notice, anyway});
 }
 
 bool Changer::is_approved(const OperationPlan& plan, const Value& task) {
@@ -150,12 +151,13 @@ void Changer::check_approval(OperationPlan& plan, const Value& task) {
     if (is_approved(plan, task)) {
         fingerprints_[plan.seen.scope] = make_fingerprint(plan, task);
     } else {
-        plan.refusal = change::refuse_other_plan(plan);
+        plan.refusal = change_rules::refuse_other_plan(plan);
         plan.refusal->message.insert(0, "the task differs from the approved one, or ");
     }
 }
 
-void Changer::check_circumstances(OperationPlan& plan, const change::Circumstances& circumstances) {
+void Changer::check_circumstances(OperationPlan& plan,
+                                  const change_rules::Circumstances& circumstances) {
     if (plan.refusal) {
         return;
     }
@@ -167,7 +169,7 @@ void Changer::check_circumstances(OperationPlan& plan, const change::Circumstanc
         }
     }
     if (const auto news = circumstances.find_new(approved_marks); news && !approved_.empty()) {
-        plan.refusal = change::mismatch(Reason::conflict, *news);
+        plan.refusal = change_rules::mismatch(Reason::conflict, *news);
     }
     fingerprint += circumstances.marks();
 }
@@ -179,7 +181,7 @@ std::string Changer::fingerprint_for(const OperationPlan& plan) const {
 
 Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
                                                    const ClusterStatus& now, OperationPlan plan) {
-    change::add_findings(plan, check_coordinator(session_, plan));
+    change_rules::add_findings(plan, check_coordinator(session_, plan));
     if (auto checked = check_replication(session_, plan); !checked) {
         return std::move(checked).error();
     }
@@ -197,7 +199,8 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
     }
     std::vector<Finding> findings = findings_of(plan);
     const auto append = std::back_inserter(findings);
-    std::ranges::copy(change::timing_risks(plan, now, run_options().announce.has_value()), append);
+    std::ranges::copy(change_rules::timing_risks(plan, now, run_options().announce.has_value()),
+                      append);
     std::ranges::copy(files, append);
     return findings;
 }
@@ -205,7 +208,7 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
 void Changer::on_confirmed() {
     loop().restart_limit();
     session_.reader().forget_overview();
-    approved_ = {change::k_approves_nothing};
+    approved_ = {change_rules::k_approves_nothing};
     for (auto& [cluster, fingerprint] : std::exchange(fingerprints_, {})) {
         approved_.push_back(std::move(fingerprint));
     }
@@ -258,7 +261,7 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     report.steps = result->steps;
     report.outcome = result->outcome;
     session_.reader().forget_overview();
-    if (options.waits && !loop().is_cancelled() && !change::has_failed(result->outcome)) {
+    if (options.waits && !loop().is_cancelled() && !change_rules::has_failed(result->outcome)) {
         verify(report, *result, watch ? &*watch : nullptr);
         if (announcement) {
             announcement->await(starts);
@@ -267,7 +270,7 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     if (announcement && loop().is_stopped()) {
         announcement->withdraw();
     }
-    change::set_new_leader_alias(*report.outcome, plan.seen);
+    change_rules::set_new_leader_alias(*report.outcome, plan.seen);
     report.elapsed = loop().change_duration();
     if (loss) {
         report_loss(report, *loss);
@@ -304,7 +307,7 @@ Result<void> Changer::await_candidate(OperationPlan& plan) {
     // A candidate cannot catch up if the leader has changed, which is then the better reason.
     if (auto now = session_.requests().read(plan.scope, plan.group)) {
         const Outcome behind = *std::exchange(plan.refusal, std::nullopt);
-        plan.refusal = change::find_mismatch(plan, *std::move(now)).value_or(behind);
+        plan.refusal = change_rules::find_mismatch(plan, *std::move(now)).value_or(behind);
     }
     return {};
 }
@@ -412,4 +415,4 @@ ChangeReport Changer::report_step(const std::string& cluster, const std::string&
     return step;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

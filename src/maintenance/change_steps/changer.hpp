@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Makes the changes of a task. A single change has these steps; a refusal ends it early:
 ///
@@ -56,7 +56,7 @@ public:
     void check_approval(OperationPlan& plan, const Value& task);
     /// Completes `check_approval` after all other checks. Refuses the plan if the user has not seen
     /// one of these circumstances.
-    void check_circumstances(OperationPlan& plan, const change::Circumstances& circumstances);
+    void check_circumstances(OperationPlan& plan, const change_rules::Circumstances& circumstances);
     /// Returns the costs and risks of a later step, or its refusal.
     Result<std::vector<Finding>> preview_step(const std::string& cluster, const ClusterStatus& now,
                                               OperationPlan plan);
@@ -99,8 +99,8 @@ private:
     std::optional<ClusterStatus> status_after_;  ///< What `check_result` has read.
     std::vector<std::string> approved_ = run_options().approved_plans;  ///< Empty: any task.
     std::map<std::string, std::string> fingerprints_;                   ///< By cluster.
-    std::optional<change::CatchUp> catch_up_;  ///< nullopt if there is no recent one.
-    std::optional<bool> loses_wal_;            ///< See `SiteCheck::loses_wal`.
+    std::optional<change_rules::CatchUp> catch_up_;  ///< nullopt if there is no recent one.
+    std::optional<bool> loses_wal_;                  ///< See `SiteCheck::loses_wal`.
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

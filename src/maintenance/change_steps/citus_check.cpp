@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 bool changes_worker(const OperationPlan& plan) {
@@ -114,8 +114,9 @@ void check_worker_address(Session& session, ChangeReport& report) {
         return "pg_dist_node has the old primary";
     };
     // If the worker's message is lost, the coordinator notices the change in its next HA loop.
-    const auto waited = session.settle(coordinator_of(plan), outdated,
-                                       k_reconnect_time + settings::loop_wait(plan.seen.config));
+    const auto waited =
+        session.settle(coordinator_of(plan), outdated,
+                       k_reconnect_time + cluster_settings::loop_wait(plan.seen.config));
     if (address && !equals_ignoring_case(*address, wanted)) {
         report.problem = make_warning(
             Finding::Kind::unhealthy, "",
@@ -130,4 +131,4 @@ void check_worker_address(Session& session, ChangeReport& report) {
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

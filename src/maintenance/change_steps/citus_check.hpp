@@ -7,7 +7,7 @@
 
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Before the leader change of a worker. A failover is never refused. Other plans have no finding.
 std::vector<Finding> check_coordinator(Session& session, const OperationPlan& plan);
@@ -16,4 +16,4 @@ std::vector<Finding> check_coordinator(Session& session, const OperationPlan& pl
 /// otherwise sets the problem of the report.
 void check_worker_address(Session& session, ChangeReport& report);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -4,16 +4,16 @@
 #include "change_rules/plan_parts.hpp"
 #include "change_steps/stalled_replicas.hpp"
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
-using topology::CommitPath;
+using report::CommitPath;
 
 /// A change is not blamed for commits that are already blocked.
 std::vector<Finding> check_stopped_members(const OperationPlan& plan, const ClusterStatus& now,
                                            const CommitPath& commits) {
     const auto is_stopped = [&](const std::string& name) {
-        return change::has_request(plan, name);
+        return change_rules::has_request(plan, name);
     };
     if (is_stopped(*now.primary) || !commits.is_open() || commits.without(is_stopped).is_open()) {
         return {};
@@ -63,7 +63,7 @@ Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPl
                                            const ClusterStatus& now) {
     const bool stops_members = std::holds_alternative<RestartMembers>(plan.action) ||
                                std::holds_alternative<ReinitializeMembers>(plan.action);
-    const CommitPath commits = topology::commit_path(now, plan.seen.config);
+    const CommitPath commits = report::commit_path(now, plan.seen.config);
     if (!commits.can_stay_blocked() || (!stops_members && !plan.leader_request)) {
         return std::vector<Finding>();
     }
@@ -83,4 +83,4 @@ Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPl
     return check_next_primary(plan, now, commits.without(is_stalled));
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -11,16 +11,16 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// The finding that a change blocks commits `during`: "while pg2 restarts". If they stay
 /// blocked, set its member to that primary; see EffectCheck.
 Finding blocked_commits(Finding::Severity severity, const std::string& during,
-                        const topology::CommitPath& commits);
+                        const report::CommitPath& commits);
 
 /// The findings for a restart, a reinit or a switchover, in the state `now`. The only Error is an
 /// interruption.
 Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPlan& plan,
                                            const ClusterStatus& now);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 /// Patroni has several such states: "start failed", "restart failed".
@@ -144,4 +144,4 @@ void Drainer::await_replica(const DrainedMember& old) {
     set_failed();
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

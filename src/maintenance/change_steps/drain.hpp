@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Carries out a Drain. The user can confirm between `plan` and `execute`. The seeds of a DCS must
 /// have no scope, so that all its clusters are read.
@@ -59,4 +59,4 @@ private:
     DrainReport report_;
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -18,7 +18,7 @@
 #include <algorithm>
 #include <set>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 constexpr std::chrono::milliseconds k_quorum_timeout{6000};
@@ -30,12 +30,12 @@ std::string about(const DrainedMember& local, const std::string& text) {
 
 /// Reads the configuration only if the leader has a synchronous standby that Patroni has not
 /// chosen.
-topology::CommitPath read_commit_path(Changer& changer, const std::string& cluster,
-                                      const ClusterStatus& now) {
-    if (now.sync || std::ranges::none_of(now.leader()->replication, topology::is_synchronous)) {
-        return topology::commit_path(now);
+report::CommitPath read_commit_path(Changer& changer, const std::string& cluster,
+                                    const ClusterStatus& now) {
+    if (now.sync || std::ranges::none_of(now.leader()->replication, observe::is_synchronous)) {
+        return report::commit_path(now);
     }
-    return topology::commit_path(now, changer.plan(cluster, ChangeConfig{}).value().seen.config);
+    return report::commit_path(now, changer.plan(cluster, ChangeConfig{}).value().seen.config);
 }
 
 }  // namespace
@@ -71,7 +71,7 @@ void Drainer::check_source() {
     if (seeds.kind == Seeds::Kind::registrator && !host_->unlisted_leaders().empty()) {
         Finding finding =
             make_warning(Finding::Kind::not_checked, "",
-                         "the leader of " + topology::some_scopes(host_->unlisted_leaders()) +
+                         "the leader of " + observe::some_scopes(host_->unlisted_leaders()) +
                              " was not found, and may be on " + host_->name() +
                              ". Check that registrator lists it");
         if (!session_.loop().options().anyway) {
@@ -186,7 +186,7 @@ void Drainer::check_cluster(DrainedMember& local) {
     if (find_refusal(local.findings) != nullptr) {
         return;
     }
-    append(local.findings, change::maintenance_risks(now, session_.has_dcs()));
+    append(local.findings, change_rules::maintenance_risks(now, session_.has_dcs()));
     if (no_candidate) {
         local.findings.push_back(*std::move(no_candidate));
     } else if (local.is_leader) {
@@ -231,7 +231,7 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     const std::string while_down = "while " + host_->name() + " is down";
     const std::string leader = local.is_leader ? local.candidate : now.leader()->name;
     const auto is_copy = [&](const MemberHealth& member) {
-        return topology::may_receive_wal(member) && !is_local(member) && member.name != leader;
+        return report::may_receive_wal(member) && !is_local(member) && member.name != leader;
     };
     const auto stalled = find_stalled(session_.requests(), now, is_copy).value();
     for (const auto& [name, problem] : stalled) {
@@ -240,7 +240,7 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     const auto is_missing = [&](const std::string& name) {
         return is_local(*now.find(name)) || stalled.contains(name);
     };
-    const topology::CommitPath commits = read_commit_path(changer_, local.cluster, now);
+    const report::CommitPath commits = read_commit_path(changer_, local.cluster, now);
     if (!commits.with_primary(leader).without(is_missing).is_open()) {
         findings.push_back(
             blocked_commits(Finding::Severity::refusal, about(local, while_down), commits));
@@ -302,12 +302,12 @@ void Drainer::check_switchover(DrainedMember& local, const ClusterStatus& now) {
     if (find_refusal(local.findings) != nullptr) {
         return;
     }
-    changer_.check_circumstances(plan,
-                                 {local.findings, change::warning_kinds(plan), std::nullopt, {}});
+    changer_.check_circumstances(
+        plan, {local.findings, change_rules::warning_kinds(plan), std::nullopt, {}});
     if (plan.refusal) {
         local.findings.push_back(
             make_refusal(Finding::Kind::plan, "", about(local, plan.refusal->message)));
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 /// Before Patroni 1.6.1, the leader lock is unknown.
@@ -134,7 +134,7 @@ void DrainedHost::check_name(const StatusReport& report) const {
     std::vector<codec::MemberNames> named;
     std::set<std::string> hosts;
     for (const ClusterStatus& cluster : report.clusters) {
-        if (!is_selected(cluster.scope) || topology::has_only_missing_containers(cluster)) {
+        if (!is_selected(cluster.scope) || observe::has_only_missing_containers(cluster)) {
             continue;
         }
         codec::check_unambiguous(cluster.members, task_.host).value();
@@ -151,12 +151,12 @@ void DrainedHost::check_name(const StatusReport& report) const {
 
 void DrainedHost::add_reported_members(const StatusReport& report) {
     check_name(report);
-    if (const auto hidden = std::ranges::find_if(report.problems, topology::hides_container);
+    if (const auto hidden = std::ranges::find_if(report.problems, report::hides_container);
         hidden != report.problems.end()) {
         partial_view_ = escape_untrusted(hidden->where + ": " + hidden->message);
     }
     for (const auto& cluster : report.clusters) {
-        if (topology::has_only_missing_containers(cluster)) {
+        if (observe::has_only_missing_containers(cluster)) {
             continue;
         }
         if (is_selected(cluster.scope) && has_unlisted_leader(cluster)) {
@@ -198,4 +198,4 @@ void DrainedHost::add(DrainedMember member, const std::optional<Origin>& api,
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Finds the members on the host of a Drain, in all clusters of the source.
 class DrainedHost {
@@ -75,4 +75,4 @@ private:
     bool exists_ = false;
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -15,12 +15,12 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
+using report::commit_path;
+using report::CommitPath;
 using std::chrono::steady_clock;
-using topology::commit_path;
-using topology::CommitPath;
 
 /// False for a change that happens later, or that touches no PostgreSQL.
 bool acts_now(const OperationPlan& plan) {
@@ -44,8 +44,9 @@ bool may_need_standby(const OperationPlan& plan) {
     if (config.if_object() == nullptr) {
         return true;
     }
-    if (const auto patch = change::config_patch(plan); patch && patch->if_object() != nullptr) {
-        settings::patch_config(config, *patch);
+    if (const auto patch = change_rules::config_patch(plan);
+        patch && patch->if_object() != nullptr) {
+        cluster_settings::patch_config(config, *patch);
     }
     return CommitPath(plan.seen, config).mode() != CommitPath::Mode::asynchronous;
 }
@@ -62,13 +63,13 @@ bool has_connection(const ClusterStatus& now, std::string_view state) {
     return leader != nullptr &&
            std::ranges::any_of(leader->replication, [&](const ReplicationConnection& standby) {
                return standby.state == state &&
-                      topology::find_by_name_in_patroni(now, standby.application_name) != nullptr;
+                      observe::find_by_name_in_patroni(now, standby.application_name) != nullptr;
            });
 }
 
 /// True if the leader lists its connections, and none of them is a member.
 bool lacks_follower(const ClusterStatus& now) {
-    return now.leader() != nullptr && topology::lists_connections(*now.leader()) &&
+    return now.leader() != nullptr && observe::lists_connections(*now.leader()) &&
            !has_connection(now, "streaming") && !has_connection(now, "catchup");
 }
 
@@ -76,7 +77,8 @@ bool lacks_follower(const ClusterStatus& now) {
 bool expects_follower(const ClusterStatus& before) {
     const auto is_ready = [](const MemberHealth& member) {
         return advice::is_responding(member) && member.state == "running" &&
-               !settings::may_be_delayed(member.tags) && !settings::is_archive_replica(member.tags);
+               !cluster_settings::may_be_delayed(member.tags) &&
+               !cluster_settings::is_archive_replica(member.tags);
     };
     return !lacks_follower(before) && std::ranges::count_if(before.members, is_ready) > 1;
 }
@@ -110,7 +112,7 @@ void add_effect(ChangeReport& report, Finding effect, bool is_problem) {
 EffectCheck::EffectCheck(Session& session, const OperationPlan& plan, std::vector<Finding> accepted)
     : session_(session),
       cluster_(ClusterName{plan.scope, plan.group}.text()),
-      loop_wait_(settings::loop_wait(plan.seen.config)),
+      loop_wait_(cluster_settings::loop_wait(plan.seen.config)),
       accepted_(std::move(accepted)) {
     const ServerLogin login = session_.login(cluster_);
     if (!session_.loop().options().waits || !acts_now(plan) ||
@@ -278,4 +280,4 @@ void EffectCheck::judge_logins(ChangeReport& report, const LoginResults& results
                !std::ranges::all_of(results.refused, is_announced));
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

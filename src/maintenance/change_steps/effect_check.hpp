@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Compares what works after a change with what worked before it: commits, our own login, and
 /// replication. Blocked commits, a read-only primary and a refused login become the `problem`.
@@ -58,4 +58,4 @@ private:
     bool has_waited_ = false;             ///< `after_` is final.
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

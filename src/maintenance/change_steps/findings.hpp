@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 inline Finding make_refusal(Finding::Kind kind, std::string member, std::string message,
                             std::string command = {}) {
@@ -47,4 +47,4 @@ inline void append(std::vector<Finding>& findings, std::vector<Finding> more) {
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 const Value::Array* ident_list(const Value& config) {
@@ -38,9 +38,9 @@ Result<void> check_hba(Session& session, OperationPlan& plan) {
         return {};
     }
     Value after = action->replaces ? Value::object() : plan.seen.config;
-    settings::patch_config(after, action->patch);
+    cluster_settings::patch_config(after, action->patch);
     if (loses_user_mapping(plan.seen.config, after)) {
-        change::add_findings(
+        change_rules::add_findings(
             plan, {make_warning(Finding::Kind::not_checked, "",
                                 "the logins that need a line of the old pg_ident list were not "
                                 "checked. The new list replaces all of pg_ident.conf")});
@@ -55,9 +55,9 @@ Result<void> check_hba(Session& session, OperationPlan& plan) {
         return session.loop().interruption();
     }
     if (!status) {
-        change::add_findings(plan, {make_warning(Finding::Kind::server_files, "",
-                                                 "no login was checked against pg_hba: " +
-                                                     to_line(status.error()))});
+        change_rules::add_findings(plan, {make_warning(Finding::Kind::server_files, "",
+                                                       "no login was checked against pg_hba: " +
+                                                           to_line(status.error()))});
         return {};
     }
     ConfigEdit edit{plan.seen.config, std::move(after), *std::move(status), {}};
@@ -73,7 +73,7 @@ Result<void> check_hba(Session& session, OperationPlan& plan) {
             finding.severity = Finding::Severity::warning;
         }
     }
-    change::add_findings(plan, std::move(findings));
+    change_rules::add_findings(plan, std::move(findings));
     if (plan.refusal) {
         // As for any other wrong value: the cluster is in order, but the change is not.
         plan.refusal->reason = Reason::bad_request;
@@ -81,4 +81,4 @@ Result<void> check_hba(Session& session, OperationPlan& plan) {
     return {};
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -6,10 +6,10 @@
 #include <patroni/operation_plan.hpp>
 #include <patroni/types/result.hpp>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Adds the findings to a plan that changes these settings, and leaves other plans alone. The only
 /// Error is an interruption.
 Result<void> check_hba(Session& session, OperationPlan& plan);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

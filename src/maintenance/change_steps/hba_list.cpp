@@ -11,12 +11,12 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using doctor::HbaRule;
-using settings::HbaField;
-using settings::HbaToken;
+using setting_checks::HbaField;
+using setting_checks::HbaToken;
 
 /// The name of a file, so it can stand for any user or database.
 constexpr const char* k_any_name = "@";
@@ -93,8 +93,8 @@ std::vector<ListedRule> listed_rules(const Value& config, std::int64_t server_ve
     const Value* list = section != nullptr ? section->find("pg_hba") : nullptr;
     std::vector<ListedRule> rules;
     if (list != nullptr && list->if_array() != nullptr) {
-        for (const settings::HbaLine& line :
-             settings::hba_records(*list->if_array(), server_version)) {
+        for (const setting_checks::HbaLine& line :
+             setting_checks::hba_records(*list->if_array(), server_version)) {
             rules.push_back(rule_of(line.fields));
         }
     }
@@ -150,4 +150,4 @@ bool may_use_dynamic_list(const ServerLogins& server, const HbaRules& listed) {
            });
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

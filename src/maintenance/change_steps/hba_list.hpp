@@ -7,7 +7,7 @@
 
 #include <cstdint>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Returns the rules that Patroni writes for a dynamic configuration; none if it leaves the file
 /// alone. A line that cannot be read without its host becomes a rule that may match any login.
@@ -20,4 +20,4 @@ HbaRules new_hba_rules(const Value& before, const Value& after, std::int64_t ser
 /// whose present rules are `listed`. Its patroni.yml then has a list, or sets `hba_file`.
 bool may_use_dynamic_list(const ServerLogins& server, const HbaRules& listed);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

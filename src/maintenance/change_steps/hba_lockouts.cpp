@@ -15,7 +15,7 @@
 #include <set>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using doctor::Admission;
@@ -35,7 +35,7 @@ struct Access {
 };
 
 std::optional<bool> ssl_in(const Value& config) {
-    return settings::postgres_boolean(settings::parameter_of(config, "ssl"));
+    return cluster_settings::postgres_boolean(cluster_settings::parameter_of(config, "ssl"));
 }
 
 /// What a server does with several ways to log in.
@@ -278,7 +278,8 @@ private:
     }
 
     void check(const MemberHealth& member, const ServerLogins& server) {
-        const std::int64_t version = member.server_version.value_or(settings::k_newest_postgres);
+        const std::int64_t version =
+            member.server_version.value_or(setting_checks::k_newest_postgres);
         const HbaRules listed = hba_rules_of(edit_.before, version);
         const bool uses_list = uses_dynamic_list(server, listed);
         Access before{uses_list ? listed : HbaRules(), ssl_in(edit_.before)};
@@ -324,7 +325,7 @@ private:
 
     /// Only the server shows whether `hba_file` is Patroni's usual file.
     bool uses_dynamic_list(const ServerLogins& server, const HbaRules& listed) const {
-        const std::string file = settings::parameter_of(edit_.after, "hba_file");
+        const std::string file = cluster_settings::parameter_of(edit_.after, "hba_file");
         return (file.empty() || file == server.hba_file) && may_use_dynamic_list(server, listed);
     }
 
@@ -360,11 +361,11 @@ private:
 
 bool affects_logins(const Value& before, const Value& after) {
     return ssl_in(before) != ssl_in(after) ||
-           !new_hba_rules(before, after, settings::k_newest_postgres).empty();
+           !new_hba_rules(before, after, setting_checks::k_newest_postgres).empty();
 }
 
 std::vector<Finding> hba_lockouts(const ConfigEdit& edit) {
     return LockoutSearch(edit).findings();
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

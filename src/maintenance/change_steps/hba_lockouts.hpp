@@ -8,7 +8,7 @@
 
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// True if the change can alter which logins pg_hba.conf admits.
 bool affects_logins(const Value& before, const Value& after);
@@ -17,4 +17,4 @@ bool affects_logins(const Value& before, const Value& after);
 /// are. What cannot be decided is a warning.
 std::vector<Finding> hba_lockouts(const ConfigEdit& edit);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

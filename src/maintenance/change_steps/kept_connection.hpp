@@ -11,7 +11,7 @@
 #include <optional>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Keeps the connection to the DCS from one step of Operations to the next. Thread-safe.
 class KeptConnection {
@@ -45,4 +45,4 @@ private:
     std::unique_ptr<Connection> idle_;
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using std::chrono::milliseconds;
@@ -24,10 +24,10 @@ constexpr int k_max_history_reads = 3;
 }  // namespace
 
 LossCheck::LossCheck(Requests& requests, const OperationPlan& plan,
-                     const std::optional<change::WalPosition>& reported)
+                     const std::optional<change_rules::WalPosition>& reported)
     : requests_(requests),
       plan_(plan),
-      old_primary_(reported ? change::replaced_primary(plan.seen) : nullptr),
+      old_primary_(reported ? change_rules::replaced_primary(plan.seen) : nullptr),
       evidence_(plan, reported),
       timer_(requests.loop().runtime().impl().context) {
     if (old_primary_ != nullptr) {
@@ -56,14 +56,14 @@ void LossCheck::stop_polls() {
     poll_.cancel();
 }
 
-change::DataLoss LossCheck::finish(const std::string& new_leader, milliseconds timeout) {
+change_rules::DataLoss LossCheck::finish(const std::string& new_leader, milliseconds timeout) {
     stop_polls();
     if (requests_.has_dcs()) {
         requests_.loop().sleep_until([this] { return !evidence_.awaits_switch_point(); },
                                      std::min(timeout, k_history_delay));
     } else {
         // A member responds with the history that it read at the start of its last HA loop.
-        const milliseconds delay = k_history_delay + settings::loop_wait(plan_.seen.config);
+        const milliseconds delay = k_history_delay + cluster_settings::loop_wait(plan_.seen.config);
         read_switch_point(new_leader, std::min({timeout, delay, k_max_history_wait}));
     }
     read_last_position();
@@ -82,10 +82,10 @@ void LossCheck::read_switch_point(const std::string& new_leader, milliseconds ti
     while (evidence_.awaits_switch_point() && reads < k_max_history_reads &&
            steady_clock::now() < deadline) {
         const auto status = requests_.get_status(*leader->api);
-        if (!status || topology::sees_no_lock(*status)) {
+        if (!status || observe::sees_no_lock(*status)) {
             return;
         }
-        if (!topology::has_new_dcs_contact(*status, contact_at_last_read)) {
+        if (!observe::has_new_dcs_contact(*status, contact_at_last_read)) {
             requests_.loop().sleep(poll_interval(1));
             continue;
         }
@@ -114,4 +114,4 @@ void LossCheck::read_last_position() {
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

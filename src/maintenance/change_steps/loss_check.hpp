@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Observes a switchover or failover, and then compares the last position of the old primary with
 /// the switch point. Create it before the request is sent: while other steps run the loop, it polls
@@ -18,7 +18,7 @@ class LossCheck {
 public:
     /// `reported` is `CatchUp::primary`. `plan` must outlive this object.
     LossCheck(Requests& requests, const OperationPlan& plan,
-              const std::optional<change::WalPosition>& reported);
+              const std::optional<change_rules::WalPosition>& reported);
     ~LossCheck() { stop_polls(); }
     LossCheck(const LossCheck&) = delete;
     LossCheck& operator=(const LossCheck&) = delete;
@@ -27,7 +27,7 @@ public:
     void on_cluster(const Cluster& now) { evidence_.on_cluster(now); }
     /// Waits for the switch point, at most `timeout`. After a cancellation, the result has what is
     /// known.
-    change::DataLoss finish(const std::string& new_leader, std::chrono::milliseconds timeout);
+    change_rules::DataLoss finish(const std::string& new_leader, std::chrono::milliseconds timeout);
 
 private:
     void poll_later();
@@ -39,11 +39,11 @@ private:
     Requests& requests_;
     const OperationPlan& plan_;
     const PublishedMember* old_primary_;  ///< nullptr if it does not respond.
-    change::LossEvidence evidence_;
+    change_rules::LossEvidence evidence_;
     transport::LoopTimer timer_;
     Operation poll_;
     /// Reset at the end of the polls, because a cancelled one still has a result.
     std::shared_ptr<const bool> is_polling_ = std::make_shared<bool>(true);
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

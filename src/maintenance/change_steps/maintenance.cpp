@@ -22,7 +22,7 @@
 #include <utility>
 
 namespace patroni {
-namespace maintenance {
+namespace change_steps {
 namespace {
 
 [[noreturn]] void refuse_task(std::string message) {
@@ -50,7 +50,7 @@ bool ask_user(Changer& changer, const Dialog<Report>& dialog, const Report& repo
 ChangeReport checked_plan(Changer& changer, const Change& task) {
     ChangeReport report;
     report.plan = changer.plan(task.cluster, task.action).value();
-    change::refuse_ambiguous_names(report.plan, task.action);
+    change_rules::refuse_ambiguous_names(report.plan, task.action);
     if (task.restarts_any) {
         report.plan = changer.plan_any_restart(task.cluster, std::move(report.plan)).value();
     }
@@ -93,7 +93,7 @@ typename Task::Report carry_out_steps(Changer& changer, const Task& task, const 
     steps->execute();
     auto result = report();
     const auto has_changed = [](const ChangeReport& step) {
-        return step.outcome && change::has_had_effect(*step.outcome);
+        return step.outcome && change_rules::has_had_effect(*step.outcome);
     };
     if (result.outcome == OutcomeKind::rejected && std::ranges::any_of(result.steps, has_changed)) {
         result.outcome = OutcomeKind::incomplete;
@@ -180,7 +180,7 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
 
 }  // namespace
 
-}  // namespace maintenance
+}  // namespace change_steps
 
 std::string_view to_string(Progress::Kind kind) noexcept {
     constexpr std::array<std::string_view, 4> k_names{"state", "skipped", "step", "refused"};
@@ -199,7 +199,7 @@ std::vector<std::string> StepsReport::fingerprints() const {
         }
     }
     if (found.empty()) {
-        return {change::k_approves_nothing};
+        return {change_rules::k_approves_nothing};
     }
     return {found.begin(), found.end()};
 }
@@ -222,8 +222,8 @@ public:
     template <class Task>
     typename Task::Report run(Task task, RunOptions options) {
         refuse_if_inherited(owner_);
-        return maintenance::run_task(seeds_, options_, memory_, std::move(task),
-                                     std::move(options));
+        return change_steps::run_task(seeds_, options_, memory_, std::move(task),
+                                      std::move(options));
     }
 
     bool forget(std::string_view member, std::string_view scope) {
@@ -240,9 +240,9 @@ public:
         refuse_if_inherited(owner_);
         refuse_if_empty(done);
         if (runtime_ == nullptr) {
-            maintenance::refuse_task("start needs an object that was created on a Runtime");
+            change_steps::refuse_task("start needs an object that was created on a Runtime");
         }
-        const auto thread = std::make_shared<maintenance::TaskThread>(*runtime_, options.stop);
+        const auto thread = std::make_shared<change_steps::TaskThread>(*runtime_, options.stop);
         options.stop = thread->stop_token();
         options.on_progress = thread->on_runtime<Progress>(std::move(options.on_progress));
         MaintenanceOptions connection = options_;
@@ -251,7 +251,7 @@ public:
             thread,
             [this, connection = std::move(connection), task = std::move(task),
              options = std::move(options)] {
-                return maintenance::run_task(seeds_, connection, memory_, task, options);
+                return change_steps::run_task(seeds_, connection, memory_, task, options);
             },
             user_callback(*runtime_, std::move(done)));
     }
@@ -261,9 +261,9 @@ private:
     Runtime* runtime_;
     Seeds seeds_;
     MaintenanceOptions options_;
-    maintenance::WaitMemory memory_;
+    change_steps::WaitMemory memory_;
     /// The last member, so that the threads end before what they use.
-    maintenance::TaskThreads threads_;
+    change_steps::TaskThreads threads_;
 };
 
 Maintenance::Maintenance(std::string_view source, MaintenanceOptions options)

@@ -29,7 +29,7 @@ constexpr std::chrono::milliseconds k_config_timeout{1000};
 
 class MemberReader : public std::enable_shared_from_this<MemberReader> {
 public:
-    MemberReader(monitoring::Dispatcher& dispatcher, const Seeds& seeds, MemberReads& reads,
+    MemberReader(requests::Dispatcher& dispatcher, const Seeds& seeds, MemberReads& reads,
                  rest::MemberAccess access, std::string scope,
                  Callback<void(Result<std::vector<Cluster>>)> done)
         : dispatcher_(dispatcher),
@@ -88,15 +88,15 @@ private:
                                                      : ": " + report->problems.front().message)});
         }
         const auto status = reads_.is_for_change
-                                ? topology::select_cluster_to_change(*report, scope_)
-                                : topology::select_cluster(report->clusters, scope_);
-        auto clusters = change::clusters_of_members(*report, status);
+                                ? observe::select_cluster_to_change(*report, scope_)
+                                : observe::select_cluster(report->clusters, scope_);
+        auto clusters = change_rules::clusters_of_members(*report, status);
         if (!clusters || clusters->empty()) {
             return done_(std::move(clusters));
         }
         clusters_ = *std::move(clusters);
         if (const Value* config = config_of_round()) {
-            change::add_config(clusters_.front(), codec::to_json(*config));
+            change_rules::add_config(clusters_.front(), codec::to_json(*config));
             return done_(std::move(clusters_));
         }
         read_config(*status);
@@ -132,7 +132,7 @@ private:
     }
 
     void read_config(const ClusterStatus& status) {
-        const Result<Origin> recipient = topology::choose_recipient(status);
+        const Result<Origin> recipient = observe::choose_recipient(status);
         if (!recipient) {
             return end_without_config();
         }
@@ -144,7 +144,7 @@ private:
 
     void on_config(Result<Value> config) {
         if (config) {
-            change::add_config(clusters_.front(), codec::to_json(*config));
+            change_rules::add_config(clusters_.front(), codec::to_json(*config));
             return done_(std::move(clusters_));
         }
         if (config.error().kind == ErrorKind::not_found) {  // The cluster has none.
@@ -156,7 +156,7 @@ private:
         end_without_config();
     }
 
-    monitoring::Dispatcher& dispatcher_;
+    requests::Dispatcher& dispatcher_;
     discovery::Request request_;
     std::chrono::steady_clock::duration round_time_;
     MemberReads& reads_;
@@ -170,7 +170,7 @@ private:
 
 }  // namespace
 
-Operation read_from_members(monitoring::Dispatcher& dispatcher, const Seeds& seeds,
+Operation read_from_members(requests::Dispatcher& dispatcher, const Seeds& seeds,
                             MemberReads& reads, rest::MemberAccess access, std::string scope,
                             Callback<void(Result<std::vector<Cluster>>)> done) {
     const auto reader = std::make_shared<MemberReader>(dispatcher, seeds, reads, std::move(access),
@@ -192,7 +192,7 @@ Cluster read_from_members(const Seeds& seeds, const Discovery& known, const Memb
                                          std::move(next));
             });
         });
-    return topology::pick_cluster(std::move(clusters), scope, std::nullopt);
+    return observe::pick_cluster(std::move(clusters), scope, std::nullopt);
 }
 
 }  // namespace patroni

@@ -30,7 +30,7 @@ struct MemberReads {
 
 /// Reads a cluster and its dynamic configuration from the members, for a source without a DCS.
 /// `access` has the deadline. `reads` must outlive the operation.
-Operation read_from_members(monitoring::Dispatcher& dispatcher, const Seeds& seeds,
+Operation read_from_members(requests::Dispatcher& dispatcher, const Seeds& seeds,
                             MemberReads& reads, rest::MemberAccess access, std::string scope,
                             Callback<void(Result<std::vector<Cluster>>)> done);
 

@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using doctor::k_unix_socket;
@@ -29,7 +29,7 @@ bool is_stream_of(const Login& login, const MemberHealth& member) {
 
 /// Returns an empty text if the member publishes a host name.
 std::string published_ip(const MemberHealth& member) {
-    const auto postgres = topology::published_postgres(member);
+    const auto postgres = observe::published_postgres(member);
     return postgres && !address_bytes(postgres->ip_or_host()).empty() ? postgres->ip_or_host() : "";
 }
 
@@ -103,7 +103,8 @@ private:
     }
 
     bool can_lead(const MemberHealth& member) const {
-        return edit_.status.is_led_by(member.name) || settings::allows_promotion(member.tags);
+        return edit_.status.is_led_by(member.name) ||
+               cluster_settings::allows_promotion(member.tags);
     }
 
     const MemberHealth* standby_of(const Login& login) const {
@@ -151,12 +152,12 @@ private:
 
     std::string patroni_database() const {
         const Value* name = postgresql_setting(edit_.after, "database");
-        return name != nullptr ? settings::scalar_text(*name) : "postgres";
+        return name != nullptr ? cluster_settings::scalar_text(*name) : "postgres";
     }
 
     bool is_switched(std::string_view setting) const {
-        return settings::is_set(postgresql_setting(edit_.before, setting)) !=
-               settings::is_set(postgresql_setting(edit_.after, setting));
+        return cluster_settings::is_set(postgresql_setting(edit_.before, setting)) !=
+               cluster_settings::is_set(postgresql_setting(edit_.after, setting));
     }
 
     /// Adds a login of Patroni to its own server. The `socket_setting` can also be in patroni.yml,
@@ -165,7 +166,7 @@ private:
                    std::string_view socket_setting) {
         needed.changes_route = is_switched(socket_setting);
         needed.routes.push_back({login.user, login.database, k_unix_socket});
-        if (!settings::is_set(postgresql_setting(edit_.after, socket_setting))) {
+        if (!cluster_settings::is_set(postgresql_setting(edit_.after, socket_setting))) {
             for (std::string& address : local_addresses(server_of(member))) {
                 login.address = std::move(address);
                 needed.routes.push_back(login);
@@ -230,11 +231,11 @@ private:
 
     void add_follower(const MemberHealth& follower) {
         Login login = stream_of(follower);
-        if (!settings::is_archive_replica(follower.tags)) {
+        if (!cluster_settings::is_archive_replica(follower.tags)) {
             add_replica(follower, login);
         }
         if (can_lead(follower) &&
-            settings::is_set(postgresql_setting(edit_.after, "use_pg_rewind"))) {
+            cluster_settings::is_set(postgresql_setting(edit_.after, "use_pg_rewind"))) {
             const MemberHealth* leader = edit_.status.leader();
             login.user = leader != nullptr ? server_of(*leader).rewind_user : "";
             login.database = patroni_database();
@@ -255,4 +256,4 @@ std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealt
     return LoginSearch(edit).needed_on(member);
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

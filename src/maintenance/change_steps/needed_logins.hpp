@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// A change of the dynamic configuration, and what is known about its cluster.
 struct ConfigEdit {
@@ -39,4 +39,4 @@ struct NeededLogin {
 
 std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealth& member);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

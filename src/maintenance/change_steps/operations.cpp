@@ -22,9 +22,9 @@
 namespace patroni {
 namespace {
 
-using maintenance::Changer;
-using maintenance::KeptConnection;
-using maintenance::Session;
+using change_steps::Changer;
+using change_steps::KeptConnection;
+using change_steps::Session;
 using std::chrono::milliseconds;
 using RawReply = Reply<RawRequest::Data>;
 
@@ -42,7 +42,7 @@ Step<OperationPlan> prepare_step(std::string_view scope, Action action, std::opt
         Changer changer(session);
         ChangeReport report;
         report.plan = changer.plan(scope, group, action).value();
-        change::refuse_ambiguous_names(report.plan, action);
+        change_rules::refuse_ambiguous_names(report.plan, action);
         changer.check(report).value();
         return std::move(report.plan);
     };
@@ -64,8 +64,8 @@ Step<Outcome> verify_step(const OperationPlan& plan, const OperationResult& resu
         if (result.outcome.reason == Reason::switchover_failed) {
             return result.outcome;  // Patroni has given up, so no other leader will appear.
         }
-        Outcome outcome = maintenance::verify_plan(session.requests(), plan, result, timeout);
-        change::set_new_leader_alias(outcome, plan.seen);
+        Outcome outcome = change_steps::verify_plan(session.requests(), plan, result, timeout);
+        change_rules::set_new_leader_alias(outcome, plan.seen);
         return outcome;
     }};
 }
@@ -78,16 +78,16 @@ Step<LeaderResult> change_leader_step(LeaderRequest request, milliseconds timeou
         if (request.scope.empty()) {
             request.scope = session.seeds().scope;
         }
-        maintenance::Requests& requests = session.requests();
-        const milliseconds usual = requests.member_timeout(maintenance::call_of(request).timeout);
-        return maintenance::change_leader(requests, request, positive_or(timeout * 3 / 4, usual))
+        change_steps::Requests& requests = session.requests();
+        const milliseconds usual = requests.member_timeout(change_steps::call_of(request).timeout);
+        return change_steps::change_leader(requests, request, positive_or(timeout * 3 / 4, usual))
             .value();
     };
     return {run, timeout};
 }
 
-maintenance::RequestLimits limits_of(const OperationsOptions& options) {
-    const maintenance::RequestLimits defaults;
+change_steps::RequestLimits limits_of(const OperationsOptions& options) {
+    const change_steps::RequestLimits defaults;
     return {.store_timeout = or_default(options.store_timeout, defaults.store_timeout),
             .member_timeout = options.member_timeout,
             .connect_timeout = or_default(options.connect_timeout, defaults.connect_timeout),
@@ -103,8 +103,8 @@ milliseconds usual_timeout(const RawRequest& request) {
     return row != nullptr ? row->timeout : k_of_unknown_request;
 }
 
-RawReply reply_of(protocol::Response response, transport::SteadyTime begun) {
-    auto clean = protocol::without_secrets(std::move(response));
+RawReply reply_of(http_protocol::Response response, transport::SteadyTime begun) {
+    auto clean = http_protocol::without_secrets(std::move(response));
     RawReply reply;
     reply.status = clean.status;
     reply.headers = std::move(clean.headers);
@@ -123,7 +123,7 @@ public:
           seeds_(std::move(seeds)),
           limits_(limits_of(options)),
           member_(std::move(options.member)),
-          access_(maintenance::member_access(member_, limits_)) {
+          access_(change_steps::member_access(member_, limits_)) {
         if (is_store(seeds_.kind)) {
             store_.emplace(loop.runtime(), seeds_, StoreOptions{.log = log_of(member_)});
         }
@@ -158,7 +158,7 @@ public:
         if (!store_) {
             return {};
         }
-        return maintenance::watch_cluster(
+        return change_steps::watch_cluster(
             *store_, plan,
             [on_change = std::move(on_change)](std::shared_ptr<const Cluster> now) mutable {
                 if (now) {
@@ -173,7 +173,7 @@ public:
 
     Operation ask(const Origin& member, const RawRequest& request, milliseconds timeout,
                   Callback<void(Result<RawReply>)> done) {
-        protocol::Request http;
+        http_protocol::Request http;
         http.method = request.method;
         http.target = request.target;
         http.body = request.body;
@@ -182,7 +182,7 @@ public:
                            http = std::move(http)](Callback<void(Result<RawReply>)> next) {
             return rest::send(loop.http(), access, http,
                               [begun = std::chrono::steady_clock::now(), next = std::move(next)](
-                                  Result<protocol::Response> response) mutable {
+                                  Result<http_protocol::Response> response) mutable {
                                   if (!response) {
                                       return next(std::move(response).error());
                                   }
@@ -200,7 +200,7 @@ private:
         // Shared, because it is also needed if no thread can be started.
         const auto shared = std::make_shared<Callback<void(Result<T>)>>(std::move(done));
         const auto thread =
-            std::make_shared<maintenance::TaskThread>(loop.runtime(), std::stop_token());
+            std::make_shared<change_steps::TaskThread>(loop.runtime(), std::stop_token());
         try {
             return threads_.start<T>(
                 thread,
@@ -232,13 +232,13 @@ private:
     }
 
     Seeds seeds_;
-    maintenance::RequestLimits limits_;
+    change_steps::RequestLimits limits_;
     MemberOptions member_;
     rest::MemberAccess access_;
     std::optional<Store> store_;  ///< For watches. It also keeps a login to Kubernetes.
     KeptConnection connection_;
     /// The last member, so that the threads end before what they use.
-    maintenance::TaskThreads threads_;
+    change_steps::TaskThreads threads_;
 };
 
 Operations::Operations(Seeds seeds, OperationsOptions options)
@@ -258,8 +258,8 @@ Operations& Operations::operator=(Operations&& other) noexcept {
 }
 
 OperationPlan Operations::plan(const Cluster& seen, Action action) {
-    OperationPlan made = change::make_plan(seen, action);
-    change::refuse_ambiguous_names(made, std::move(action));
+    OperationPlan made = change_rules::make_plan(seen, action);
+    change_rules::refuse_ambiguous_names(made, std::move(action));
     return made;
 }
 

@@ -8,7 +8,7 @@
 
 #include <chrono>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using postgres::LoginError;
@@ -23,9 +23,9 @@ bool is_refusal(LoginError error) {
 }
 
 std::string reason_of(const postgres::Connection& failed, const ServerLogin& login) {
-    std::string text =
-        postgres::without_password(failed.failure().text, postgres::password_in(login.parameters));
-    text = postgres::without_password(text, login.environment.set("PGPASSWORD").value_or(""));
+    std::string text = server_files::without_password(failed.failure().text,
+                                                      postgres::password_in(login.parameters));
+    text = server_files::without_password(text, login.environment.set("PGPASSWORD").value_or(""));
     return escape_untrusted(trim(text.substr(0, text.find('\n'))), 300);
 }
 
@@ -71,4 +71,4 @@ LoginResults try_logins(const std::set<std::string>& members, const ClusterStatu
     return results;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

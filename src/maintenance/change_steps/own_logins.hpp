@@ -9,7 +9,7 @@
 #include <set>
 #include <string>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 struct LoginResults {
     std::set<std::string> accepted;
@@ -23,4 +23,4 @@ struct LoginResults {
 LoginResults try_logins(const std::set<std::string>& members, const ClusterStatus& now,
                         const ServerLogin& login);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -17,7 +17,7 @@
 #include <iterator>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using std::chrono::milliseconds;
@@ -47,9 +47,10 @@ void check_dcs_alarm(Requests& requests, OperationPlan& plan) {
         return;
     }
     if (const StoreAlarm alarm = requests.read_alarm(); alarm != StoreAlarm::none) {
-        change::add_findings(plan, {make_refusal(Finding::Kind::dcs_unreachable, "",
-                                                 "the DCS rejects writes: " + alarm_cause(alarm) +
-                                                     ". " + alarm_remedy(alarm))});
+        change_rules::add_findings(
+            plan, {make_refusal(Finding::Kind::dcs_unreachable, "",
+                                "the DCS rejects writes: " + alarm_cause(alarm) + ". " +
+                                    alarm_remedy(alarm))});
     }
 }
 
@@ -62,9 +63,9 @@ void check_containers(Session& session, OperationPlan& plan) {
     }
     const auto now = session.status(plan.scope);
     if (now) {
-        change::add_findings(plan, change::check_responding_members(plan, *now));
+        change_rules::add_findings(plan, change_rules::check_responding_members(plan, *now));
     } else if (now.error().kind != ErrorKind::not_found) {
-        change::add_findings(
+        change_rules::add_findings(
             plan, {make_warning(Finding::Kind::not_checked, "",
                                 "the containers were not checked: " + to_line(now.error()))});
     }
@@ -94,7 +95,7 @@ std::vector<std::string> affected_members(const OperationPlan& plan) {
 }
 
 Result<void> check_members(Session& session, OperationPlan& plan) {
-    if (!change::needs_checks(plan)) {
+    if (!change_rules::needs_checks(plan)) {
         return {};
     }
     StepLoop& loop = session.loop();
@@ -116,11 +117,11 @@ Result<void> check_members(Session& session, OperationPlan& plan) {
             return {};
         }
         auto findings =
-            change::check_change(plan, *plan.status, loop.options().announce.has_value());
+            change_rules::check_change(plan, *plan.status, loop.options().announce.has_value());
         const milliseconds delay = session.reader().delay(cluster);
-        if (!change::waits_for_stream(findings, *plan.status) ||
+        if (!change_rules::waits_for_stream(findings, *plan.status) ||
             steady_clock::now() + delay >= end) {
-            change::add_findings(plan, std::move(findings));
+            change_rules::add_findings(plan, std::move(findings));
             return {};
         }
         loop.sleep(delay);
@@ -140,7 +141,7 @@ Result<std::optional<bool>> check_other_site(Session& session, OperationPlan& pl
         return loop.interruption();
     }
     if (!now) {
-        change::add_findings(
+        change_rules::add_findings(
             plan, {make_warning(Finding::Kind::not_checked, "",
                                 "the other site was not checked, so commits can be lost: " +
                                     to_line(now.error()))});
@@ -150,7 +151,7 @@ Result<std::optional<bool>> check_other_site(Session& session, OperationPlan& pl
     if (!checked) {
         return std::move(checked).error();
     }
-    change::add_findings(plan, std::move(checked->findings));
+    change_rules::add_findings(plan, std::move(checked->findings));
     return checked->loses_wal;
 }
 
@@ -160,33 +161,35 @@ std::string cluster_of(const OperationPlan& plan) {
     return ClusterName{plan.scope, plan.group}.text();
 }
 
-Result<std::optional<change::CatchUp>> check_replication(Session& session, OperationPlan& plan) {
+Result<std::optional<change_rules::CatchUp>> check_replication(Session& session,
+                                                               OperationPlan& plan) {
     if (plan.refusal || !plan.leader_request) {
-        return std::optional<change::CatchUp>();
+        return std::optional<change_rules::CatchUp>();
     }
     const StepLoop& loop = session.loop();
     // With a timeout, the change itself needs the other half.
     const milliseconds available =
         loop.options().timeout ? loop.time_left() / 2 : k_longest_timeout;
     auto result =
-        await_catch_up(session.requests(), plan, change::catch_up_timeout(plan, available));
+        await_catch_up(session.requests(), plan, change_rules::catch_up_timeout(plan, available));
     if (!result) {
         return std::move(result).error();
     }
-    change::apply_catch_up(*result, plan);
+    change_rules::apply_catch_up(*result, plan);
     return std::optional(*std::move(result));
 }
 
 Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
                                 const std::optional<Seeds>& partner) {
-    change::refuse_unless_accepted(plan);
+    change_rules::refuse_unless_accepted(plan);
     check_dcs_alarm(session.requests(), plan);
     check_containers(session, plan);
     if (auto checked = check_members(session, plan); !checked) {
         return std::move(checked).error();
     }
     if (plan.status && !plan.refusal) {
-        change::add_findings(plan, check_files_before(plan, *plan.status, session.login(plan.scope),
+        change_rules::add_findings(plan,
+                                   check_files_before(plan, *plan.status, session.login(plan.scope),
                                                       session.loop().options().anyway));
     }
     if (plan.status && !plan.refusal) {
@@ -194,12 +197,12 @@ Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
         if (!findings) {
             return std::move(findings).error();
         }
-        change::add_findings(plan, *std::move(findings));
+        change_rules::add_findings(plan, *std::move(findings));
     }
     if (auto checked = check_hba(session, plan); !checked) {
         return std::move(checked).error();
     }
-    change::add_findings(plan, check_coordinator(session, plan));
+    change_rules::add_findings(plan, check_coordinator(session, plan));
     auto loses_wal = check_other_site(session, plan, partner);
     if (!loses_wal) {
         return std::move(loses_wal).error();
@@ -212,8 +215,9 @@ Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
     return CheckResults{.catch_up = *std::move(catch_up), .loses_wal = *loses_wal};
 }
 
-change::Circumstances circumstances_of(const OperationPlan& plan) {
-    return {findings_of(plan), change::warning_kinds(plan), plan.status, affected_members(plan)};
+change_rules::Circumstances circumstances_of(const OperationPlan& plan) {
+    return {findings_of(plan), change_rules::warning_kinds(plan), plan.status,
+            affected_members(plan)};
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

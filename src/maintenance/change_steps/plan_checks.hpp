@@ -8,12 +8,12 @@
 #include <optional>
 #include <string>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// What the steps after the checks need.
 struct CheckResults {
-    std::optional<change::CatchUp> catch_up;  ///< Only for a leader change.
-    std::optional<bool> loses_wal;            ///< See `SiteCheck::loses_wal`.
+    std::optional<change_rules::CatchUp> catch_up;  ///< Only for a leader change.
+    std::optional<bool> loses_wal;                  ///< See `SiteCheck::loses_wal`.
 };
 
 /// The name of the plan's cluster, with its Citus group.
@@ -25,9 +25,10 @@ Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
 
 /// The last of these checks: waits until the candidate has caught up. nullopt if the plan is no
 /// leader change, or was refused before.
-Result<std::optional<change::CatchUp>> check_replication(Session& session, OperationPlan& plan);
+Result<std::optional<change_rules::CatchUp>> check_replication(Session& session,
+                                                               OperationPlan& plan);
 
 /// For a plan after `run_checks`.
-change::Circumstances circumstances_of(const OperationPlan& plan);
+change_rules::Circumstances circumstances_of(const OperationPlan& plan);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

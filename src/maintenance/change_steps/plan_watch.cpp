@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 PlanWatch::PlanWatch(Requests& requests, const OperationPlan& plan, OnChange on_change)
     : state_(std::make_shared<State>(State{std::move(on_change)})) {
@@ -21,4 +21,4 @@ PlanWatch::PlanWatch(Requests& requests, const OperationPlan& plan, OnChange on_
     });
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -6,7 +6,7 @@
 #include <functional>
 #include <memory>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Watches the cluster of a plan in the DCS, while other steps run the loop.
 class PlanWatch {
@@ -37,4 +37,4 @@ private:
     Operation operation_;
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

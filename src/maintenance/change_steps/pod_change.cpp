@@ -17,7 +17,7 @@
 #include <iterator>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -114,7 +114,7 @@ bool is_for_later(const Action& action) {
 
 /// Returns the response of the member in "Switchover failed, details: 503, TEXT", or in
 /// "Failed: restart for member pg1, status code=503, (TEXT)".
-std::optional<protocol::Response> quoted_response(std::string_view output) {
+std::optional<http_protocol::Response> quoted_response(std::string_view output) {
     for (const std::string_view lead : {" failed, details: ", "status code=", "status_code="}) {
         const auto at = output.find(lead);
         const std::string_view rest =
@@ -124,7 +124,7 @@ std::optional<protocol::Response> quoted_response(std::string_view output) {
             if (body.starts_with('(') && body.ends_with(')')) {
                 body = body.substr(1, body.size() - 2);
             }
-            protocol::Response response;
+            http_protocol::Response response;
             response.status = *status;
             response.body = body;
             return response;
@@ -211,14 +211,14 @@ std::optional<Words> patronictl_command(const OperationPlan& plan, const std::st
         return std::nullopt;
     }
     // patronictl reads a change of the configuration from its input.
-    if (const auto patch = change::config_patch(plan)) {
+    if (const auto patch = change_rules::config_patch(plan)) {
         return Words{"sh",
                      "-c",
                      R"(printf %s "$1" | patronictl edit-config "$2" "$3" - --force --quiet)",
                      "sh",
                      codec::to_json(*patch),
                      arguments.scope(),
-                     change::replaces_config(plan) ? "--replace" : "--apply"};
+                     change_rules::replaces_config(plan) ? "--replace" : "--apply"};
     }
     auto words = std::visit(arguments, plan.action);
     if (words) {
@@ -297,11 +297,11 @@ Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult
             return step.outcome.error();
         }
         has_run = true;
-        change::accept_without_pending_restart(plan.action, step.outcome);
-        has_failed = change::must_stop(plan.action, step.outcome);
+        change_rules::accept_without_pending_restart(plan.action, step.outcome);
+        has_failed = change_rules::must_stop(plan.action, step.outcome);
     }
-    result.outcome = change::worst_outcome(result.steps);
+    result.outcome = change_rules::worst_outcome(result.steps);
     return result;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

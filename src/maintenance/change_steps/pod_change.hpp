@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// True if the change was not made for lack of credentials or a permission, which a pod may have.
 bool needs_pod(const OperationPlan& plan, const Result<OperationResult>& result,
@@ -35,4 +35,4 @@ Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult
                                       const Seeds& seeds, std::chrono::steady_clock::time_point end,
                                       const std::stop_token& stop);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -12,7 +12,7 @@
 #include <memory>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 Result<FoundClusters> search_partners(Session& session, PartnerQuery query) {
@@ -45,12 +45,12 @@ Result<FoundClusters> search_partners(Session& session, PartnerQuery query) {
 PartnerRead read_partners(Session& session, const ClusterStatus& own, const std::string& upstream,
                           const std::optional<Seeds>& named) {
     const MaintenanceOptions& options = session.options();
-    const topology::SeenCluster seen{&own,
-                                     codec::site_of(own, codec::source_of_site(session.seeds()))};
+    const report::SeenCluster seen{&own,
+                                   codec::site_of(own, codec::source_of_site(session.seeds()))};
     const bool has_other_clusters =
         session.has_dcs() || session.seeds().kind == Seeds::Kind::registrator;
     const auto found =
-        search_partners(session, {.known = topology::known_partners(seen, options.known_partners),
+        search_partners(session, {.known = report::known_partners(seen, options.known_partners),
                                   .named = named,
                                   .searches_own_source = has_other_clusters && !named,
                                   .own = own,
@@ -58,9 +58,9 @@ PartnerRead read_partners(Session& session, const ClusterStatus& own, const std:
     if (!found) {
         return {{}, found.error()};
     }
-    auto partners = topology::find_partners(seen, upstream, found->seen(), options.known_partners);
-    for (const topology::Partner& partner : partners) {
-        if (const auto partnership = topology::partnership_of(seen, partner);
+    auto partners = report::find_partners(seen, upstream, found->seen(), options.known_partners);
+    for (const report::Partner& partner : partners) {
+        if (const auto partnership = report::partnership_of(seen, partner);
             partnership && options.on_partner) {
             options.on_partner(*partnership);
         }
@@ -68,4 +68,4 @@ PartnerRead read_partners(Session& session, const ClusterStatus& own, const std:
     return {std::move(partners), found->error};
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

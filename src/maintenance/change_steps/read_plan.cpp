@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 std::string groups_of(const std::vector<Cluster>& clusters) {
@@ -31,10 +31,10 @@ bool needs_versions(const Action& action) {
 /// The DCS does not have the versions of PostgreSQL.
 void add_server_versions(Requests& requests, Cluster& cluster) {
     PolledMembers members{.scope = cluster.scope};
-    for (const PublishedMember* member : change::leader_first(cluster)) {
+    for (const PublishedMember* member : change_rules::leader_first(cluster)) {
         members.apis.emplace(member->name, *member->api);
     }
-    const change::Statuses statuses = requests.poll(members, k_probe_timeout);
+    const change_rules::Statuses statuses = requests.poll(members, k_probe_timeout);
     for (PublishedMember& member : cluster.members) {
         if (const auto status = statuses.find(member.name); status != statuses.end()) {
             member.server_version = status->second.server_version;
@@ -58,14 +58,14 @@ Result<OperationPlan> read_plan(Requests& requests, const std::string& scope,
         return std::move(clusters).error();
     }
     const std::string groups = groups_of(*clusters);
-    Cluster seen = topology::pick_cluster(*std::move(clusters), scope, group);
+    Cluster seen = observe::pick_cluster(*std::move(clusters), scope, group);
     if (requests.has_dcs() && needs_versions(action)) {
         add_server_versions(requests, seen);
     }
     if (requests.loop().is_cancelled()) {
         return requests.loop().interruption();
     }
-    OperationPlan plan = change::make_plan(seen, std::move(action));
+    OperationPlan plan = change_rules::make_plan(seen, std::move(action));
     if (!group && !groups.empty() && needs_group(plan)) {
         plan.refusal = rest::rejected_outcome(
             Reason::no_cluster,
@@ -77,4 +77,4 @@ Result<OperationPlan> read_plan(Requests& requests, const std::string& scope,
     return plan;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -16,7 +16,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using std::chrono::milliseconds;
@@ -39,10 +39,10 @@ struct PollRound {
     void cancel() { std::ranges::for_each(requests, &Operation::cancel); }
 
     PolledMembers members;
-    Callback<void(Result<change::Statuses>)> done;
+    Callback<void(Result<change_rules::Statuses>)> done;
     std::vector<Operation> requests = {};
     std::size_t ended = 0;
-    change::Statuses statuses = {};
+    change_rules::Statuses statuses = {};
 
     void on_response(const std::string& name, Result<MemberStatus> status) {
         if (status &&
@@ -153,7 +153,7 @@ Result<Cluster> Requests::read(const std::string& scope, std::optional<int> grou
     if (!groups) {
         return std::move(groups).error();
     }
-    return topology::pick_cluster(*std::move(groups), scope, group);
+    return observe::pick_cluster(*std::move(groups), scope, group);
 }
 
 StoreAlarm Requests::read_alarm() {
@@ -208,11 +208,11 @@ Operation Requests::start_get_status(const Origin& member, milliseconds timeout,
                                           std::move(done));
 }
 
-change::Statuses Requests::poll(const PolledMembers& members, milliseconds timeout) {
+change_rules::Statuses Requests::poll(const PolledMembers& members, milliseconds timeout) {
     if (members.apis.empty()) {
         return {};
     }
-    auto statuses = loop_.run<change::Statuses>([&](auto done) {
+    auto statuses = loop_.run<change_rules::Statuses>([&](auto done) {
         const auto round = std::make_shared<PollRound>(PollRound{members, std::move(done)});
         for (const auto& member : members.apis) {
             round->requests.push_back(start_get_status(
@@ -222,12 +222,12 @@ change::Statuses Requests::poll(const PolledMembers& members, milliseconds timeo
         }
         return operation_of(round);
     });
-    return statuses ? *std::move(statuses) : change::Statuses();
+    return statuses ? *std::move(statuses) : change_rules::Statuses();
 }
 
-change::Statuses Requests::poll(const OperationPlan& plan,
-                                const std::vector<const PublishedMember*>& members,
-                                milliseconds timeout) {
+change_rules::Statuses Requests::poll(const OperationPlan& plan,
+                                      const std::vector<const PublishedMember*>& members,
+                                      milliseconds timeout) {
     PolledMembers polled{.scope = plan.scope,
                          .system_identifier = plan.seen.initialize.value_or("")};
     for (const PublishedMember* member : members) {
@@ -257,9 +257,9 @@ Result<Outcome> Requests::call(const Origin& member, const rest::AnyRequest& req
     return *std::move(reply->outcome);
 }
 
-Result<protocol::Response> Requests::send(const Origin& member, protocol::Request request,
-                                          milliseconds timeout) {
-    return loop_.run<protocol::Response>([&](auto done) {
+Result<http_protocol::Response> Requests::send(const Origin& member, http_protocol::Request request,
+                                               milliseconds timeout) {
+    return loop_.run<http_protocol::Response>([&](auto done) {
         return rest::send(calls_.http(), access_.to(member, deadline_after(timeout)),
                           std::move(request), std::move(done));
     });
@@ -282,4 +282,4 @@ Operation watch_cluster(Store& store, const OperationPlan& plan,
         });
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

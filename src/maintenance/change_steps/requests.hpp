@@ -20,7 +20,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// The usual limit for `GET /patroni`.
 constexpr std::chrono::milliseconds k_probe_timeout{1000};
@@ -75,19 +75,19 @@ public:
     Operation start_get_status(const Origin& member, std::chrono::milliseconds timeout,
                                Callback<void(Result<MemberStatus>)> done);
     /// Sends `GET /patroni` to all at the same time. Members without a response are left out.
-    change::Statuses poll(const PolledMembers& members, std::chrono::milliseconds timeout);
+    change_rules::Statuses poll(const PolledMembers& members, std::chrono::milliseconds timeout);
     /// The same for members of a plan's cluster.
-    change::Statuses poll(const OperationPlan& plan,
-                          const std::vector<const PublishedMember*>& members,
-                          std::chrono::milliseconds timeout);
+    change_rules::Statuses poll(const OperationPlan& plan,
+                                const std::vector<const PublishedMember*>& members,
+                                std::chrono::milliseconds timeout);
     /// `GET /history`. It blocks a thread of a member that has lost its DCS.
     Result<History> get_history(const Origin& member);
 
     /// Sends a request in the format of the member's Patroni version. An Error means that it was
     /// not sent.
     Result<Outcome> call(const Origin& member, const rest::AnyRequest& request);
-    Result<protocol::Response> send(const Origin& member, protocol::Request request,
-                                    std::chrono::milliseconds timeout);
+    Result<http_protocol::Response> send(const Origin& member, http_protocol::Request request,
+                                         std::chrono::milliseconds timeout);
     /// The limit of the options, or else `usual`.
     std::chrono::milliseconds member_timeout(std::chrono::milliseconds usual) const;
 
@@ -112,4 +112,4 @@ private:
 Operation watch_cluster(Store& store, const OperationPlan& plan,
                         Callback<void(std::shared_ptr<const Cluster>)> on_change);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -19,7 +19,7 @@
 #include <algorithm>
 #include <chrono>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 /// See `RollingRestart::skips_recent`.
@@ -165,7 +165,7 @@ void RollingRestarter::check_responses() {
 /// The reason why a member is down could stop the others as well.
 void RollingRestarter::check_running() {
     const auto down = std::ranges::find_if(before_.members, [](const MemberHealth& member) {
-        return !topology::serves_queries(member.state);
+        return !observe::serves_queries(member.state);
     });
     if (down == before_.members.end()) {
         return;
@@ -206,7 +206,7 @@ void RollingRestarter::check_leader() {
 void RollingRestarter::select_members() {
     const RestartMembers requested{task_.which, task_.how};
     restart_ = changer_.plan(report_.cluster, requested).value();
-    change::refuse_ambiguous_names(restart_, requested);
+    change_rules::refuse_ambiguous_names(restart_, requested);
     drop_downtime(restart_);
     if (restart_.refusal && restart_.refusal->reason != Reason::nothing_to_do) {
         report_.findings.push_back(
@@ -228,7 +228,7 @@ void RollingRestarter::select_members() {
 
 void RollingRestarter::check_approval() {
     changer_.check_approval(restart_,
-                            Value::Array{"rolling restart", change::action_facts(restart_),
+                            Value::Array{"rolling restart", change_rules::action_facts(restart_),
                                          codec::array_of(report_.members)});
     if (restart_.refusal) {
         report_.findings.push_back(
@@ -271,12 +271,12 @@ bool RollingRestarter::is_selected(const std::string& member) const {
 }
 
 bool RollingRestarter::is_lost_replica(const MemberHealth& member) const {
-    return !member.healthy && topology::has_lost_stream(member) && !is_selected(member.name);
+    return !member.healthy && report::has_lost_stream(member) && !is_selected(member.name);
 }
 
 /// A delayed replica does not stream after a restart or a switchover until its delay has passed.
 bool RollingRestarter::is_needed(const MemberHealth& member) const {
-    return !settings::may_be_delayed(member.tags) && !session_.loop().options().anyway;
+    return !cluster_settings::may_be_delayed(member.tags) && !session_.loop().options().anyway;
 }
 
 void RollingRestarter::add_lost_replica(const MemberHealth& member, const std::string& problem) {
@@ -305,7 +305,7 @@ void RollingRestarter::check_progress() {
 void RollingRestarter::order_members() {
     const std::string& leader = report_.old_leader;
     is_leader_first_ = is_selected(leader) &&
-                       settings::lowers_limits(settings::pending_changes(
+                       cluster_settings::lowers_limits(cluster_settings::pending_changes(
                            before_.find(leader)->pending_restart_reason, restart_.seen.config));
     std::ranges::stable_partition(report_.members, [&](const std::string& name) {
         if (name == leader) {
@@ -343,12 +343,12 @@ void RollingRestarter::find_risks() {
     }
     std::vector<Finding>& findings = report_.findings;
     append(findings, findings_of(restart_));
-    warning_kinds_ = change::warning_kinds(restart_);
-    append(findings,
-           change::timing_risks(restart_, before_, session_.loop().options().announce.has_value()));
+    warning_kinds_ = change_rules::warning_kinds(restart_);
+    append(findings, change_rules::timing_risks(restart_, before_,
+                                                session_.loop().options().announce.has_value()));
     for (const std::string& name : report_.members) {
         const MemberHealth* member = before_.find(name);
-        if (member == nullptr || settings::may_be_delayed(member->tags)) {
+        if (member == nullptr || cluster_settings::may_be_delayed(member->tags)) {
             continue;
         }
         if (stalled_.contains(name) || member->has_reason(problem_kind::not_streaming)) {
@@ -359,11 +359,11 @@ void RollingRestarter::find_risks() {
         }
     }
     const auto is_stalled = [&](const std::string& name) { return stalled_.contains(name); };
-    const auto commits = topology::commit_path(before_, restart_.seen.config).without(is_stalled);
+    const auto commits = report::commit_path(before_, restart_.seen.config).without(is_stalled);
     for (const std::string& name : report_.members) {
         const auto is_missing = [&](const std::string& other) {
             const bool stays_away =
-                is_selected(other) && settings::may_be_delayed(before_.find(other)->tags);
+                is_selected(other) && cluster_settings::may_be_delayed(before_.find(other)->tags);
             return other == name || stays_away;
         };
         if (name != report_.old_leader && !commits.without(is_missing).is_open()) {
@@ -372,7 +372,7 @@ void RollingRestarter::find_risks() {
                                                commits));
         }
     }
-    if (commits.mode() == topology::CommitPath::Mode::named && !report_.candidate.empty() &&
+    if (commits.mode() == report::CommitPath::Mode::named && !report_.candidate.empty() &&
         !commits.with_primary(report_.candidate).is_open()) {
         findings.push_back(blocked_commits(
             session_.loop().options().anyway ? Finding::Severity::warning
@@ -380,13 +380,13 @@ void RollingRestarter::find_risks() {
             "when " + escape_untrusted(report_.candidate) + " is the primary", commits));
         findings.back().member = report_.candidate;
     }
-    append(findings, change::maintenance_risks(before_, session_.has_dcs()));
+    append(findings, change_rules::maintenance_risks(before_, session_.has_dcs()));
     if (!report_.candidate.empty()) {
         auto switchover = changer_.plan(report_.cluster, switchover_to(report_.candidate)).value();
-        warning_kinds_.merge(change::warning_kinds(switchover));
+        warning_kinds_.merge(change_rules::warning_kinds(switchover));
         append(findings,
                changer_.preview_step(report_.cluster, before_, std::move(switchover)).value());
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 /// Resets the settings that waited for the restart.
@@ -23,7 +23,7 @@ std::string undo_command(const MemberHealth& before) {
 /// A delayed replica starts no WAL receiver until it has replayed the WAL that it has.
 bool has_recovered(const ClusterStatus& cluster, const std::string& name) {
     const MemberHealth* member = cluster.find(name);
-    if (member != nullptr && settings::may_be_delayed(member->tags)) {
+    if (member != nullptr && cluster_settings::may_be_delayed(member->tags)) {
         return advice::is_responding(*member) && member->state == "running";
     }
     return is_healthy(cluster, name);
@@ -144,7 +144,7 @@ bool RollingRestarter::await_healthy(const std::string& name) {
 
 bool RollingRestarter::check_receiving(const std::string& name, const ClusterStatus& now) {
     const auto stalled = find_stalled(session_.requests(), now, [&](const MemberHealth& member) {
-        return member.name == name && !settings::may_be_delayed(member.tags);
+        return member.name == name && !cluster_settings::may_be_delayed(member.tags);
     });
     if (!stalled) {
         report_.problems.push_back(make_warning(
@@ -214,4 +214,4 @@ void RollingRestarter::describe_stop() {
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

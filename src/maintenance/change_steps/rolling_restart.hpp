@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Carries out a RollingRestart. The user can confirm between `plan` and `execute`.
 class RollingRestarter {
@@ -75,9 +75,9 @@ private:
     RollingRestart task_;
     RollingRestartReport report_;
     ClusterStatus before_;
-    OperationPlan restart_;               ///< Of all selected members.
-    StalledReplicas stalled_;             ///< They seem healthy in `before_`, but receive no WAL.
-    change::WarningKinds warning_kinds_;  ///< Of `restart_` and of the switchover.
+    OperationPlan restart_;    ///< Of all selected members.
+    StalledReplicas stalled_;  ///< They seem healthy in `before_`, but receive no WAL.
+    change_rules::WarningKinds warning_kinds_;  ///< Of `restart_` and of the switchover.
     bool is_leader_first_ = false;
     std::string restarting_;  ///< Empty: none.
 };
@@ -87,4 +87,4 @@ bool is_healthy(const ClusterStatus& cluster, const std::string& member);
 /// "pg2 is not streaming".
 std::string member_problem(const ClusterStatus& cluster, const std::string& member);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -14,7 +14,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using std::chrono::milliseconds;
@@ -39,11 +39,11 @@ struct RequestOf {
     }
     template <class Other>
     std::optional<rest::AnyRequest> operator()(const Other&) const {
-        auto patch = change::config_patch(plan);
+        auto patch = change_rules::config_patch(plan);
         if (!patch) {
             return std::nullopt;
         }
-        if (change::replaces_config(plan)) {
+        if (change_rules::replaces_config(plan)) {
             return PutConfig{*std::move(patch)};
         }
         return PatchConfig{*std::move(patch)};
@@ -54,7 +54,7 @@ struct RequestOf {
 /// without them. The condition protects a simultaneous change.
 StoreWrite config_write(const ChangeConfig& action, const Cluster& now) {
     Value config = action.replaces ? Value::object() : now.config;
-    settings::patch_config(config, action.patch);
+    cluster_settings::patch_config(config, action.patch);
     const auto key = now.keys.find("config");
     if (key == now.keys.end()) {
         return StoreWrite::create(now.path + "config", config.to_json());
@@ -83,7 +83,7 @@ public:
             now.error().delivery = Delivery::not_sent;
             return std::move(now).error();
         }
-        if (auto refusal = change::find_mismatch(plan_, *now)) {
+        if (auto refusal = change_rules::find_mismatch(plan_, *now)) {
             result_.outcome = *std::move(refusal);
             return std::move(result_);
         }
@@ -128,7 +128,7 @@ private:
     /// then, it is hung, and the DCS is more reliable.
     milliseconds max_response_time() const {
         constexpr std::chrono::seconds k_least{10};
-        return 2 * std::max(settings::loop_wait(plan_.seen.config), k_least) + k_least;
+        return 2 * std::max(cluster_settings::loop_wait(plan_.seen.config), k_least) + k_least;
     }
 
     Result<OperationResult> send_leader_change() {
@@ -172,7 +172,7 @@ private:
             if (plan_.one_is_enough && was_handled(step)) {
                 return;
             }
-            if (change::must_stop(plan_.action, step.outcome) && !is_cancelled()) {
+            if (change_rules::must_stop(plan_.action, step.outcome) && !is_cancelled()) {
                 return skip_rest("not sent, because it failed for " + in_quotes(step.member));
             }
         }
@@ -195,7 +195,7 @@ private:
         if (const auto call = std::visit(RequestOf{plan_}, plan_.action)) {
             step.outcome = requests_.call(request.api, *call);
         }
-        change::accept_without_pending_restart(plan_.action, step.outcome);
+        change_rules::accept_without_pending_restart(plan_.action, step.outcome);
         if (std::holds_alternative<CancelRestarts>(plan_.action) && step.outcome &&
             step.outcome->reason == Reason::nothing_to_do) {
             step.outcome->message =
@@ -256,7 +256,8 @@ private:
                 steps, [](const Step& step) { return is_out_of_reach(step.outcome.error()); });
             return (forbidden != steps.end() ? *forbidden : steps.front()).outcome.error();
         }
-        result_.outcome = plan_.one_is_enough ? last_response() : change::worst_outcome(steps);
+        result_.outcome =
+            plan_.one_is_enough ? last_response() : change_rules::worst_outcome(steps);
         return std::move(result_);
     }
 
@@ -288,4 +289,4 @@ Result<OperationResult> send_plan(Requests& requests, const OperationPlan& plan)
     return PlanSender(requests, plan).run();
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

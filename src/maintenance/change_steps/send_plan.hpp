@@ -4,7 +4,7 @@
 
 #include <patroni/operation_plan.hpp>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Carries out a plan that has no refusal, unless the cluster no longer matches it.
 ///
@@ -17,4 +17,4 @@ namespace patroni::maintenance {
 /// Error means that nothing was sent.
 Result<OperationResult> send_plan(Requests& requests, const OperationPlan& plan);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -12,7 +12,7 @@
 #include <map>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 struct FileCheck {
@@ -44,19 +44,19 @@ FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& n
             error = "the source has no address of PostgreSQL";
             continue;
         }
-        const auto files = postgres::server_files(*member.postgres, login);
+        const auto files = server_files::server_files(*member.postgres, login);
         if (!files) {
             unchecked.push_back(shown_word(member.name));
-            error = postgres::without_password(files.error().message,
-                                               postgres::password_in(login.parameters));
+            error = server_files::without_password(files.error().message,
+                                                   postgres::password_in(login.parameters));
             continue;
         }
         // pg_hba_file_rules exists since 10.
-        if (!files->hba_error.empty() && postgres::running_version(*files) >= 100000) {
+        if (!files->hba_error.empty() && server_files::running_version(*files) >= 100000) {
             add_gap("pg_hba.conf of " + shown_word(member.name) +
                     " was not checked: " + files->hba_error);
         }
-        if (const auto faults = postgres::start_faults(*files); !faults.empty()) {
+        if (const auto faults = server_files::start_faults(*files); !faults.empty()) {
             members_by_faults[joined(faults, "; ")].push_back(shown_word(member.name));
         }
     }
@@ -150,4 +150,4 @@ void check_files_after(const ClusterStatus& now, const ServerLogin& login, Chang
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

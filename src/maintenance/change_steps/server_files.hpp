@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 using postgres::ServerLogin;
 
@@ -26,4 +26,4 @@ std::vector<Finding> check_files_before(const OperationPlan& plan, const Cluster
 /// Queries all running members after a change of the configuration, and completes its report.
 void check_files_after(const ClusterStatus& now, const ServerLogin& login, ChangeReport& report);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -9,7 +9,7 @@
 #include <functional>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using postgres::is_true;
@@ -93,7 +93,7 @@ ServerLogins read_server_logins(const MemberHealth& member, const ServerLogin& l
     }
     auto connection = doctor::connect_to(*member.postgres, login, k_server_timeout);
     if (!connection || !connection->is_open()) {
-        const std::string text = postgres::without_password(
+        const std::string text = server_files::without_password(
             connection ? connection->failure().text : connection.error().message,
             postgres::password_in(login.parameters));
         return {member.name, escape_untrusted(trim(split(text, '\n').front()), 200)};
@@ -106,4 +106,4 @@ ServerLogins read_server_logins(const MemberHealth& member, const ServerLogin& l
     return server;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

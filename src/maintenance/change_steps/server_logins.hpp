@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 using HbaRules = std::vector<doctor::HbaRule>;
 
@@ -35,4 +35,4 @@ struct ServerLogins {
 /// Queries a member for 3 s at most.
 ServerLogins read_server_logins(const MemberHealth& member, const ServerLogin& login);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

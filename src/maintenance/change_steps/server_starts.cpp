@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 ServerStarts::ServerStarts(const OperationPlan& plan, const OperationResult& sent,
                            const std::optional<Timestamp>& primary_started)
@@ -31,7 +31,7 @@ bool ServerStarts::are_unchanged(Requests& requests) const {
     if (members.empty()) {
         return false;
     }
-    const change::Statuses statuses = requests.poll(plan_, members, k_member_poll_timeout);
+    const change_rules::Statuses statuses = requests.poll(plan_, members, k_member_poll_timeout);
     return statuses.size() == members.size() && std::ranges::all_of(statuses, [&](const auto& one) {
                const auto& [name, status] = one;
                return status.state == "running" && status.postmaster_start_time &&
@@ -39,4 +39,4 @@ bool ServerStarts::are_unchanged(Requests& requests) const {
            });
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

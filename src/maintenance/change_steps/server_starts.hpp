@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// When PostgreSQL was started on the members that a change would stop. Patroni stops PostgreSQL to
 /// demote a leader, so a server that still has the same start was neither demoted nor restarted.
@@ -26,4 +26,4 @@ private:
     std::map<std::string, std::optional<Timestamp>> starts_;  ///< By member.
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using std::chrono::milliseconds;
@@ -61,15 +61,14 @@ bool has_eligible(const ClusterStatus& cluster, const advice::MemberFilter& filt
 /// True if there is no candidate only because Patroni has not chosen its synchronous standby yet,
 /// as after the restart of that standby.
 bool awaits_synchronous(const ClusterStatus& cluster, const advice::MemberFilter& filter) {
-    const bool is_synchronous =
-        cluster.sync || topology::commit_path(cluster).is_synchronous_mode();
+    const bool is_synchronous = cluster.sync || report::commit_path(cluster).is_synchronous_mode();
     if (!is_synchronous || !cluster.primary || cluster.heir() != nullptr) {
         return false;
     }
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
         return member.healthy && member.role == Role::replica &&
-               settings::allows_promotion(member.tags) &&
-               settings::allows_synchronous(member.tags) && (!filter || filter(member));
+               cluster_settings::allows_promotion(member.tags) &&
+               cluster_settings::allows_synchronous(member.tags) && (!filter || filter(member));
     });
 }
 
@@ -103,7 +102,7 @@ ServerLogin Session::login(const std::string& cluster) const {
     }
     return postgres::choose_login(
         {.user = options_.postgres_user, .password = options_.postgres_password},
-        config::Environment::of_process(), options_.superuser, cluster);
+        client_config::Environment::of_process(), options_.superuser, cluster);
 }
 
 milliseconds Session::request_timeout() const {
@@ -193,7 +192,7 @@ Result<ClusterStatus> Session::status(const std::string& cluster, milliseconds l
         return interrupted("");  // Members that had no time to respond would seem to be down.
     }
     if (now) {
-        address_advice_ = topology::address_advice(*now);
+        address_advice_ = observe::address_advice(*now);
     }
     return now;
 }
@@ -276,4 +275,4 @@ Result<MemberHealth> Session::await_candidate(const std::string& cluster,
     return now ? advice::choose_candidate(*now, filter) : Result<MemberHealth>(now.error());
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

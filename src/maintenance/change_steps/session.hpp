@@ -16,7 +16,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Returns what is missing until the cluster is as required: "pg2 needs a restart". Empty: the
 /// headline of the cluster says it. nullopt: nothing.
@@ -45,7 +45,7 @@ public:
     ServerLogin login(const std::string& cluster) const;
     const Seeds& seeds() const { return seeds_; }
     bool has_dcs() const { return is_store(seeds_.kind); }
-    /// `topology::address_advice` for the last status; nullopt: none was read.
+    /// `observe::address_advice` for the last status; nullopt: none was read.
     const std::optional<std::string>& address_advice() const { return address_advice_; }
     /// The limit for a request outside the loop.
     std::chrono::milliseconds request_timeout() const;
@@ -92,4 +92,4 @@ private:
     std::optional<std::string> address_advice_;
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

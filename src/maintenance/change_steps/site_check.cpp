@@ -21,15 +21,15 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
+using observe::has_caught_up;
+using observe::last_position;
+using observe::position_of;
+using observe::WalPosition;
+using report::Partner;
 using std::chrono::steady_clock;
-using topology::has_caught_up;
-using topology::last_position;
-using topology::Partner;
-using topology::position_of;
-using topology::WalPosition;
 
 /// The end of the WAL that any responding member has, with the timeline of the leader.
 std::optional<WalPosition> end_of_wal(const ClusterStatus& cluster) {
@@ -47,21 +47,22 @@ std::optional<WalPosition> end_of_wal(const ClusterStatus& cluster) {
 Value config_after(const OperationPlan& plan) {
     Value config = plan.seen.config.is_null() ? Value::object() : plan.seen.config;
     if (const auto* demote = std::get_if<DemoteCluster>(&plan.action)) {
-        settings::patch_config(config, change::standby_patch(demote->source, config));
+        cluster_settings::patch_config(config, change_rules::standby_patch(demote->source, config));
     } else if (std::holds_alternative<PromoteCluster>(plan.action)) {
-        settings::patch_config(config, Value::object({{"standby_cluster", Value()}}));
+        cluster_settings::patch_config(config, Value::object({{"standby_cluster", Value()}}));
     } else if (const auto* edit = std::get_if<ChangeConfig>(&plan.action)) {
         if (edit->replaces) {
             return edit->patch;
         }
-        settings::patch_config(config, edit->patch);
+        cluster_settings::patch_config(config, edit->patch);
     }
     return config;
 }
 
 /// The upstream of the cluster after a demotion, or before a promotion.
 std::string upstream_in(const OperationPlan& plan) {
-    return settings::upstream_of(plan.seen.standby_cluster ? plan.seen.config : config_after(plan));
+    return cluster_settings::upstream_of(plan.seen.standby_cluster ? plan.seen.config
+                                                                   : config_after(plan));
 }
 
 /// True if another promotion has begun this timeline in each history; nullopt if one lacks it.
@@ -119,7 +120,7 @@ public:
     }
 
     void check_promotion(const std::vector<Partner>& partners) {
-        const topology::CommitPath commits(own_, config_after(plan_));
+        const report::CommitPath commits(own_, config_after(plan_));
         if (own_.standby_leader && !commits.with_primary(*own_.standby_leader).is_open()) {
             result_.findings.push_back(
                 blocked_commits(Finding::Severity::doubt, "after the promotion", commits));
@@ -166,7 +167,7 @@ private:
         finding.loses_data = harm == Harm::loss;
         const bool is_overridden = session_.loop().options().anyway;
         if (!is_overridden && finding.loses_data) {
-            change::refuse_unless_accepted(finding, plan_.action);
+            change_rules::refuse_unless_accepted(finding, plan_.action);
         } else if (!is_overridden) {
             finding.severity = Finding::Severity::refusal;
             finding.message += ", or make the change anyway";
@@ -181,8 +182,9 @@ private:
         std::string text =
             "Patroni before 4.1 stops PostgreSQL in immediate mode, which loses the last commits "
             "that were made with synchronous_commit=off";
-        const std::string level = settings::parameters_of(plan_.seen.config)["synchronous_commit"];
-        if (settings::parse_bool(level) == false) {
+        const std::string level =
+            cluster_settings::parameters_of(plan_.seen.config)["synchronous_commit"];
+        if (cluster_settings::parse_bool(level) == false) {
             return refuse(Finding::Kind::candidate_behind, text + ". Turn that setting on first");
         }
         result_.findings.push_back(make_note(Finding::Kind::not_checked, "", std::move(text)));
@@ -238,7 +240,7 @@ private:
     /// Only then is its WAL complete. Another standby cluster proves nothing about a lost primary.
     bool was_demoted(const Partner& old) const {
         return old.link == Partner::Link::upstream && old.status.standby_leader &&
-               topology::follows(old.status, own_);
+               report::follows(old.status, own_);
     }
 
     void check_new_site(const Partner& next) {
@@ -249,7 +251,7 @@ private:
                               ", which has another system identifier. Name another server");
         }
         const std::string upstream = upstream_in(plan_);
-        if (!upstream.empty() && !topology::has_server(site, upstream)) {
+        if (!upstream.empty() && !report::has_server(site, upstream)) {
             warn(Finding::Kind::not_checked, "no member of " + name_of(next) +
                                                  " publishes the address " + in_quotes(upstream) +
                                                  ". Make sure that it leads there");
@@ -260,7 +262,7 @@ private:
         // The last segment is archived only when the primary stops. A site with an upstream reads
         // the archive because its stream is broken, so it is judged by its position.
         if (site.standby_leader && site.upstream.empty() &&
-            topology::kind_of(*site.leader(), site).wal_source == topology::WalSource::archive) {
+            observe::kind_of(*site.leader(), site).wal_source == observe::WalSource::archive) {
             return warn(Finding::Kind::not_streaming,
                         name_of(next) + " gets the last WAL from the archive, after the demotion");
         }
@@ -326,7 +328,7 @@ private:
 
     /// Empty if it was not read.
     std::vector<HistoryEntry> history_of(const ClusterStatus& site) {
-        const Result<Origin> recipient = topology::choose_recipient(site);
+        const Result<Origin> recipient = observe::choose_recipient(site);
         if (!recipient) {
             return {};
         }
@@ -391,7 +393,7 @@ bool moves_writes(const OperationPlan& plan) {
                           std::holds_alternative<DemoteCluster>(plan.action) ||
                           std::holds_alternative<ChangeConfig>(plan.action);
     return can_move &&
-           settings::is_standby_cluster(config_after(plan)) != plan.seen.standby_cluster;
+           cluster_settings::is_standby_cluster(config_after(plan)) != plan.seen.standby_cluster;
 }
 
 Result<SiteCheck> check_sites(Session& session, const OperationPlan& plan, const ClusterStatus& own,
@@ -417,4 +419,4 @@ Result<SiteCheck> check_sites(Session& session, const OperationPlan& plan, const
     return checker.take_result();
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 struct SiteCheck {
     std::vector<Finding> findings;
@@ -27,4 +27,4 @@ bool moves_writes(const OperationPlan& plan);
 Result<SiteCheck> check_sites(Session& session, const OperationPlan& plan, const ClusterStatus& own,
                               const std::optional<Seeds>& named_partner);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -10,12 +10,12 @@
 #include <algorithm>
 #include <set>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
+using observe::last_position;
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
-using topology::last_position;
 
 }  // namespace
 
@@ -23,10 +23,10 @@ using topology::last_position;
 Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& now,
                                      const advice::MemberFilter& filter) {
     PolledMembers behind{.system_identifier = now.system_identifier.value_or("")};
-    std::map<std::string, topology::ReplicaSampler> samples;
+    std::map<std::string, observe::ReplicaSampler> samples;
     const auto began = steady_clock::now();
     for (const MemberHealth& member : now.members) {
-        if (topology::lacks_wal(member, now) && member.discovered.api && filter(member)) {
+        if (report::lacks_wal(member, now) && member.discovered.api && filter(member)) {
             behind.apis.emplace(member.name, *member.discovered.api);
             samples[member.name].add_leader(*last_position(*now.leader()), began);
             samples[member.name].add({.received = last_position(member).value_or(Lsn())}, began);
@@ -63,4 +63,4 @@ Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& no
     return stalled;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -8,7 +8,7 @@
 #include <map>
 #include <string>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// What was observed of each replica, by name: "pg2 seems to be streaming, but receives no WAL".
 using StalledReplicas = std::map<std::string, std::string>;
@@ -19,4 +19,4 @@ using StalledReplicas = std::map<std::string, std::string>;
 Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& now,
                                      const advice::MemberFilter& filter);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

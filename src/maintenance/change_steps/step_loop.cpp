@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
@@ -122,4 +122,4 @@ void StepLoop::explain_timeout(Error& error) const {
     }
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -13,7 +13,7 @@
 #include <string>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Turns asynchronous requests into blocking calls, so that a task is sequential code. It has the
 /// only way to cancel a task: a stop and the time limit end each request and each sleep.
@@ -120,4 +120,4 @@ private:
     std::stop_callback<std::function<void()>> on_stop_{options_.stop, [this] { wake(); }};
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

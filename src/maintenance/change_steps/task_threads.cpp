@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 TaskThread::TaskThread(Runtime& runtime, const std::stop_token& stop)
     : runtime_(runtime), pending_(runtime.impl().context), on_stop_(stop, [this] { cancel(); }) {
@@ -39,4 +39,4 @@ void TaskThread::start(Callback<void()> work, Callback<void()> done) {
         });
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

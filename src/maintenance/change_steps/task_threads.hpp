@@ -18,7 +18,7 @@
 #include <thread>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// The thread of one task. Only the Runtime's thread uses this object.
 class TaskThread : public std::enable_shared_from_this<TaskThread> {
@@ -106,4 +106,4 @@ private:
     std::set<std::shared_ptr<TaskThread>> threads_;
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

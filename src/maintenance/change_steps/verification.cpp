@@ -14,7 +14,7 @@
 #include <set>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using std::chrono::milliseconds;
@@ -36,7 +36,7 @@ bool may_still_run(const OperationPlan& plan) {
     const auto at = planned ? Timestamp::parse(planned->at) : std::nullopt;
     return std::holds_alternative<CancelScheduledSwitchover>(plan.action) && at && at->time &&
            !plan.seen.paused.value_or(false) &&
-           *at->time - wall_now() < settings::loop_wait(plan.seen.config);
+           *at->time - wall_now() < cluster_settings::loop_wait(plan.seen.config);
 }
 
 class Verification {
@@ -64,8 +64,8 @@ public:
         while (!loop().is_cancelled()) {
             milliseconds delay = interval();
             if (const auto now = observe()) {
-                if (auto observed =
-                        change::observed_outcome(plan_, outcome_, *now, evidence_.interrupted())) {
+                if (auto observed = change_rules::observed_outcome(plan_, outcome_, *now,
+                                                                   evidence_.interrupted())) {
                     if (is_complete(*observed, *now)) {
                         return with_missing_members(*std::move(observed));
                     }
@@ -102,10 +102,10 @@ private:
     }
 
     std::vector<const PublishedMember*> polled_members() const {
-        auto members = change::leader_first(plan_.seen);
+        auto members = change_rules::leader_first(plan_.seen);
         if (requests_.has_dcs()) {
             std::erase_if(members, [this](const PublishedMember* member) {
-                return !polls_members() || !change::has_request(plan_, member->name);
+                return !polls_members() || !change_rules::has_request(plan_, member->name);
             });
         }
         return members;
@@ -171,7 +171,7 @@ private:
         if (awaited_standbys_.empty() || observed.kind != OutcomeKind::done) {
             return true;
         }
-        const PublishedMember* leader = change::find_leader(now);  // Perhaps another one.
+        const PublishedMember* leader = change_rules::find_leader(now);  // Perhaps another one.
         if (leader == nullptr) {
             return false;
         }
@@ -256,14 +256,14 @@ private:
     Requests& requests_;
     const OperationPlan& plan_;
     const Outcome& outcome_;  ///< What the members have responded.
-    change::MemberEvidence evidence_;
-    const std::set<std::string> awaited_standbys_ = change::awaited_standbys(plan_);
+    change_rules::MemberEvidence evidence_;
+    const std::set<std::string> awaited_standbys_ = change_rules::awaited_standbys(plan_);
     const transport::SteadyTime started_at_ = steady_clock::now();
     const transport::SteadyTime deadline_;
     /// Ends before `deadline_`, so that slow members do not hide the result.
-    const transport::SteadyTime config_deadline_ =
-        std::min(started_at_ + settings::loop_wait(plan_.seen.config) + k_config_delay + interval(),
-                 deadline_ - k_read_interval - interval());
+    const transport::SteadyTime config_deadline_ = std::min(
+        started_at_ + cluster_settings::loop_wait(plan_.seen.config) + k_config_delay + interval(),
+        deadline_ - k_read_interval - interval());
 
     const PlanWatch* watch_ = nullptr;
     int seen_events_ = 0;
@@ -271,8 +271,8 @@ private:
 
     std::shared_ptr<const Cluster> last_read_;  ///< nullptr after an error.
     std::optional<Error> read_error_;
-    transport::SteadyTime seen_at_{};     ///< When the observed cluster was current.
-    change::ReadSchedule read_schedule_;  ///< Only without a DCS.
+    transport::SteadyTime seen_at_{};           ///< When the observed cluster was current.
+    change_rules::ReadSchedule read_schedule_;  ///< Only without a DCS.
 };
 
 }  // namespace
@@ -299,4 +299,4 @@ Outcome verify_plan(Requests& requests, const OperationPlan& plan, const Operati
     return outcome;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -7,7 +7,7 @@
 
 #include <chrono>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// Waits until the cluster shows the result of a plan (`observed_outcome`). It watches the DCS, or
 /// reads it once a second. Without a DCS, it polls `GET /patroni`, and reads the cluster from the
@@ -18,4 +18,4 @@ namespace patroni::maintenance {
 Outcome verify_plan(Requests& requests, const OperationPlan& plan, const OperationResult& result,
                     std::chrono::milliseconds timeout, const PlanWatch* watch = nullptr);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 /// Every member has read the latest configuration and applied it. A member has read it if its last
@@ -45,7 +45,7 @@ private:
         }
         // PostgreSQL stays stopped while the cluster is paused. A member without data gets the
         // configuration with the data.
-        if (!member.state.empty() && !topology::serves_queries(member.state) &&
+        if (!member.state.empty() && !observe::serves_queries(member.state) &&
             cluster.paused != true && member.role != Role::uninitialized) {
             return " is \"" + escape_untrusted(member.state) + '"';
         }
@@ -134,15 +134,15 @@ std::optional<std::string> missing_state(const ClusterStatus& cluster, const std
         return escape_untrusted(name) + " is not responding";
     }
     if (state == "streaming" &&
-        topology::notes_of(*member).receipt == topology::Movement::stands_still) {
+        observe::notes_of(*member).receipt == observe::Movement::stands_still) {
         return escape_untrusted(name) + " receives no WAL";
     }
     if (member->state == state || member->replication_state == state) {
         return std::nullopt;
     }
     // The upstream can still list the connection of a member that has crashed.
-    const topology::MemberKind kind = topology::kind_of(*member, cluster);
-    if (state == "streaming" && kind.serves_queries && topology::is_stream(kind.wal_source)) {
+    const observe::MemberKind kind = observe::kind_of(*member, cluster);
+    if (state == "streaming" && kind.serves_queries && observe::is_stream(kind.wal_source)) {
         return std::nullopt;
     }
     return escape_untrusted(name) + " is \"" + escape_untrusted(member->state) + '"' +
@@ -153,10 +153,10 @@ std::optional<std::string> missing_state(const ClusterStatus& cluster, const std
 
 std::optional<std::string> missing_health(const ClusterStatus& cluster, Session& session) {
     const StatusReport& report = session.reader().last_report();
-    auto missing = change::missing_health(cluster, report);
+    auto missing = change_rules::missing_health(cluster, report);
     // Such a program does not read the cache of patctl.
     if (missing && !session.options().load_known &&
-        change::may_have_removed_member(cluster, report)) {
+        change_rules::may_have_removed_member(cluster, report)) {
         *missing += ". In C++, call Maintenance::forget";
     }
     return missing;
@@ -178,7 +178,7 @@ Missing condition_of_state(const WaitFor& task, Changer& changer) {
         case WaitFor::State::primary:
             break;
     }
-    return change::missing_primary;
+    return change_rules::missing_primary;
 }
 
 Missing condition_of(const WaitFor& task, Changer& changer) {
@@ -186,7 +186,7 @@ Missing condition_of(const WaitFor& task, Changer& changer) {
         if (auto missing = of_state(now)) {
             return missing;
         }
-        return change::missing_members(now, task.members);
+        return change_rules::missing_members(now, task.members);
     };
 }
 
@@ -229,4 +229,4 @@ Result<ClusterStatus> wait_for(Changer& changer, const WaitFor& task) {
     return reached;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -4,8 +4,8 @@
 
 #include <patroni/maintenance_tasks.hpp>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 Result<ClusterStatus> wait_for(Changer& changer, const WaitFor& task);
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -10,7 +10,7 @@
 #include <chrono>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 /// A cluster that was not read for this long may have been deleted.
@@ -80,4 +80,4 @@ bool WaitMemory::forget(const Seeds& seeds, MaintenanceOptions options, std::str
     return is_forgotten;
 }
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <utility>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 
 /// What a Maintenance remembers about the members. Thread-safe.
 ///
@@ -43,4 +43,4 @@ private:
     std::map<std::string, RosterState> by_scope_;  ///< By `scope_to_read`.
 };
 
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

@@ -41,7 +41,7 @@ OperationPlan switchover_plan(std::optional<std::string> candidate) {
 std::vector<std::string> risks_of(const OperationPlan& plan, const ClusterStatus& now,
                                   bool is_announced) {
     std::vector<std::string> messages;
-    for (const Finding& finding : change::timing_risks(plan, now, is_announced)) {
+    for (const Finding& finding : change_rules::timing_risks(plan, now, is_announced)) {
         messages.push_back(finding.message);
     }
     return messages;
@@ -60,7 +60,7 @@ std::optional<Finding::Severity> second_primary_beside(std::optional<bool> postg
     OperationPlan plan;
     plan.action = RestartMembers{};
     plan.requests.emplace_back().member = "pg1";
-    for (const Finding& finding : change::check_change(plan, cluster, false)) {
+    for (const Finding& finding : change_rules::check_change(plan, cluster, false)) {
         if (finding.kind == Finding::Kind::second_primary) {
             return finding.severity;
         }
@@ -79,11 +79,11 @@ TEST(RisksOfAChange, IncludeAPatroniThatTheChecksDoNotKnow) {
         ::testing::Contains(::testing::Field(&Finding::message, HasSubstr("is newer than")));
     ClusterStatus cluster = with_late_replay();
     cluster.members[1].patroni_version = "4.1.99";
-    EXPECT_THAT(change::check_change(switchover_plan("pg3"), cluster, false),
+    EXPECT_THAT(change_rules::check_change(switchover_plan("pg3"), cluster, false),
                 ::testing::Not(has_warning));
     cluster.members[1].patroni_version = "4.2.0";
-    EXPECT_THAT(change::check_change(switchover_plan("pg3"), cluster, false), has_warning);
-    EXPECT_THAT(change::maintenance_risks(cluster, true), has_warning);
+    EXPECT_THAT(change_rules::check_change(switchover_plan("pg3"), cluster, false), has_warning);
+    EXPECT_THAT(change_rules::maintenance_risks(cluster, true), has_warning);
 }
 
 TEST(RisksOfAChange, IncludeReplayLag) {
@@ -100,7 +100,7 @@ TEST(RisksOfAChange, IncludeACandidateThatIsStillInFailsafeMode) {
     cluster.members[2].reports_failsafe = true;
     const auto doubts_failsafe = [&](const OperationPlan& plan) {
         return std::ranges::any_of(
-            change::check_change(plan, cluster, false), [](const Finding& finding) {
+            change_rules::check_change(plan, cluster, false), [](const Finding& finding) {
                 return finding.severity == Finding::Severity::doubt &&
                        finding.message.starts_with("pg3 is still in failsafe mode");
             });

@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 using ::testing::AllOf;
@@ -21,7 +21,7 @@ Value json(const std::string& text) {
 
 /// The problem of a configuration that replaces an empty one, or "".
 std::string fault(const std::string& text) {
-    const auto faults = settings::config_faults(json(text), json("{}"));
+    const auto faults = setting_checks::config_faults(json(text), json("{}"));
     return faults.empty() ? std::string() : faults.front().setting + ": " + faults.front().problem;
 }
 
@@ -134,11 +134,12 @@ TEST(ConfigFaults, AcceptAllOtherValues) {
 
 TEST(ConfigFaults, IgnoreEarlierFaults) {
     const Value port = json(parameter(R"("port":1)"));
-    EXPECT_THAT(settings::config_faults(port, port), IsEmpty());
-    EXPECT_EQ(settings::config_faults(json(parameter(R"("port":2)")), port).size(), 1)
+    EXPECT_THAT(setting_checks::config_faults(port, port), IsEmpty());
+    EXPECT_EQ(setting_checks::config_faults(json(parameter(R"("port":2)")), port).size(), 1)
         << "it is changed";
-    EXPECT_THAT(settings::config_faults(json(R"({"ttl":5,"pause":true})"), json(R"({"ttl":5})")),
-                IsEmpty());
+    EXPECT_THAT(
+        setting_checks::config_faults(json(R"({"ttl":5,"pause":true})"), json(R"({"ttl":5})")),
+        IsEmpty());
 }
 
 Value config_with_hba(const std::string& lines) {
@@ -147,7 +148,7 @@ Value config_with_hba(const std::string& lines) {
 
 TEST(ConfigChanges, OfAListNameTheEntriesButNoPassword) {
     const auto text = [](const std::string& lines) {
-        return settings::config_changes(config_with_hba(R"("a","b")"), config_with_hba(lines))
+        return setting_checks::config_changes(config_with_hba(R"("a","b")"), config_with_hba(lines))
             .at(0)
             .text();
     };
@@ -158,7 +159,7 @@ TEST(ConfigChanges, OfAListNameTheEntriesButNoPassword) {
 
 TEST(ConfigChanges, HaveFullSettingNames) {
     std::vector<std::string> lines;
-    const auto changes = settings::config_changes(
+    const auto changes = setting_checks::config_changes(
         json(R"({"ttl":30,"slots":{"a":1},"postgresql":{"parameters":{"max_connections":100}}})"),
         json(
             R"({"ttl":20,"postgresql":{"parameters":{"max_connections":100,"wal_level":"logical"}}})"));
@@ -167,13 +168,13 @@ TEST(ConfigChanges, HaveFullSettingNames) {
     }
     EXPECT_THAT(lines, ElementsAre("postgresql.parameters.wal_level (not set) -> logical",
                                    "slots.a 1 -> (not set)", "ttl 30 -> 20"));
-    EXPECT_THAT(settings::settings_for_restart(changes), ElementsAre("wal_level"));
+    EXPECT_THAT(setting_checks::settings_for_restart(changes), ElementsAre("wal_level"));
 }
 
 TEST(ConfigChanges, NeedNoRestartForAnotherSpelling) {
     const auto waiting = [](const char* before, const char* now) {
-        return settings::settings_for_restart(
-            settings::config_changes(json(parameter(before)), json(parameter(now))));
+        return setting_checks::settings_for_restart(
+            setting_checks::config_changes(json(parameter(before)), json(parameter(now))));
     };
     EXPECT_THAT(waiting(R"("shared_buffers":"2GB")", R"("shared_buffers":"2048MB")"), IsEmpty());
     EXPECT_THAT(waiting(R"("wal_log_hints":"on")", R"("wal_log_hints":true)"), IsEmpty());
@@ -199,8 +200,8 @@ TEST(ConfigChanges, NeedNoRestartForAnotherSpelling) {
 
 /// The problem of a parameter for these versions. "harmless: " marks one that does not prevent a
 /// start.
-std::string fault_for(const settings::ServerVersions& versions, const std::string& field) {
-    const auto faults = settings::config_faults(json(parameter(field)), json("{}"), versions);
+std::string fault_for(const setting_checks::ServerVersions& versions, const std::string& field) {
+    const auto faults = setting_checks::config_faults(json(parameter(field)), json("{}"), versions);
     return faults.empty()
                ? std::string()
                : (faults.front().is_harmless ? "harmless: " : "") + faults.front().problem;
@@ -326,15 +327,16 @@ TEST(ConfigFaults, WarnOfValuesThatDependOnTheHost) {
 }
 
 TEST(ConfigFaults, DependOnThePatroniVersions) {
-    const auto fault = [](const std::string& config, const settings::PatroniVersions& versions) {
-        const auto faults =
-            settings::version_faults(settings::config_changes(json("{}"), json(config)), versions);
+    const auto fault = [](const std::string& config,
+                          const setting_checks::PatroniVersions& versions) {
+        const auto faults = setting_checks::version_faults(
+            setting_checks::config_changes(json("{}"), json(config)), versions);
         return faults.empty()
                    ? std::string()
                    : (faults.front().is_harmless ? "harmless: " : "") + faults.front().problem;
     };
-    const settings::PatroniVersions old{{2, 1, 4}};
-    const settings::PatroniVersions mixed{{2, 1, 4}, {4, 1, 0}};
+    const setting_checks::PatroniVersions old{{2, 1, 4}};
+    const setting_checks::PatroniVersions mixed{{2, 1, 4}, {4, 1, 0}};
     EXPECT_THAT(fault(R"({"synchronous_mode":"Quorum"})", old), HasSubstr("treat it as off"));
     EXPECT_THAT(fault(R"({"synchronous_mode":"Quorum"})", mixed), HasSubstr("treat it as off"));
     EXPECT_THAT(fault(parameter(R"("wal_log_hints":"off")"), old), HasSubstr("always has it on"));
@@ -415,8 +417,8 @@ TEST(ConfigFaults, AreFoundInsideOfSections) {
 
 TEST(ConfigFaults, OfLogicalSlotsDependOnTheServers) {
     const Value config = json(R"({"slots":{"a":{"type":"logical","database":"d","plugin":"p"}}})");
-    EXPECT_THAT(settings::config_faults(config, json("{}"), {150001}), IsEmpty());
-    const auto faults = settings::config_faults(config, json("{}"), {100023});
+    EXPECT_THAT(setting_checks::config_faults(config, json("{}"), {150001}), IsEmpty());
+    const auto faults = setting_checks::config_faults(config, json("{}"), {100023});
     ASSERT_EQ(faults.size(), 1U);
     EXPECT_THAT(faults[0].problem, HasSubstr("needs PostgreSQL 11"));
 }
@@ -430,25 +432,26 @@ TEST(ConfigFaults, IncludeSettingsWithoutEffect) {
 }
 
 TEST(ConfigChanges, NeedNoRestartForUnknownParameters) {
-    const auto changes = settings::config_changes(
+    const auto changes = setting_checks::config_changes(
         json("{}"), json(parameter(R"("huge_page_size":"2MB","wal_buffers":64)")));
-    EXPECT_THAT(settings::settings_for_restart(changes),
+    EXPECT_THAT(setting_checks::settings_for_restart(changes),
                 ElementsAre("huge_page_size", "wal_buffers"));
-    EXPECT_THAT(settings::settings_for_restart(changes, {130011}), ElementsAre("wal_buffers"));
-    EXPECT_THAT(settings::settings_for_restart(changes, {130011, 140001}),
+    EXPECT_THAT(setting_checks::settings_for_restart(changes, {130011}),
+                ElementsAre("wal_buffers"));
+    EXPECT_THAT(setting_checks::settings_for_restart(changes, {130011, 140001}),
                 ElementsAre("huge_page_size", "wal_buffers"));
 }
 
-std::vector<settings::ConfigFault> faults_of_postgresql(const std::string& fields,
-                                                        std::int64_t version) {
+std::vector<setting_checks::ConfigFault> faults_of_postgresql(const std::string& fields,
+                                                              std::int64_t version) {
     const Value config = Value::parse(R"({"postgresql":{)" + fields + "}}").value();
-    return settings::config_faults(config, Value::object(), {version});
+    return setting_checks::config_faults(config, Value::object(), {version});
 }
 
 auto one_fault(const std::string& setting, bool is_harmless) {
-    return ::testing::ElementsAre(
-        ::testing::AllOf(::testing::Field(&settings::ConfigFault::setting, "postgresql." + setting),
-                         ::testing::Field(&settings::ConfigFault::is_harmless, is_harmless)));
+    return ::testing::ElementsAre(::testing::AllOf(
+        ::testing::Field(&setting_checks::ConfigFault::setting, "postgresql." + setting),
+        ::testing::Field(&setting_checks::ConfigFault::is_harmless, is_harmless)));
 }
 
 TEST(ConfigFaults, CoverTheSectionsOfOneRole) {
@@ -483,13 +486,13 @@ TEST(ConfigFaults, IncludeALowerWalLevelBesideALogicalSlot) {
             .value();
     };
     const std::string cdc = R"("cdc":{"type":"logical","database":"app","plugin":"pgoutput"})";
-    EXPECT_FALSE(settings::wal_level_fault(with("replica", cdc), with("logical", cdc), {})
+    EXPECT_FALSE(setting_checks::wal_level_fault(with("replica", cdc), with("logical", cdc), {})
                      .value()
                      .is_harmless);
-    EXPECT_TRUE(settings::wal_level_fault(with("replica", ""), with("logical", cdc), {})
+    EXPECT_TRUE(setting_checks::wal_level_fault(with("replica", ""), with("logical", cdc), {})
                     .value()
                     .is_harmless);
-    EXPECT_FALSE(settings::wal_level_fault(with("logical", cdc), with("replica", cdc), {}));
+    EXPECT_FALSE(setting_checks::wal_level_fault(with("logical", cdc), with("replica", cdc), {}));
 }
 
 TEST(ConfigFaults, IncludeTimingsInAnotherUnit) {
@@ -499,4 +502,4 @@ TEST(ConfigFaults, IncludeTimingsInAnotherUnit) {
 }
 
 }  // namespace
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 using patroni::testing::demo_cluster;
@@ -55,7 +55,7 @@ TEST(LeaderRequest, IsStoredInPatronictlsFormat) {
 }
 
 TEST(LeaderRequest, IsRepeatedOnlyForAnOldServer) {
-    protocol::Response response;
+    http_protocol::Response response;
     response.status = 501;
     response.body = "Server does not support this operation";
     EXPECT_TRUE(is_too_old(switchover(), response));
@@ -127,4 +127,4 @@ TEST(StoreFallback, IsRefusedForAnotherLeader) {
 }
 
 }  // namespace
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 using patroni::testing::demo_cluster;
@@ -76,4 +76,4 @@ TEST(LossEvidence, CountsOnlyPositionsOfTheOldTimeline) {
 }
 
 }  // namespace
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

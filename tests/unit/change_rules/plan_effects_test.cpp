@@ -7,7 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 using patroni::testing::demo_cluster;
@@ -121,4 +121,4 @@ TEST(EffectOfASlowLeaderChange, IsPendingOnlyForAFailoverWithoutAResponse) {
 }
 
 }  // namespace
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

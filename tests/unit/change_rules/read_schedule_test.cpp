@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 using std::chrono::seconds;
@@ -55,4 +55,4 @@ TEST(ReadSchedule, BacksOffAfterFailures) {
 }
 
 }  // namespace
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

@@ -7,7 +7,7 @@
 
 #include <gmock/gmock.h>
 
-namespace patroni::settings {
+namespace patroni::setting_checks {
 namespace {
 
 using ::testing::ElementsAre;
@@ -143,4 +143,4 @@ TEST(SlotChanges, IncludeThoseOfTheReplicasWithoutUseSlots) {
 }
 
 }  // namespace
-}  // namespace patroni::settings
+}  // namespace patroni::setting_checks

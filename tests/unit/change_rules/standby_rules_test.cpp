@@ -66,12 +66,12 @@ TEST_F(StandbyNamesOfAnEdit, CauseNoWarningIfEveryPrimaryHasItsStandbys) {
 }
 
 TEST_F(StandbyNamesOfAnEdit, HaveAnEffectThatDependsOnTheVersionOfPatroni) {
-    EXPECT_EQ(settings::awaited_standbys(names("pg2"), "3.3.1").needed, 0U);
-    EXPECT_EQ(settings::awaited_standbys(names("pg2"), "3.3.2").needed, 1U);
+    EXPECT_EQ(cluster_settings::awaited_standbys(names("pg2"), "3.3.1").needed, 0U);
+    EXPECT_EQ(cluster_settings::awaited_standbys(names("pg2"), "3.3.2").needed, 1U);
     const auto for_primary = Value::parse(
         R"({"postgresql":{"parameters_primary":{"synchronous_standby_names":"pg4"}}})");
-    EXPECT_EQ(settings::awaited_standbys(for_primary.value(), "4.1.6").needed, 0U);
-    EXPECT_EQ(settings::awaited_standbys(for_primary.value(), "4.2.0").needed, 0U);
+    EXPECT_EQ(cluster_settings::awaited_standbys(for_primary.value(), "4.1.6").needed, 0U);
+    EXPECT_EQ(cluster_settings::awaited_standbys(for_primary.value(), "4.2.0").needed, 0U);
 }
 
 TEST_F(StandbyNamesOfAnEdit, DoNotCountACascadingReplica) {

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::change {
+namespace patroni::change_rules {
 namespace {
 
 using patroni::testing::demo_cluster;
@@ -176,4 +176,4 @@ TEST(WorstOutcome, IsTheWorstOfAllMembers) {
 }
 
 }  // namespace
-}  // namespace patroni::change
+}  // namespace patroni::change_rules

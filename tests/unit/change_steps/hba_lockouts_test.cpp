@@ -5,7 +5,7 @@
 
 #include <gmock/gmock.h>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using doctor::k_unix_socket;
@@ -367,4 +367,4 @@ TEST(HbaEdits, OnlyNewRulesOrSslAffectLogins) {
 }
 
 }  // namespace
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

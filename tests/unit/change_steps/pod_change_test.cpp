@@ -25,18 +25,18 @@ protected:
     }
     std::string command(Action action) {
         plan.action = std::move(action);
-        const auto words = maintenance::patronictl_command(plan, "pg3");
+        const auto words = change_steps::patronictl_command(plan, "pg3");
         return words ? joined(*words, " ") : "";
     }
     OutcomeKind kind(const std::string& text) const {
-        return maintenance::patronictl_outcome(plan, text).value().kind;
+        return change_steps::patronictl_outcome(plan, text).value().kind;
     }
     Result<OperationResult> change(const OperationResult& before, bool is_cancelled = false) const {
         std::stop_source stop;
         if (is_cancelled) {
             stop.request_stop();
         }
-        return maintenance::change_in_pod(
+        return change_steps::change_in_pod(
             plan, before, {}, std::chrono::steady_clock::time_point::max(), stop.get_token());
     }
 
@@ -81,7 +81,7 @@ TEST_F(PodChange, TheOutputHasTheResult) {
     EXPECT_EQ(kind("error: connection lost"), OutcomeKind::unknown)
         << "the change may have been made";
     EXPECT_FALSE(
-        maintenance::patronictl_outcome(plan, "Error from server (Forbidden): pods is forbidden"))
+        change_steps::patronictl_outcome(plan, "Error from server (Forbidden): pods is forbidden"))
         << "nothing was started";
     plan.action = SwitchLeader{.at = WallTime()};
     EXPECT_EQ(kind("2026-12-23 10:00:00 Switchover scheduled\n"), OutcomeKind::scheduled);
@@ -113,7 +113,7 @@ TEST_F(PodChange, AStopEndsAHungKubectl) {
     plan.seen.members.front().pod.emplace();
     std::stop_source stop;
     stop.request_stop();
-    const auto result = maintenance::change_in_pod(
+    const auto result = change_steps::change_in_pod(
         plan, {}, {}, std::chrono::steady_clock::now() + std::chrono::minutes(1), stop.get_token());
     ::setenv("PATH", path.c_str(), 1);
     EXPECT_EQ(result.value().outcome.kind, OutcomeKind::unknown);
@@ -126,10 +126,10 @@ TEST_F(PodChange, ARefusalForAnotherReasonIsNotForced) {
     OperationResult result;
     result.outcome.kind = OutcomeKind::rejected;
     result.outcome.error.emplace().http_status = 403;
-    EXPECT_TRUE(maintenance::needs_pod(plan, result, seeds));
+    EXPECT_TRUE(change_steps::needs_pod(plan, result, seeds));
     for (const Reason reason : {Reason::leader_mismatch, Reason::conflict, Reason::cancelled}) {
         result.outcome.reason = reason;
-        EXPECT_FALSE(maintenance::needs_pod(plan, result, seeds));
+        EXPECT_FALSE(change_steps::needs_pod(plan, result, seeds));
     }
 }
 

@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::maintenance {
+namespace patroni::change_steps {
 namespace {
 
 using ::testing::ElementsAre;
@@ -14,8 +14,8 @@ using ::testing::IsEmpty;
 
 constexpr const char* k_not_applied = "setting could not be applied";
 
-postgres::ServerFiles files_with(std::vector<postgres::FileSetting> lines) {
-    postgres::ServerFiles files{.lines = std::move(lines), .settings = {}};
+server_files::ServerFiles files_with(std::vector<server_files::FileSetting> lines) {
+    server_files::ServerFiles files{.lines = std::move(lines), .settings = {}};
     files.settings["server_version_num"].value = "180001";
     files.settings["wal_segment_size"].text = "64MB";
     files.settings["min_wal_size"] = {};
@@ -34,7 +34,7 @@ std::vector<std::string> faults_of_line(const char* name, const char* value,
 }
 
 TEST(StartFaults, IncludeInvalidLinesOfPgHba) {
-    postgres::ServerFiles files = files_with({{"work_mem", {"postgresql.conf:1", "4MB"}, ""}});
+    server_files::ServerFiles files = files_with({{"work_mem", {"postgresql.conf:1", "4MB"}, ""}});
     files.invalid_hba_lines = {"7"};
     EXPECT_THAT(start_faults(files),
                 ::testing::ElementsAre(::testing::StartsWith("line 7 of pg_hba.conf")));
@@ -48,7 +48,7 @@ TEST(StartFaults, NameTheLine) {
 }
 
 TEST(StartFaults, IgnoreErrorsWithWhichTheServerStarts) {
-    EXPECT_THAT(postgres::start_faults({}), IsEmpty()) << "there is no login";
+    EXPECT_THAT(server_files::start_faults({}), IsEmpty()) << "there is no login";
     EXPECT_THAT(faults_of_line("shared_buffers", "1GB", k_not_applied), IsEmpty());
     EXPECT_THAT(faults_of_line("default_tablespace", "x", k_not_applied), IsEmpty());
     EXPECT_THAT(faults_of_line("auto_explain.log_format", "x", k_not_applied), IsEmpty());
@@ -68,4 +68,4 @@ TEST(StartFaults, IncludeWhatTheViewDoesNotShow) {
 }
 
 }  // namespace
-}  // namespace patroni::maintenance
+}  // namespace patroni::change_steps

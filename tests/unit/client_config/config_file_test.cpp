@@ -12,8 +12,8 @@ namespace patroni::testing {
 namespace {
 
 namespace fs = std::filesystem;
-using config::config_files;
-using config::find_config_file;
+using client_config::config_files;
+using client_config::find_config_file;
 using ::testing::AllOf;
 using ::testing::HasSubstr;
 
@@ -34,7 +34,7 @@ protected:
         return find_config_file(environment_, looked_for_);
     }
 
-    config::Environment environment_;
+    client_config::Environment environment_;
     std::map<std::string, std::string> variables_;
     std::vector<std::string> looked_for_;
 };

@@ -8,9 +8,9 @@
 namespace patroni::testing {
 namespace {
 
-using config::Dialect;
-using config::Place;
-using config::read_dcs_url;
+using client_config::Dialect;
+using client_config::Place;
+using client_config::read_dcs_url;
 
 std::string read(const std::string& url, Dialect dialect = Dialect::patronictl) {
     const auto made = read_dcs_url(url, Place{"--dcs-url", 0}, dialect);

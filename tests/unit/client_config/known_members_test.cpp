@@ -43,26 +43,27 @@ protected:
         MemberHealth& row = cluster.members.emplace_back();
         row.discovered.name = row.name = gone;
         roster::Roster roster(
-            to_roster_state(patroni::config::load_known_members(source, around_)));
+            to_roster_state(patroni::client_config::load_known_members(source, around_)));
         roster.on_report(report);
         const bool is_forgotten = roster.forget(name, "demo", wall_now()).value();
-        patroni::config::save_forgotten_members(source, to_public(roster.known()), around_);
+        patroni::client_config::save_forgotten_members(source, to_public(roster.known()), around_);
         return is_forgotten;
     }
 
     std::vector<std::string> known(const Seeds& source) const {
         std::vector<std::string> names;
-        for (const auto& member : patroni::config::load_known_members(source, around_).members) {
+        for (const auto& member :
+             patroni::client_config::load_known_members(source, around_).members) {
             names.push_back(*member.name + (member.is_forgotten ? " forgotten" : ""));
         }
         return names;
     }
 
     void save(const Seeds& source, const std::string& name) const {
-        patroni::config::save_known_members(source, listing(name), around_);
+        patroni::client_config::save_known_members(source, listing(name), around_);
     }
 
-    config::Environment around_;
+    client_config::Environment around_;
 };
 
 Seeds kubernetes(const std::string& path, const std::string& login) {
@@ -126,7 +127,7 @@ TEST_F(KnownMembers, AMemberOfTheSameNameElsewhereIsNotForgotten) {
     const Seeds other_cluster = *Seeds::etcd3("127.0.0.3:2379", "demo");
     save(source, "pg2");
     save(same_cluster, "pg2");
-    patroni::config::save_known_members(other_cluster, listing("pg2", "127.0.0.9"), around_);
+    patroni::client_config::save_known_members(other_cluster, listing("pg2", "127.0.0.9"), around_);
     EXPECT_FALSE(forget(source, "pg2", "pg3")) << "it is there";
     EXPECT_TRUE(forget(source, "pg2", "pg2"));
     EXPECT_THAT(known(source), ElementsAre("pg2 forgotten"));
@@ -139,7 +140,7 @@ TEST_F(KnownMembers, AnotherStoreAtTheSameAddressHasOtherMembers) {
     for (const char* store : {"1", "2"}) {
         Discovery listed = listing(std::string("pg") + store);
         listed.store.id = store;
-        patroni::config::save_known_members(source, listed, around_);
+        patroni::client_config::save_known_members(source, listed, around_);
     }
     EXPECT_THAT(known(source), ElementsAre("pg2"));
 }
@@ -149,8 +150,8 @@ TEST_F(KnownMembers, OfAConfigurationOnlyTheSynchronousModeIsKept) {
     Discovery listed = listing("pg1");
     listed.configs["demo"] =
         Value::object({{"synchronous_mode", "quorum"}, {"password", "secret"}});
-    patroni::config::save_known_members(source, listed, around_);
-    const auto configs = patroni::config::load_known_members(source, around_).configs;
+    patroni::client_config::save_known_members(source, listed, around_);
+    const auto configs = patroni::client_config::load_known_members(source, around_).configs;
     EXPECT_EQ(*configs.at("demo").find("synchronous_mode"), Value("quorum"));
     EXPECT_EQ(configs.at("demo").find("password"), nullptr);
 }

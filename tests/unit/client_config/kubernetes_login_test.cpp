@@ -16,8 +16,8 @@ namespace patroni::testing {
 namespace {
 
 namespace fs = std::filesystem;
-using config::Dialect;
-using config::KubernetesLogin;
+using client_config::Dialect;
+using client_config::KubernetesLogin;
 using ::testing::AllOf;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
@@ -56,7 +56,7 @@ protected:
     Result<Seeds> try_login(const KubernetesLogin& login = {}) {
         Seeds seeds;
         seeds.name_space.clear();
-        auto done = config::log_in_to_kubernetes(login, environment_, seeds);
+        auto done = client_config::log_in_to_kubernetes(login, environment_, seeds);
         return done ? Result<Seeds>(std::move(seeds)) : std::move(done).error();
     }
     Seeds login(const KubernetesLogin& how = {}) {
@@ -74,14 +74,15 @@ protected:
         return line;
     }
 
-    Result<config::StoreSettings> store(const std::string& text,
-                                        Dialect dialect = Dialect::patctl) {
-        auto settings = config::load({.path = write("patroni.yml", text)}, environment_, dialect);
+    Result<client_config::StoreSettings> store(const std::string& text,
+                                               Dialect dialect = Dialect::patctl) {
+        auto settings =
+            client_config::load({.path = write("patroni.yml", text)}, environment_, dialect);
         return settings ? std::move(settings->store) : std::move(settings).error();
     }
 
     std::map<std::string, std::string> variables_;
-    config::Environment environment_;
+    client_config::Environment environment_;
 };
 
 TEST_F(Kubernetes, AToken) {
@@ -144,7 +145,7 @@ TEST_F(Kubernetes, ErrorNamesTheMissingFile) {
     for (const char* key : {"tokenFile", "client-certificate", "client-key"}) {
         write(".kube/config", kubeconfig(std::string(key) + ": gone"));
         Seeds seeds;
-        const auto done = config::log_in_to_kubernetes({}, environment_, seeds);
+        const auto done = client_config::log_in_to_kubernetes({}, environment_, seeds);
         ASSERT_FALSE(done) << key;
         EXPECT_THAT(to_line(done.error()), AllOf(HasSubstr(key), HasSubstr("/.kube/gone")));
     }
@@ -170,7 +171,7 @@ TEST_F(Kubernetes, ACertificateNeedsItsKey) {
 
     write(".kube/config", kubeconfig("client-certificate-data: " + encode_base64(k_pem)));
     Seeds seeds;
-    const auto done = config::log_in_to_kubernetes({}, environment_, seeds);
+    const auto done = client_config::log_in_to_kubernetes({}, environment_, seeds);
     ASSERT_FALSE(done);
     EXPECT_THAT(to_line(done.error()), AllOf(HasSubstr("client-certificate-data"),
                                              HasSubstr("the private key is missing")));
@@ -382,7 +383,7 @@ TEST_F(Kubernetes, VariablesAloneAreASection) {
     variables_["PATRONI_KUBERNETES_USE_ENDPOINTS"] = "true";
     variables_["PATRONI_KUBERNETES_CONTEXT"] = "prod";
     variables_["PATRONI_KUBERNETES_CACERT"] = "/ca.pem";
-    const auto settings = config::load({}, environment_, Dialect::patctl);
+    const auto settings = client_config::load({}, environment_, Dialect::patctl);
     ASSERT_TRUE(settings && settings->store);
     const Seeds& seeds = settings->store->seeds;
     EXPECT_THAT(seeds.kubernetes.labels,
@@ -392,7 +393,8 @@ TEST_F(Kubernetes, VariablesAloneAreASection) {
     EXPECT_EQ(seeds.tls.ca_file, "");
     be_a_pod();
     variables_["PATRONI_KUBERNETES_CONTEXT"] = "";
-    EXPECT_EQ(config::load({}, environment_, Dialect::patctl)->store->seeds.tls.ca_file, "/ca.pem");
+    EXPECT_EQ(client_config::load({}, environment_, Dialect::patctl)->store->seeds.tls.ca_file,
+              "/ca.pem");
 }
 
 TEST_F(Kubernetes, TheContextOfASection) {
@@ -471,8 +473,8 @@ TEST_F(Kubernetes, PatronictlVerifiesLikePatroni) {
         }
         write(".kube/ca.pem", k_pem);
         write(".kube/config", kubeconfig("token: t", cluster));
-        const auto settings =
-            config::load({.path = write("patroni.yml", text)}, environment_, Dialect::patronictl);
+        const auto settings = client_config::load({.path = write("patroni.yml", text)},
+                                                  environment_, Dialect::patronictl);
         ASSERT_TRUE(settings && settings->store && settings->members) << text;
         const bool is_store = of_kubeconfig != nullptr || text.find("2379") != text.npos;
         const TlsSettings& tls = is_store ? settings->store->seeds.tls : settings->members->tls;

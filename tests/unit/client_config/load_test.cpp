@@ -13,10 +13,10 @@ namespace patroni::testing {
 namespace {
 
 namespace fs = std::filesystem;
-using config::Configuration;
-using config::Dialect;
-using config::LoadOptions;
-using config::Settings;
+using client_config::Configuration;
+using client_config::Dialect;
+using client_config::LoadOptions;
+using client_config::Settings;
 using ::testing::HasSubstr;
 
 constexpr const char* k_no_file =
@@ -33,7 +33,7 @@ protected:
     }
 
     Result<Settings> load(LoadOptions choices = {}, Dialect dialect = Dialect::patronictl) {
-        return config::load(choices, environment_, dialect);
+        return client_config::load(choices, environment_, dialect);
     }
 
     Configuration loaded(LoadOptions choices = {}, Dialect dialect = Dialect::patronictl) {
@@ -51,7 +51,7 @@ protected:
         const auto* text = value->if_string();
         const auto* number = value->if_int();
         const auto* truth = value->if_bool();
-        const config::Place* place = configuration.place(path);
+        const client_config::Place* place = configuration.place(path);
         std::string where = place != nullptr ? place->text() : "?";
         if (where.starts_with(root_ + "/")) {
             where.erase(0, root_.size() + 1);
@@ -63,7 +63,7 @@ protected:
                " @ " + where;
     }
 
-    config::Environment environment_;
+    client_config::Environment environment_;
     std::map<std::string, std::string> variables_;
 };
 

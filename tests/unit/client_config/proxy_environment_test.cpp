@@ -5,7 +5,7 @@
 
 #include <map>
 
-namespace patroni::config {
+namespace patroni::client_config {
 namespace {
 
 std::string proxy_of(std::string_view server, const std::map<std::string, std::string>& variables) {
@@ -55,4 +55,4 @@ TEST(ProxyOfEnvironment, Exceptions) {
 }
 
 }  // namespace
-}  // namespace patroni::config
+}  // namespace patroni::client_config

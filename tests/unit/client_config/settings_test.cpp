@@ -8,10 +8,10 @@
 namespace patroni::testing {
 namespace {
 
-using config::Dialect;
-using config::MemberSettings;
-using config::Settings;
-using config::StoreSettings;
+using client_config::Dialect;
+using client_config::MemberSettings;
+using client_config::Settings;
+using client_config::StoreSettings;
 using ::testing::AllOf;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
@@ -21,7 +21,7 @@ using ::testing::Not;
 template <class T>
 Result<T> made(const std::string& text, Result<T> Settings::* part,
                Dialect dialect = Dialect::patctl) {
-    auto settings = config::load_text(text, "/etc/patroni.yml", dialect);
+    auto settings = client_config::load_text(text, "/etc/patroni.yml", dialect);
     if (!settings) {
         return std::move(settings).error();
     }
@@ -143,7 +143,7 @@ TEST(Settings, CredentialsInTheUrl) {
     EXPECT_EQ(store("etcd: {hosts: ['http://u:pw@h:1', 'http://u:pw@i:1']}\n").seeds.user, "u");
     EXPECT_EQ(store("etcd: {url: ['http://h:1', 'http://i:1']}\n").seeds.endpoints.size(), 2U);
     const auto cut =
-        config::load_text("etcd3: {hosts: 'http://u:se,cret@h:1'}\n", "f", Dialect::patctl);
+        client_config::load_text("etcd3: {hosts: 'http://u:se,cret@h:1'}\n", "f", Dialect::patctl);
     EXPECT_THAT(to_line(cut->store.error()), Not(HasSubstr("se")));
 }
 
@@ -343,7 +343,7 @@ TEST(Settings, UserOfMembersComesFromCtlThenRestapi) {
 
 TEST(Settings, Citus) {
     const auto citus = [](const std::string& text, Dialect dialect) {
-        return config::load_text("etcd3: {host: h}\n" + text, "/etc/patroni.yml", dialect);
+        return client_config::load_text("etcd3: {host: h}\n" + text, "/etc/patroni.yml", dialect);
     };
     for (const auto dialect : {Dialect::patctl, Dialect::patronictl}) {
         const auto read = citus("scope: c\ncitus: {group: 0, database: app}\n", dialect);
@@ -416,7 +416,7 @@ class BadSettings : public ::testing::TestWithParam<BadRow> {};
 
 TEST_P(BadSettings, ErrorsHaveFileAndLine) {
     const auto& expected = GetParam();
-    const auto settings = config::load_text(expected.text, "f.yml", Dialect::patctl);
+    const auto settings = client_config::load_text(expected.text, "f.yml", Dialect::patctl);
     std::optional<Error> error;
     if (!settings) {
         error = settings.error();

@@ -10,9 +10,9 @@
 namespace patroni::testing {
 namespace {
 
-using config::Dialect;
-using config::Environment;
-using config::read_variables;
+using client_config::Dialect;
+using client_config::Environment;
+using client_config::read_variables;
 
 Environment environment(std::map<std::string, std::string> variables) {
     Environment result;
@@ -158,12 +158,12 @@ TEST(WrongVariables, SuggestTheSimilarOne) {
 
 /// The section `consul` with these variables.
 std::string consul(const std::string& section, std::map<std::string, std::string> variables) {
-    config::Configuration read;
+    client_config::Configuration read;
     read.set("consul", "dc", "d", {});
     if (!section.empty()) {
         read.set("consul", section, "x", {});
     }
-    config::add_to_sections(environment(std::move(variables)), read);
+    client_config::add_to_sections(environment(std::move(variables)), read);
     return codec::to_json(*read.find("consul"));
 }
 

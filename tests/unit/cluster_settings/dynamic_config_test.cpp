@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 using ::testing::HasSubstr;
@@ -92,4 +92,4 @@ TEST(DynamicConfig, InvalidSlotsStopTheHaLoop) {
 }
 
 }  // namespace
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

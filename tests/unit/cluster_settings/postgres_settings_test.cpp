@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 using ::testing::IsEmpty;
@@ -21,4 +21,4 @@ TEST(PostgresSettings, AreFoundByTheWholeName) {
 }
 
 }  // namespace
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

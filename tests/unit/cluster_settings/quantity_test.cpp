@@ -5,8 +5,8 @@
 namespace patroni::testing {
 namespace {
 
-using settings::number_in;
-using settings::parse_quantity;
+using cluster_settings::number_in;
+using cluster_settings::parse_quantity;
 
 TEST(Quantity, MatchesPostgresql) {
     EXPECT_EQ(parse_quantity("100")->number, 100);

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::settings {
+namespace patroni::cluster_settings {
 namespace {
 
 std::optional<std::int64_t> whole(const Value& number) {
@@ -51,4 +51,4 @@ TEST(SettingValue, ClampsLargeNumbers) {
 }
 
 }  // namespace
-}  // namespace patroni::settings
+}  // namespace patroni::cluster_settings

@@ -11,7 +11,7 @@ namespace {
 
 bool truthy(std::string_view json) {
     const auto value = parse_json(json);
-    return settings::is_truthy(&*value);
+    return cluster_settings::is_truthy(&*value);
 }
 
 TEST(DcsConfig, IsAnObjectOrNull) {
@@ -33,7 +33,7 @@ TEST(DcsConfig, SwitchesMatchPatroni) {
                              "1.0", "[]", "[1]", "{}"}) {
         EXPECT_FALSE(truthy(text)) << text;
     }
-    EXPECT_FALSE(settings::is_truthy(nullptr));
+    EXPECT_FALSE(cluster_settings::is_truthy(nullptr));
 }
 
 TEST(DcsConfig, Modes) {
@@ -61,9 +61,9 @@ TEST(DcsConfig, Modes) {
     };
     for (const Row& row : rows) {
         const Value config = *parse_json(row.config);
-        EXPECT_EQ(settings::is_standby_cluster(config), row.standby) << row.config;
-        EXPECT_EQ(settings::is_synchronous(config), row.synchronous) << row.config;
-        EXPECT_EQ(settings::is_quorum_mode(config), row.quorum) << row.config;
+        EXPECT_EQ(cluster_settings::is_standby_cluster(config), row.standby) << row.config;
+        EXPECT_EQ(cluster_settings::is_synchronous(config), row.synchronous) << row.config;
+        EXPECT_EQ(cluster_settings::is_quorum_mode(config), row.quorum) << row.config;
     }
 }
 
@@ -226,13 +226,13 @@ TEST(SlotName, FollowsPatroni) {
 }
 
 TEST(IsSet, MatchesPython) {
-    EXPECT_FALSE(settings::is_set(nullptr));
+    EXPECT_FALSE(cluster_settings::is_set(nullptr));
     for (const Value& value : {Value(), Value(false), Value(0), Value(""), Value::array(),
                                Value::object(), Value(Value::Number{"0.0"})}) {
-        EXPECT_FALSE(settings::is_set(&value));
+        EXPECT_FALSE(cluster_settings::is_set(&value));
     }
     for (const Value& value : {Value(true), Value(-1), Value("0"), Value(Value::Array{0})}) {
-        EXPECT_TRUE(settings::is_set(&value));
+        EXPECT_TRUE(cluster_settings::is_set(&value));
     }
 }
 

@@ -49,8 +49,8 @@ protected:
 
     std::string file(const std::string& name) const { return folder_ / name; }
 
-    patroni::config::Environment with_cache() const {
-        patroni::config::Environment environment;
+    patroni::client_config::Environment with_cache() const {
+        patroni::client_config::Environment environment;
         environment.variable = [this](const std::string& name) {
             return name == "XDG_CACHE_HOME" ? std::optional(file("cache")) : std::nullopt;
         };
@@ -80,13 +80,13 @@ TEST_P(StoredFiles, TellWhatTheChecksRemember) {
 TEST_P(StoredFiles, TellWhoMayComeToTheConsole) {
     console::Access access;
     ASSERT_TRUE(access.read_tokens(file("tokens")));
-    patroni::protocol::Request request;
+    patroni::http_protocol::Request request;
     request.headers = {{"Authorization", "Bearer " + GetParam().token}};
     EXPECT_EQ(access.visitor(request, "127.0.0.1").name, "anna");
 }
 
 TEST_P(StoredFiles, TellWhichMembersWereFoundLast) {
-    const auto known = patroni::config::load_known_members(
+    const auto known = patroni::client_config::load_known_members(
         patroni::Seeds::etcd3("127.0.0.1:2379", "demo").value(), with_cache());
     std::vector<std::string> names;
     for (const auto& member : known.members) {
@@ -171,7 +171,7 @@ void expect_past_time(patroni::WallTime time, const std::string& stored) {
 }
 
 TEST_F(StoredBy44b8e4a5, CacheKeepsContainersWithEqualAndUniqueNames) {
-    const auto known = patroni::config::load_known_members(
+    const auto known = patroni::client_config::load_known_members(
         patroni::Seeds::registrator("etcd://127.0.0.1:2379/patroni-8008").value(), with_cache());
 
     EXPECT_THAT(lines_of(known.members),
@@ -196,7 +196,7 @@ TEST_F(StoredBy44b8e4a5, CacheKeepsContainersWithEqualAndUniqueNames) {
 }
 
 TEST_F(StoredBy44b8e4a5, CacheKeepsTheDcsOfAStandbyCluster) {
-    const auto known = patroni::config::load_known_members(
+    const auto known = patroni::client_config::load_known_members(
         patroni::Seeds::etcd3("127.0.0.1:2379", "west").value(), with_cache());
 
     ASSERT_THAT(lines_of(known.members),
@@ -212,7 +212,7 @@ TEST_F(StoredBy44b8e4a5, CacheKeepsTheDcsOfAStandbyCluster) {
 
 TEST_F(StoredBy44b8e4a5, CacheAndHistoryKeepPartners) {
     const auto source = patroni::Seeds::etcd3("127.0.0.1:2379", "west").value();
-    EXPECT_THAT(patroni::config::load_partnerships(with_cache()),
+    EXPECT_THAT(patroni::client_config::load_partnerships(with_cache()),
                 ElementsAre(east_and_west(patroni::codec::source_of_site(source))));
 
     const auto states = open_history()->read_states();
@@ -288,7 +288,7 @@ protected:
 };
 
 TEST_F(StoredBy030, CacheKeepsContainers) {
-    const auto known = patroni::config::load_known_members(
+    const auto known = patroni::client_config::load_known_members(
         patroni::Seeds::registrator("etcd://127.0.0.1:56111/patroni-8008").value(), with_cache());
 
     ASSERT_THAT(lines_of(known.members),
@@ -320,7 +320,7 @@ protected:
 TEST_F(StoredBy040, CacheKeepsContainers) {
     const auto seeds =
         patroni::Seeds::registrator("etcd://127.0.0.1:18811/dingo-postgresql95-8008").value();
-    const auto known = patroni::config::load_known_members(seeds, with_cache());
+    const auto known = patroni::client_config::load_known_members(seeds, with_cache());
 
     const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
     ASSERT_THAT(lines_of(known.members),
@@ -353,7 +353,7 @@ protected:
 TEST_F(StoredBy050, CacheKeepsAForgottenContainer) {
     const auto seeds =
         patroni::Seeds::registrator("etcd://127.0.0.1:26407/dingo-postgresql95-8008").value();
-    const auto known = patroni::config::load_known_members(seeds, with_cache());
+    const auto known = patroni::client_config::load_known_members(seeds, with_cache());
 
     const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
     ASSERT_THAT(lines_of(known.members),
@@ -390,7 +390,7 @@ protected:
 TEST_F(StoredBy060, CacheKeepsASilentPrimary) {
     const auto seeds =
         patroni::Seeds::registrator("etcd://127.0.0.1:19372/dingo-postgresql95-8008").value();
-    const auto known = patroni::config::load_known_members(seeds, with_cache());
+    const auto known = patroni::client_config::load_known_members(seeds, with_cache());
 
     const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
     ASSERT_THAT(lines_of(known.members),

@@ -12,7 +12,7 @@
 namespace console {
 namespace {
 
-using patroni::protocol::Request;
+using patroni::http_protocol::Request;
 using testing::HasSubstr;
 
 TEST(Html, EscapesText) {

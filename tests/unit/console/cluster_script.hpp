@@ -74,7 +74,7 @@ public:
         }
         patroni::Census polled = cluster.census(is_store_down);
         polled.source = "etcd3";
-        std::vector<patroni::topology::Observation> responses;
+        std::vector<patroni::observe::Observation> responses;
         for (const auto& one : polled.members) {
             responses.push_back({answer(*one.name), now_ + delays_[*one.name], {}});
             responses.back().notes.is_postgres_hung = roles_[*one.name] == "hung";

@@ -18,7 +18,7 @@ protected:
     ~DefaultHistory() override { std::filesystem::remove_all(home_); }
 
     std::unique_ptr<EventHistory> open(const std::string& hosts = "a", int port = 8010) {
-        patroni::config::Environment environment;
+        patroni::client_config::Environment environment;
         environment.variable = [this](const std::string& name) {
             return variables_.contains(name) ? std::optional(variables_.at(name)) : std::nullopt;
         };

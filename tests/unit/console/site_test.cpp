@@ -53,7 +53,7 @@ TEST_F(ConsoleFleet, ShowsAChangeInSpiteOfTheCache) {
 
 TEST(ResponseCache, DropsResponsesFromBeforeAChange) {
     ResponseCache cache;
-    const patroni::protocol::Request request{
+    const patroni::http_protocol::Request request{
         .method = "GET", .target = "/", .headers = {}, .body = {}};
     const std::string before = cache.key_of(request);
     cache.store(before, patroni::daemon_support::respond(200, "old"));

@@ -8,7 +8,7 @@
 namespace console {
 namespace {
 
-using patroni::sql::TestResult;
+using patroni::sql_check::TestResult;
 using std::chrono::seconds;
 using ::testing::ElementsAre;
 
@@ -17,7 +17,7 @@ void add_tests(ClusterScript& script, int first, int last, TestResult result) {
     for (int second = first; second <= last; ++second) {
         const patroni::WallTime at = script.now() + seconds(second);
         script.cluster.on_evidence({.member = "pg1",
-                                    .login = patroni::sql::LoginResult::accepted,
+                                    .login = patroni::sql_check::LoginResult::accepted,
                                     .is_read_only = false,
                                     .test = result,
                                     .began = at,
@@ -56,7 +56,7 @@ TEST(TestWrites, MeasureAnOutageBetweenTwoPolls) {
 class CommitGaps : public testing::Test {
 protected:
     /// One test that takes this long, and a poll. Returns true if the test asks for that poll.
-    bool test(patroni::sql::Evidence evidence, seconds length = seconds(1)) {
+    bool test(patroni::sql_check::Evidence evidence, seconds length = seconds(1)) {
         evidence.began = script.now();
         evidence.ended = script.now() + length;
         const bool needs_poll = script.cluster.on_evidence(evidence);
@@ -65,7 +65,7 @@ protected:
     }
     bool commit(const char* member = "pg1", seconds length = seconds(1)) {
         return test({.member = member,
-                     .login = patroni::sql::LoginResult::accepted,
+                     .login = patroni::sql_check::LoginResult::accepted,
                      .is_read_only = false,
                      .test = TestResult::committed},
                     length);
@@ -213,7 +213,9 @@ TEST_F(CommitGaps, DoNotIncludeARefusedLoginOfTheTestRole) {
 TEST_F(CommitGaps, EndIfTheConsoleIsRestartedWithoutTestWrites) {
     time_out(2);
     restart_console(script);
-    test({.member = "pg1", .login = patroni::sql::LoginResult::accepted, .is_read_only = false});
+    test({.member = "pg1",
+          .login = patroni::sql_check::LoginResult::accepted,
+          .is_read_only = false});
     EXPECT_EQ(only_outage().length, seconds(21));
 }
 

@@ -48,7 +48,7 @@ public:
 
 private:
     std::optional<std::string> answer(const SeenRequest& seen) {
-        protocol::Request request;
+        http_protocol::Request request;
         request.target = seen.target;
         const auto end = std::chrono::steady_clock::now() + milliseconds(150);
         while (true) {

@@ -52,13 +52,13 @@ public:
 
     /// False if the request blocks until a change or its timeout. An index above the server's
     /// blocks too.
-    bool answers(const protocol::Request& request) const {
+    bool answers(const http_protocol::Request& request) const {
         const auto index = parameter(request, "index");
         return index.empty() ||
                index_of(prefix_of(request)) > parse_integer<std::uint64_t>(index).value_or(0);
     }
 
-    protocol::Response answer(const protocol::Request& request) const {
+    http_protocol::Response answer(const http_protocol::Request& request) const {
         const auto prefix = prefix_of(request);
         std::string body;
         for (const auto& [key, held] : keys_) {
@@ -69,7 +69,7 @@ public:
                         R"(,"CreateIndex":1,"ModifyIndex":)" + std::to_string(held.modified) + "}";
             }
         }
-        protocol::Response response;
+        http_protocol::Response response;
         response.status = body.empty() ? 404 : 200;
         response.body = body.empty() ? "" : body + "]";
         response.headers = {{"X-Consul-Index", std::to_string(index_of(prefix))},
@@ -85,7 +85,7 @@ public:
         return values;
     }
 
-    static std::string parameter(const protocol::Request& request, std::string_view name) {
+    static std::string parameter(const http_protocol::Request& request, std::string_view name) {
         const auto start = request.target.find(std::string(name) + "=");
         if (start == std::string::npos) {
             return {};
@@ -99,7 +99,7 @@ private:
         std::string value;
         std::uint64_t modified = 0;
     };
-    static std::string prefix_of(const protocol::Request& request) {
+    static std::string prefix_of(const http_protocol::Request& request) {
         const auto path = request.target.substr(std::string_view("/v1/kv/").size());
         return path.substr(0, path.find('?'));
     }

@@ -13,8 +13,8 @@ using dcs::Refusal;
 using dcs::Snapshot;
 using dcs::consul::parse_entries;
 using dcs::consul::ReadPrefix;
-using protocol::Request;
-using protocol::Response;
+using http_protocol::Request;
+using http_protocol::Response;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 

@@ -54,7 +54,7 @@ TEST(ConsulService, AnAddressMayBeThatOfTheNodeOrOfIPv6) {
 
 TEST(ConsulService, WhatIsNoServiceIsRefused) {
     const struct {
-        protocol::Response answer;
+        http_protocol::Response answer;
         ErrorKind kind;
     } table[] = {{response(200, "{}"), ErrorKind::decode},
                  {response(200, "[{}]"), ErrorKind::decode},

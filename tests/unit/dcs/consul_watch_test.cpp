@@ -17,7 +17,7 @@ using dcs::Refusal;
 using dcs::WatchSnapshot;
 using dcs::consul::Access;
 using dcs::consul::WatchPrefix;
-using protocol::Response;
+using http_protocol::Response;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 using ::testing::ElementsAre;

@@ -10,13 +10,13 @@ namespace {
 
 using dcs::consul::Access;
 using dcs::consul::WriteKey;
-using protocol::Request;
+using http_protocol::Request;
 using ::testing::HasSubstr;
 
 const std::string k_config = "/service/demo/config";
 const std::string k_now = R"([{"Key":"service/demo/config","ModifyIndex":15,"Value":"e30="}])";
 
-protocol::Response missing() {
+http_protocol::Response missing() {
     auto answer = response(404, "");
     answer.headers.emplace_back("X-Consul-Index", "7");
     return answer;
@@ -140,7 +140,7 @@ TEST(ConsulWrite, AConflictIsFollowedByALook) {
 
 TEST(ConsulWrite, AConflictStaysWhateverTheFollowingReadReturns) {
     const struct {
-        protocol::Response look;
+        http_protocol::Response look;
         bool known;
     } table[] = {{missing(), true},
                  {response(404, "404 page not found"), false},

@@ -39,7 +39,7 @@ struct FailedWrite {
         lost,     ///< It may have been done.
     };
     std::string what;
-    protocol::Response answer;
+    http_protocol::Response answer;
     Fate fate;
     ErrorKind kind;
 };
@@ -66,7 +66,7 @@ void expect_fate_of_each_write(const FailedWrite& row) {
 }
 
 /// `name`: of a recorded request in dcs-samples.
-inline void expect_same(const protocol::Request& ours, const std::string& name) {
+inline void expect_same(const http_protocol::Request& ours, const std::string& name) {
     const auto recorded = sample_request(name);
     EXPECT_EQ(ours.method, recorded.method) << name;
     EXPECT_EQ(ours.target, recorded.target) << name;
@@ -81,12 +81,12 @@ public:
     WholeReading(std::string prefix, dcs::Credentials credentials)
         : reading_(std::move(prefix), std::move(credentials)) {}
 
-    protocol::Request start() { return reading_.start(); }
+    http_protocol::Request start() { return reading_.start(); }
 
-    std::variant<protocol::Request, dcs::Snapshot, dcs::Refusal> resume(
-        const protocol::Response& response) {
+    std::variant<http_protocol::Request, dcs::Snapshot, dcs::Refusal> resume(
+        const http_protocol::Response& response) {
         dcs::Step step = reading_.resume(response);
-        if (auto* request = std::get_if<protocol::Request>(&step)) {
+        if (auto* request = std::get_if<http_protocol::Request>(&step)) {
             return std::move(*request);
         }
         if (auto* refusal = std::get_if<dcs::Refusal>(&step)) {
@@ -134,7 +134,7 @@ inline std::string value_of(const dcs::Snapshot& snapshot, std::string_view key)
     return {};
 }
 
-inline std::string header_of(const protocol::Request& request, std::string_view name) {
+inline std::string header_of(const http_protocol::Request& request, std::string_view name) {
     for (const auto& [key, value] : request.headers) {
         if (key == name) {
             return value;

@@ -82,7 +82,7 @@ TEST(Etcd2, ADirectoryDeeperThanAnybodyNeedsIsCutNotFollowed) {
 
 struct RefusalRow {
     const char* what;
-    protocol::Response answer;
+    http_protocol::Response answer;
     ErrorKind kind;
     bool try_next;
     const char* message;

@@ -18,7 +18,7 @@ using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
-protocol::Response head(int index, const std::string& cluster = "c") {
+http_protocol::Response head(int index, const std::string& cluster = "c") {
     auto answer = response(200, "");
     answer.headers.emplace_back("X-Etcd-Index", std::to_string(index));
     answer.headers.emplace_back("X-Etcd-Cluster-Id", cluster);

@@ -9,7 +9,7 @@ namespace patroni::testing::etcd2_write {
 namespace {
 
 using dcs::etcd2::WriteKey;
-using protocol::Request;
+using http_protocol::Request;
 
 const std::string k_config = "/service/demo/config";
 const std::string k_node =
@@ -97,7 +97,7 @@ TEST(Etcd2Write, AConflictIsFollowedByALook) {
 
 TEST(Etcd2Write, AConflictStaysWhateverTheFollowingReadReturns) {
     struct {
-        protocol::Response look;
+        http_protocol::Response look;
         bool known;
     } const table[] = {{store_sample("etcd2-prevexist-missing"), true},
                        {store_sample("etcd3-no-quorum", "v2-quorum-read"), false},

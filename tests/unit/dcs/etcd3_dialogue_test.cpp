@@ -17,7 +17,7 @@ using dcs::Refusal;
 using dcs::Snapshot;
 using dcs::etcd3::range_end;
 using ReadPrefix = WholeReading<dcs::etcd3::ReadPrefix>;
-using protocol::Request;
+using http_protocol::Request;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
@@ -61,9 +61,9 @@ TEST(Etcd3, AsksForThePrefixWithAQuorum) {
 }
 
 TEST(Etcd3, ReadsRecordedClusters) {
-    const protocol::Response answers[] = {store_sample("etcd3-read-cluster"),
-                                          store_sample("etcd35-answers", "range"),
-                                          store_sample("etcd36-answers", "range")};
+    const http_protocol::Response answers[] = {store_sample("etcd3-read-cluster"),
+                                               store_sample("etcd35-answers", "range"),
+                                               store_sample("etcd36-answers", "range")};
     for (const auto& answer : answers) {
         ReadPrefix prefix("/service/demo/", {});
         prefix.start();
@@ -149,7 +149,7 @@ TEST(Etcd3, RowsThatGoBackOrLieOutsideThePrefixAreRefused) {
         SCOPED_TRACE(key);
         ReadPrefix prefix("/service/demo/", {});
         prefix.start();
-        protocol::Response response;
+        http_protocol::Response response;
         response.status = 200;
         response.body = first;
         ASSERT_TRUE(std::holds_alternative<Request>(prefix.resume(response)));

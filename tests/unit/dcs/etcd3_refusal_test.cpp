@@ -16,7 +16,7 @@ using ::testing::Not;
 
 struct Row {
     std::string what;
-    protocol::Response answer;
+    http_protocol::Response answer;
     ErrorKind kind;
     bool try_next;
     const char* message;

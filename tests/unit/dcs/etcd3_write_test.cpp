@@ -12,7 +12,7 @@ namespace {
 
 using dcs::Refusal;
 using dcs::etcd3::WriteKey;
-using protocol::Request;
+using http_protocol::Request;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
@@ -140,7 +140,7 @@ TEST(Etcd3Write, LogsInFirstAndTheLoginIsNoWrite) {
 }
 
 TEST(Etcd3Write, LogsInAgainOnceWhenTheTokenIsNotTaken) {
-    const protocol::Response stale[] = {
+    const http_protocol::Response stale[] = {
         store_sample("etcd3-auth-bad-token"), store_sample("etcd35-auth", "bad-token"),
         store_sample("etcd36-auth", "bad-token"),
         response(400, R"({"code":3,"message":"etcdserver: revision of auth store is old"})")};

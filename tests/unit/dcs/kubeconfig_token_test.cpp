@@ -17,11 +17,11 @@ TEST_F(KubeconfigToken, IsReadAgain) {
                      "users: [{name: u, user: {token: " +
                          token + "}}]\n");
     };
-    config::Environment environment;
+    client_config::Environment environment;
     environment.variable = [file = write_token("first")](const std::string& name) {
         return name == "KUBECONFIG" ? std::optional(file) : std::nullopt;
     };
-    const Seeds seeds = config::kubernetes_seeds("db", "", environment).value();
+    const Seeds seeds = client_config::kubernetes_seeds("db", "", environment).value();
     const auto tokens = dcs::kubernetes::TokenSource::create(seeds).value();
     ASSERT_NE(seeds.credential_file, nullptr);
     EXPECT_FALSE(seeds.credential_file->read_again());

@@ -25,7 +25,7 @@ using dcs::kubernetes::ReadObjects;
 using dcs::kubernetes::SeenObjects;
 using dcs::kubernetes::WatchObjects;
 using dcs::kubernetes::WriteKey;
-using protocol::Request;
+using http_protocol::Request;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 using ::testing::ElementsAre;
@@ -79,7 +79,7 @@ constexpr const char* k_table_of_pods =
 TEST(KubernetesTables, HaveThePodOfAMember) {
     ReadObjects reading("/default/", {access(), Kind::pods});
     EXPECT_THAT(header_of(reading.start(), "Accept"), HasSubstr("as=Table"));
-    protocol::Response response;
+    http_protocol::Response response;
     response.status = 200;
     response.body = k_table_of_pods;
     const auto now = expect_step<Snapshot>(reading.resume(response));

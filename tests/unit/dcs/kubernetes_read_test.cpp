@@ -25,7 +25,7 @@ using ::testing::IsEmpty;
 using ::testing::Not;
 using ::testing::SizeIs;
 
-protocol::Response list_of(const std::string& items, int revision = 7) {
+http_protocol::Response list_of(const std::string& items, int revision = 7) {
     return response(200, R"({"metadata":{"resourceVersion":")" + std::to_string(revision) +
                              R"("},"items":[)" + items + "]}");
 }
@@ -79,19 +79,21 @@ protected:
                                      codec::RawKeys::kept);
     }
 
-    std::vector<std::pair<std::string, protocol::Response>> responses;
+    std::vector<std::pair<std::string, http_protocol::Response>> responses;
     std::vector<std::vector<std::string>> rounds;  ///< The targets of the last read.
     Access any_layout = access_of(Seeds());
     std::shared_ptr<dcs::kubernetes::RecentDetails> details =
         std::make_shared<dcs::kubernetes::RecentDetails>();
-    const protocol::Response forbidden = store_sample("kubernetes-auth-forbidden", 0);
-    const protocol::Response recorded_pods = store_sample("kubernetes-list-common-snapshot", 0);
-    const protocol::Response recorded_maps = store_sample("kubernetes-list-common-snapshot", 1);
+    const http_protocol::Response forbidden = store_sample("kubernetes-auth-forbidden", 0);
+    const http_protocol::Response recorded_pods =
+        store_sample("kubernetes-list-common-snapshot", 0);
+    const http_protocol::Response recorded_maps =
+        store_sample("kubernetes-list-common-snapshot", 1);
 
 private:
     Result<Snapshot> run(dcs::ReadDialogue& dialogue) {
         dcs::Step step = dialogue.start();
-        while (const auto* request = std::get_if<protocol::Request>(&step)) {
+        while (const auto* request = std::get_if<http_protocol::Request>(&step)) {
             rounds.back().push_back(request->target);
             const auto found = std::ranges::find_if(responses, [&](const auto& one) {
                 return request->target.find(one.first) != std::string::npos;

@@ -13,7 +13,7 @@ using dcs::Lost;
 using dcs::Refusal;
 using dcs::kubernetes::Access;
 using dcs::kubernetes::RemoveObjects;
-using protocol::Request;
+using http_protocol::Request;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
@@ -21,7 +21,7 @@ using ::testing::StartsWith;
 using ::testing::UnorderedElementsAre;
 
 /// A list of objects, each with its name, its labels and a resourceVersion.
-protocol::Response objects(
+http_protocol::Response objects(
     const std::vector<std::pair<std::string, std::string>>& names_with_labels) {
     std::string items;
     for (const auto& [name, labels] : names_with_labels) {
@@ -34,7 +34,7 @@ protocol::Response objects(
 
 /// The deleted objects of a removal without errors.
 std::vector<std::string> removed(const std::string& prefix, const Access& access,
-                                 const protocol::Response& list) {
+                                 const http_protocol::Response& list) {
     RemoveObjects removal(prefix, access);
     removal.start();
     std::vector<std::string> names;

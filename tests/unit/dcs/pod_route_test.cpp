@@ -28,7 +28,7 @@ protected:
         seeds.kubernetes.context = "west";
     }
 
-    Result<protocol::Response> send(const HostPort& address, const char* method = "GET") {
+    Result<http_protocol::Response> send(const HostPort& address, const char* method = "GET") {
         routes = routes ? routes : kubernetes::access_of(seeds).routes();
         transport::Call call;
         call.origin = {false, address, dcs::kubernetes::make_pod_route(routes, {"pg", "demo-0"})};
@@ -36,7 +36,7 @@ protected:
         call.request.target = "/patroni?x=1";
         call.request.headers = {{"Authorization", "Basic cGF0cm9uaTpwdw=="}};
         origin = call.origin;
-        std::optional<Result<protocol::Response>> result;
+        std::optional<Result<http_protocol::Response>> result;
         loop.http.start(std::move(call), [&](auto answer) { result = std::move(answer); });
         while (!result) {
             loop.context.restart();

@@ -156,7 +156,7 @@ TEST_F(DescriptorShortage, ARequestReportsTheErrorOfTheSystem) {
     transport::Call call;
     call.origin.address = {"127.0.0.1", 1};
     call.deadlines.total = std::chrono::steady_clock::now() + std::chrono::seconds(5);
-    std::optional<Result<protocol::Response>> outcome;
+    std::optional<Result<http_protocol::Response>> outcome;
     {
         const DescriptorLimit none(0);
         const Operation operation =

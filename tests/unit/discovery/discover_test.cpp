@@ -21,8 +21,8 @@ using ::testing::IsEmpty;
 Result<Discovery> discover(Seeds seeds, milliseconds timeout = milliseconds(2000)) {
     EventLoop loop;
     std::optional<Result<Discovery>> slot;
-    const auto dispatcher = std::make_shared<monitoring::Dispatcher>(loop.http);
-    discovery::find_members(
+    const auto dispatcher = std::make_shared<requests::Dispatcher>(loop.http);
+    status::find_members(
         *dispatcher, {std::move(seeds), std::make_shared<TlsSettings>(), EventLoop::in(timeout)},
         [&](Result<Discovery> result) { slot = std::move(result); });
     loop.wait(slot);
@@ -254,8 +254,8 @@ TEST(Discover, CancelWorksForEachSource) {
           Seeds::etcd3(quiet.text()), Seeds::api(quiet.text() + ",h:1")}) {
         EventLoop loop;
         std::optional<Result<Discovery>> slot;
-        const auto dispatcher = std::make_shared<monitoring::Dispatcher>(loop.http);
-        auto operation = discovery::find_members(
+        const auto dispatcher = std::make_shared<requests::Dispatcher>(loop.http);
+        auto operation = status::find_members(
             *dispatcher,
             {seeds.value(), std::make_shared<TlsSettings>(), EventLoop::in(milliseconds(5000))},
             [&](Result<Discovery> result) { slot = std::move(result); });

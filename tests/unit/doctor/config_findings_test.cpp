@@ -136,10 +136,11 @@ TEST_F(Findings, AlterSystemOverridesWithoutShowingTheValue) {
 }
 
 TEST_F(Findings, TimingsInTheFileOfAMemberAreIgnored) {
-    const config::Texts files = {
+    const client_config::Texts files = {
         {"p.yml", "name: pg1\nttl: 60\nloop_wait: 10\nretry_timeout: 5\n"}};
     cluster.hosts = {
-        {.member = "pg1", .config = MemberConfig{config::load_member("p.yml", files, {}).value()}}};
+        {.member = "pg1",
+         .config = MemberConfig{client_config::load_member("p.yml", files, {}).value()}}};
     cluster.dynamic = Value::object({{"retry_timeout", 5}});
     const auto findings = setting_findings(cluster);
     ASSERT_THAT(findings, SizeIs(1)) << "the other two have the value in effect";

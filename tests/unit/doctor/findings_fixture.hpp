@@ -15,7 +15,7 @@ inline LogSummary log_with(const std::string& text) {
 }
 
 inline MemberConfig config_with(const std::string& json) {
-    return {{Value::parse(json).value(), {}, config::Dialect::patctl}};
+    return {{Value::parse(json).value(), {}, client_config::Dialect::patctl}};
 }
 
 inline MemberConfig usual_config() {

@@ -33,11 +33,13 @@ echo 'could not change directory to "/root": Permission denied' >&2
     }
 
     /// `parameters` are those in patroni.yml.
-    patroni::config::Configuration configuration(const std::string& parameters = "{}") const {
+    patroni::client_config::Configuration configuration(
+        const std::string& parameters = "{}") const {
         const std::string text = R"({"name": "pg1", "postgresql": {"data_dir": ")" + root_ +
                                  R"(/data", "config_dir": ")" + root_ + R"(/etc", "bin_dir": ")" +
                                  root_ + R"(/bin", "parameters": )" + parameters + "}}";
-        return {patroni::codec::parse_json(text).value(), {}, patroni::config::Dialect::patctl};
+        return {
+            patroni::codec::parse_json(text).value(), {}, patroni::client_config::Dialect::patctl};
     }
 
     HostFacts read(const std::string& parameters = "{}", const char* dynamic = "{}") {

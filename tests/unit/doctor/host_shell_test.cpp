@@ -90,7 +90,8 @@ TEST_F(Shell, NoProgramOfAnotherUserRunsAsRoot) {
     write("data/PG_VERSION", "17\n");
     shell.run({"chown", R"(chown nobody "$1")"}, {data});  // Only root succeeds.
     const auto file = Value::parse(R"({"postgresql": {"data_dir": ")" + data + "\"}}").value();
-    HostFacts host{.member = "pg1", .config = MemberConfig{{file, {}, config::Dialect::patctl}}};
+    HostFacts host{.member = "pg1",
+                   .config = MemberConfig{{file, {}, client_config::Dialect::patctl}}};
     read_host(shell, host);
     EXPECT_NE(*shell.read({"id", "$as_owner id -u"}).whole(), "0\n");
 }

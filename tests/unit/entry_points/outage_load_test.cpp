@@ -208,8 +208,8 @@ private:
     Seeds seeds_;
     boost::asio::io_context context_;
     transport::HttpClient http_{context_};
-    std::shared_ptr<monitoring::Dispatcher> dispatcher_ =
-        std::make_shared<monitoring::Dispatcher>(http_);
+    std::shared_ptr<requests::Dispatcher> dispatcher_ =
+        std::make_shared<requests::Dispatcher>(http_);
     std::shared_ptr<roster::Roster> roster_ = std::make_shared<roster::Roster>();
     std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
 };
@@ -293,9 +293,9 @@ TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
     request.is_repeated = true;
     boost::asio::io_context context;
     transport::HttpClient http(context);
-    const auto dispatcher = std::make_shared<monitoring::Dispatcher>(http);
-    discovery::find_members(*dispatcher, request,
-                            [](const Result<Discovery>& found) { EXPECT_FALSE(found); });
+    const auto dispatcher = std::make_shared<requests::Dispatcher>(http);
+    status::find_members(*dispatcher, request,
+                         [](const Result<Discovery>& found) { EXPECT_FALSE(found); });
     context.run();
     EXPECT_EQ(member.count("/cluster"), 0);
 }
@@ -435,7 +435,7 @@ TEST(StartInFailsafeMode, FindsAPrimaryWhoseKeysHaveExpired) {
 class RestartWithoutDcs : public TestWithFolder {};
 
 TEST_F(RestartWithoutDcs, FindsTheMembersOfTheEarlierMonitor) {
-    config::Environment environment;
+    client_config::Environment environment;
     environment.variable = [this](const std::string& name) {
         return name == "XDG_CACHE_HOME" ? std::optional(root_) : std::nullopt;
     };
@@ -449,7 +449,7 @@ TEST_F(RestartWithoutDcs, FindsTheMembersOfTheEarlierMonitor) {
         Runtime runtime;
         Monitor earlier{runtime, seeds};
         keep_known_members(runtime, earlier, seeds, environment);
-        const auto known = [&] { return config::load_known_members(seeds, environment); };
+        const auto known = [&] { return client_config::load_known_members(seeds, environment); };
         for (int turn = 0; turn < 3000 && known().members.size() < 3; ++turn) {
             runtime.run_for(10ms);
         }

@@ -160,9 +160,9 @@ TEST(MembersOfASeed, AreListedOnceBesideASeedWithAWrongScheme) {
 }
 
 TEST(MembersOfASeed, KeepTheirPostgresAddressWithoutAMemberKey) {
-    topology::LiveCluster live("demo", std::nullopt);
-    live.set_source(topology::RouteRules::Source::members, {});
-    topology::ObservedCluster status;
+    routing::LiveCluster live("demo", std::nullopt);
+    live.set_source(routing::RouteRules::Source::members, {});
+    observe::ObservedCluster status;
     MemberHealth& row = status.members.emplace_back();
     row.name = "pg1";
     row.postgres = HostPort{"127.0.0.1", 5432};

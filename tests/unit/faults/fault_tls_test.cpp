@@ -197,7 +197,7 @@ TEST(FaultDns, ANameServerThatNeverAnswersIsATimeout) {
         transport::HttpClient http(context, options);
         std::optional<Error> error;
         const milliseconds total(1000);
-        const auto dispatcher = std::make_shared<monitoring::Dispatcher>(http);
+        const auto dispatcher = std::make_shared<requests::Dispatcher>(http);
         const auto round = std::make_shared<StatusRound>(
             *dispatcher,
             discovery::Request{seeds, nullptr, std::chrono::steady_clock::now() + total}, nullptr,

@@ -5,7 +5,7 @@
 namespace patroni::testing {
 namespace {
 
-simulation::HttpReply reply_of(const protocol::Response& response) {
+simulation::HttpReply reply_of(const http_protocol::Response& response) {
     std::string head =
         "HTTP/1.1 " + std::to_string(response.status) + " X\r\nContent-Type: application/json\r\n";
     for (const auto& header : response.headers) {
@@ -24,10 +24,10 @@ FaultyConsul::FaultyConsul(const std::map<std::string, std::string>& keys) {
     loop_.run([this] {
         server_.emplace(loop_.context, [this](const simulation::HttpRequest& seen,
                                               simulation::HttpResponder responder) {
-            protocol::Request request;
+            http_protocol::Request request;
             request.target = seen.target;
             if (!request.target.starts_with("/v1/kv/")) {  // A diagnosis tries other protocols.
-                protocol::Response refusal;
+                http_protocol::Response refusal;
                 refusal.status = 400;
                 responder.reply(reply_of(refusal));
             } else if (model_.answers(request)) {

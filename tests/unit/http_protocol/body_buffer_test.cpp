@@ -6,7 +6,7 @@
 
 #include <numeric>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 constexpr std::size_t k_block = BodyBuffer::k_block_bytes;
@@ -67,4 +67,4 @@ TEST(BodyBuffer, LargeBodiesCanEndWithTheConnection) {
 }
 
 }  // namespace
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -2,7 +2,7 @@
 
 #include <stdexcept>
 
-namespace patroni::protocol::test {
+namespace patroni::http_protocol::test {
 
 HttpExchange exchange_for(const Conversation& conversation) {
     Request request;
@@ -57,4 +57,4 @@ std::string summary(HttpExchange exchange) {
     return exchange.action() == Action::read ? "read" : "write";
 }
 
-}  // namespace patroni::protocol::test
+}  // namespace patroni::http_protocol::test

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::protocol::test {
+namespace patroni::http_protocol::test {
 
 /// A server's response to one request, and the expected result.
 struct Conversation {
@@ -34,4 +34,4 @@ std::string summary(HttpExchange exchange);
 
 const std::vector<Conversation>& conversations();
 
-}  // namespace patroni::protocol::test
+}  // namespace patroni::http_protocol::test

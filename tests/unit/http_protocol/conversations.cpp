@@ -1,6 +1,6 @@
 #include "unit/http_protocol/conversation.hpp"
 
-namespace patroni::protocol::test {
+namespace patroni::http_protocol::test {
 namespace {
 
 using End = Conversation::End;
@@ -194,4 +194,4 @@ const std::vector<Conversation>& conversations() {
     return all;
 }
 
-}  // namespace patroni::protocol::test
+}  // namespace patroni::http_protocol::test

@@ -4,7 +4,7 @@
 
 #include <array>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 /// `{"a":1}` three times, compressed by Python's gzip.
@@ -40,4 +40,4 @@ TEST(Gzip, DetectsDamage) {
 }
 
 }  // namespace
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

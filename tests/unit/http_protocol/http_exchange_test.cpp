@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 using test::Conversation;
@@ -121,4 +121,4 @@ TEST(Response, HeaderNamesAreFoundInAnyCase) {
 }
 
 }  // namespace
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 std::string shown(int status, const std::string& body) {
@@ -44,4 +44,4 @@ TEST(DateHeader, IsIgnoredIfItIsInvalid) {
 }
 
 }  // namespace
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

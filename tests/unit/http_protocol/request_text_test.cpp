@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 std::string text_of(const Request& request, bool keep_alive = false) {
@@ -99,4 +99,4 @@ TEST(RequestText, TheHostHeaderHasNoZone) {
 }
 
 }  // namespace
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 constexpr std::string_view k_secret = "S3\"cr\\t/P&5 \xc3\xa4+";
@@ -65,4 +65,4 @@ TEST(SentSecrets, IncludeHeadersAndExplicitSecrets) {
 }
 
 }  // namespace
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

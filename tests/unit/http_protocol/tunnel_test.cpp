@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::protocol {
+namespace patroni::http_protocol {
 namespace {
 
 using namespace std::string_literals;
@@ -105,4 +105,4 @@ TEST(Tunnel, SocksRefusal) {
 }
 
 }  // namespace
-}  // namespace patroni::protocol
+}  // namespace patroni::http_protocol

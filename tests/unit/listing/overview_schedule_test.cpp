@@ -144,7 +144,7 @@ TEST_F(OverviewReads, NeedAContactAfterTheFailureOfAnotherMember) {
 TEST_F(OverviewReads, WaitBesideASlowMemberUntilAnotherHasReachedTheDcs) {
     time_ += 2s;
     responses_[1].status = nullptr;
-    responses_[1].slowness = topology::Slowness{.since = WallTime(time_)};
+    responses_[1].slowness = observe::Slowness{.since = WallTime(time_)};
     EXPECT_THAT(decide().error.value().message, ::testing::HasSubstr("does not respond"));
     EXPECT_THAT(decide(false).candidates, ElementsAre(1)) << "its PostgreSQL may be hung";
     time_ += 5s;
@@ -158,10 +158,10 @@ TEST_F(OverviewReads, WaitBesideASlowMemberUntilAnotherHasReachedTheDcs) {
 TEST_F(OverviewReads, DoNotPileUpAtASlowMember) {
     time_ += 2s;
     responses_[1].status = nullptr;
-    responses_[1].slowness = topology::Slowness{.since = WallTime(time_), .is_new = false};
+    responses_[1].slowness = observe::Slowness{.since = WallTime(time_), .is_new = false};
     EXPECT_THAT(decide(false).candidates, IsEmpty()) << "an earlier run has tried it";
     time_ += 13s;
-    responses_[1].slowness = topology::Slowness{.since = WallTime(time_)};
+    responses_[1].slowness = observe::Slowness{.since = WallTime(time_)};
     EXPECT_THAT(decide(false).candidates, IsEmpty()) << "the others have missed an HA loop";
 }
 
@@ -173,7 +173,7 @@ TEST_F(OverviewReads, DoNotMoveOnWhenAnAwaitedRequestEnds) {
 TEST_F(OverviewReads, GoToTheLeaderBesideASlowMember) {
     time_ += 2s;
     responses_[0].status = nullptr;
-    responses_[0].slowness = topology::Slowness{.since = WallTime(time_)};
+    responses_[0].slowness = observe::Slowness{.since = WallTime(time_)};
     members_[1].role = Role::standby_leader;
     EXPECT_THAT(decide().candidates, ElementsAre(1));
 }

@@ -20,7 +20,7 @@ std::string sorted_texts(const Value& list) {
     std::vector<std::string> texts;
     if (const auto* items = list.if_array()) {
         for (const Value& item : *items) {
-            texts.push_back(settings::scalar_text(item));
+            texts.push_back(cluster_settings::scalar_text(item));
         }
     }
     std::ranges::sort(texts);
@@ -44,9 +44,9 @@ Selector parse_selector(const std::string& text) {
         const auto value = words[i].substr(equals + 1);
         if (key == "max_lag") {
             selector.max_lag_bytes =
-                static_cast<std::uint64_t>(settings::number_in(value, "B").value_or(0));
+                static_cast<std::uint64_t>(cluster_settings::number_in(value, "B").value_or(0));
         } else if (key == "max_lag_seconds") {
-            selector.max_lag_seconds = settings::number_in(value, "s");
+            selector.max_lag_seconds = cluster_settings::number_in(value, "s");
         } else if (key == "or_primary") {
             selector.or_primary = value == "true";
         } else {
@@ -57,9 +57,9 @@ Selector parse_selector(const std::string& text) {
 }
 
 std::string route_of(const Topology& topology) {
-    return topology.writable                                 ? "open " + *topology.writable
-           : topology::may_match_later(topology, Selector{}) ? "hold"
-                                                             : "refuse";
+    return topology.writable                                ? "open " + *topology.writable
+           : routing::may_match_later(topology, Selector{}) ? "hold"
+                                                            : "refuse";
 }
 
 Error error_of_word(const Value& failure) {
@@ -118,7 +118,7 @@ void ConformancePlayer::start_client(const Value& file, const Phase& first) {
     for (const auto& [name, answer] : members_.answers()) {
         seeds.endpoints.push_back(ScriptedMembers::api_of(name));
     }
-    topology::LiveCluster::Options options;
+    routing::LiveCluster::Options options;
     options.rules.early_hold = file.find("early_hold") != nullptr;
     watcher_ = std::make_shared<ClusterWatcher>(http_, seeds, has_store_ ? &dcs_ : nullptr, nullptr,
                                                 Discovery(), options);
@@ -131,7 +131,7 @@ void ConformancePlayer::start_client(const Value& file, const Phase& first) {
 
 void ConformancePlayer::play_phase(const Phase& phase) {
     const Value* at = phase.find("at");
-    phase_ = at != nullptr ? settings::scalar_text(*at) : "(no time)";
+    phase_ = at != nullptr ? cluster_settings::scalar_text(*at) : "(no time)";
     world_.run_until(time_of(at != nullptr ? *at : Value()));
     check_words(phase);
     client_.run([&] { change_world(phase); });
@@ -166,7 +166,7 @@ void ConformancePlayer::change_world(const Phase& phase) {
     members_.apply(phase);
     if (const Value* expected = phase.find("expect")) {
         for (const auto& [selector, members] : fields(expected->find("select"))) {
-            watcher_->add_interest("demo", monitoring::interest_of(parse_selector(selector)));
+            watcher_->add_interest("demo", requests::interest_of(parse_selector(selector)));
         }
     }
     if (has_store_) {
@@ -175,7 +175,7 @@ void ConformancePlayer::change_world(const Phase& phase) {
     for (const auto& [name, value] : fields(phase.find("connections"))) {
         const HostPort postgres = ScriptedMembers::postgres_of(name);
         if (is_word(value, "accepted")) {
-            deliver({false, postgres}, monitoring::Query::connect, monitoring::Connected{});
+            deliver({false, postgres}, requests::Query::connect, requests::Connected{});
         } else if (is_word(value, "refused")) {
             watcher_->report_refused({}, postgres, ErrorKind::connect_refused);
         }
@@ -188,7 +188,7 @@ void ConformancePlayer::change_world(const Phase& phase) {
 
 /// The client has the responses of a phase immediately, as if it had just asked for them.
 void ConformancePlayer::deliver_answers(const Phase& phase) {
-    topology::Contacts& contacts = watcher_->dispatcher().contacts();
+    observe::Contacts& contacts = watcher_->dispatcher().contacts();
     for (const auto& [name, answer] : fields(phase.find("answers"))) {
         const Origin api = ScriptedMembers::api_of(name);
         const auto open_since = contacts.at(api).open_since;
@@ -196,10 +196,10 @@ void ConformancePlayer::deliver_answers(const Phase& phase) {
         if (answer.if_object() != nullptr || is_word(answer, "stranger")) {
             contacts.on_result(
                 api, {codec::decode_member_status(members_.status_document(name)), wall_now()},
-                topology::LifeSign::none, steady_now());
+                observe::LifeSign::none, steady_now());
         } else {
             const Error error = error_of_word(answer);
-            contacts.on_result(api, {error, wall_now()}, topology::life_sign(error), steady_now());
+            contacts.on_result(api, {error, wall_now()}, observe::life_sign(error), steady_now());
         }
         if (open_since) {
             contacts.on_sent(api, *open_since);
@@ -209,16 +209,16 @@ void ConformancePlayer::deliver_answers(const Phase& phase) {
         return member.second.if_object() != nullptr;
     });
     if (phase.find("overview") != nullptr && !has_store_ && sender != members_.answers().end()) {
-        deliver(ScriptedMembers::api_of(sender->first), monitoring::Query::overview,
+        deliver(ScriptedMembers::api_of(sender->first), requests::Query::overview,
                 codec::decode_cluster_overview(members_.overview_document()));
     }
     for (const auto& [name, answer] : fields(phase.find("answers"))) {
-        deliver(ScriptedMembers::api_of(name), monitoring::Query::status, monitoring::NewContact{});
+        deliver(ScriptedMembers::api_of(name), requests::Query::status, requests::NewContact{});
     }
 }
 
-void ConformancePlayer::deliver(const Origin& server, monitoring::Query query,
-                                const monitoring::Answer& answer) {
+void ConformancePlayer::deliver(const Origin& server, requests::Query query,
+                                const requests::Answer& answer) {
     watcher_->on_answer({"demo", std::nullopt},
                         {.need = {.server = server, .query = query}, .sent_at = steady_now()},
                         answer);
@@ -244,11 +244,11 @@ void ConformancePlayer::expect(const Value& expected) {
     const Topology& topology = *topology_;
     for (const auto& [name, value] : fields(&expected)) {
         if (name == "route") {
-            compare(name, settings::scalar_text(value), route_of(topology));
+            compare(name, cluster_settings::scalar_text(value), route_of(topology));
         } else if (name == "generation") {
             for (const auto& [member, generation] : fields(&value)) {
                 const auto* found = topology.find(member);
-                compare("generation of " + member, settings::scalar_text(generation),
+                compare("generation of " + member, cluster_settings::scalar_text(generation),
                         std::to_string(found != nullptr ? found->generation : 0));
             }
         } else if (name == "cut") {
@@ -258,12 +258,13 @@ void ConformancePlayer::expect(const Value& expected) {
         } else if (name == "select") {
             expect_selections(value);
         } else if (name == "kind") {
-            compare(name, settings::scalar_text(value), std::string(to_string(topology.kind)));
+            compare(name, cluster_settings::scalar_text(value),
+                    std::string(to_string(topology.kind)));
         } else if (name == "ask") {
             const auto probe = watcher_->find_cluster({}).value()->live.probe();
-            compare(name, settings::scalar_text(value), probe ? probe->member : "nobody");
+            compare(name, cluster_settings::scalar_text(value), probe ? probe->member : "nobody");
         } else if (name == "why") {
-            const std::string part = settings::scalar_text(value);
+            const std::string part = cluster_settings::scalar_text(value);
             if (topology.why_not_writable.find(part) == std::string::npos) {
                 compare(name, part, "'" + topology.why_not_writable + "'");
             }
@@ -295,9 +296,10 @@ void ConformancePlayer::expect_events(const Value& expected) {
     }
     auto from = kinds.begin();
     for (const Value& event : *expected.if_array()) {
-        from = std::find(from, kinds.end(), settings::scalar_text(event));
+        from = std::find(from, kinds.end(), cluster_settings::scalar_text(event));
         if (from == kinds.end()) {
-            return compare("events", joined(*expected.if_array(), ", ", settings::scalar_text),
+            return compare("events",
+                           joined(*expected.if_array(), ", ", cluster_settings::scalar_text),
                            joined(kinds));
         }
         ++from;
@@ -310,8 +312,7 @@ void ConformancePlayer::expect_events(const Value& expected) {
 void ConformancePlayer::expect_selections(const Value& expected) {
     for (const auto& [selector, members] : fields(&expected)) {
         std::vector<std::string> matching;
-        for (const auto* member :
-             topology::matching_members(*topology_, parse_selector(selector))) {
+        for (const auto* member : routing::matching_members(*topology_, parse_selector(selector))) {
             matching.push_back(member->name);
         }
         compare("selection of " + selector, sorted_texts(members), joined(matching));

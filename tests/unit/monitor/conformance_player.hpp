@@ -38,7 +38,7 @@ private:
     void check_words(const Phase& phase);
     void change_world(const Phase& phase);
     void deliver_answers(const Phase& phase);
-    void deliver(const Origin& server, monitoring::Query query, const monitoring::Answer& answer);
+    void deliver(const Origin& server, requests::Query query, const requests::Answer& answer);
     void collect_events();
 
     void expect(const Value& expected);

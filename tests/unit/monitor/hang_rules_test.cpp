@@ -154,7 +154,7 @@ TEST(KeyOfAReadServer, InKubernetesThePodTakesItsPlace) {
         Cluster stored;
         stored.members.emplace_back().name = "pg2";
         stored.members.back().pod.emplace().fault = fault;
-        topology::PodEvidence pods;
+        routing::PodEvidence pods;
         pods.on_cluster(stored);
         return key_state_of(cluster, address, true, pods);
     };

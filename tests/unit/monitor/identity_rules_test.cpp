@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 using namespace std::chrono_literals;
@@ -39,9 +39,9 @@ protected:
     const HostPort postgres_{"127.0.0.1", 5432};
     IdentityRules rules_;
     TopologyMember member_;
-    topology::Contacts contacts_;
-    Time now_{1h};
-    Time connected_at_;
+    observe::Contacts contacts_;
+    requests::Time now_{1h};
+    requests::Time connected_at_;
     std::string identifier_;
 };
 
@@ -86,4 +86,4 @@ TEST_F(IdentityRulesTest, AFirewallDelaysOnlyOneOfManyDroppedConnections) {
 }
 
 }  // namespace
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

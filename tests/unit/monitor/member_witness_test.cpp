@@ -17,7 +17,7 @@ protected:
 
     /// Each `denial` is another time at which the name has disappeared.
     bool confirms(int denial) {
-        const monitoring::Time since{std::chrono::seconds(denial)};
+        const requests::Time since{std::chrono::seconds(denial)};
         std::optional<std::string> confirmed;
         witness_.confirm({"db1.test", {"127.0.0.1"}, since},
                          [&](const std::optional<std::string>& address) { confirmed = address; });
@@ -29,12 +29,12 @@ protected:
     Simulator sim_;
     boost::asio::io_context context_{1};
     transport::HttpClient http_{context_};
-    std::shared_ptr<monitoring::Dispatcher> dispatcher_ =
-        std::make_shared<monitoring::Dispatcher>(http_);
-    topology::Contacts& contacts_ = dispatcher_->contacts();
-    monitoring::MemberWitness::Expected expected_;
-    monitoring::MemberWitness witness_{
-        *dispatcher_, nullptr, [this](const std::string&) { return std::vector{expected_}; }};
+    std::shared_ptr<requests::Dispatcher> dispatcher_ =
+        std::make_shared<requests::Dispatcher>(http_);
+    observe::Contacts& contacts_ = dispatcher_->contacts();
+    monitor::MemberWitness::Expected expected_;
+    monitor::MemberWitness witness_{*dispatcher_, nullptr,
+                                    [this](const std::string&) { return std::vector{expected_}; }};
 };
 
 TEST_F(MemberWitnessTest, ConfirmsItsMemberWithOneRequest) {
@@ -44,7 +44,7 @@ TEST_F(MemberWitnessTest, ConfirmsItsMemberWithOneRequest) {
 }
 
 TEST_F(MemberWitnessTest, RefusesAnotherScopeNameOrIdentifier) {
-    using Expected = monitoring::MemberWitness::Expected;
+    using Expected = monitor::MemberWitness::Expected;
     const Expected right = expected_;
     int denial = 0;
     for (const auto field : {&Expected::scope, &Expected::name, &Expected::system_identifier}) {

@@ -4,7 +4,7 @@
 
 #include <memory>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 class NoticeLogTest : public ::testing::Test {
@@ -55,4 +55,4 @@ TEST(NoticeRoute, IgnoresAKeyWithoutARoute) {
 }
 
 }  // namespace
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace patroni::monitoring {
+namespace patroni::monitor {
 namespace {
 
 using namespace std::chrono_literals;
@@ -251,4 +251,4 @@ TEST_F(MovedReads, AMoveFromThePrimaryToAFullReplicaLosesNoConnection) {
 }
 
 }  // namespace
-}  // namespace patroni::monitoring
+}  // namespace patroni::monitor

@@ -23,8 +23,8 @@ std::uint64_t number_in(const Value* value) {
 }  // namespace
 
 milliseconds time_of(const Value& value) {
-    const std::string text = settings::scalar_text(value);
-    const auto in_milliseconds = settings::number_in(text, "ms");
+    const std::string text = cluster_settings::scalar_text(value);
+    const auto in_milliseconds = cluster_settings::number_in(text, "ms");
     const bool has_unit = !text.empty() && is_letter(text.back());
     return milliseconds(
         static_cast<std::int64_t>(in_milliseconds.value_or(0) * (has_unit ? 1 : 1000)));

@@ -23,25 +23,25 @@ protected:
         status.role = role;
         status.timeline = timeline;
         status.dcs_last_seen = (time_ - silence).count();
-        note(member, status, topology::LifeSign::none);
+        note(member, status, observe::LifeSign::none);
     }
 
     void time_out(std::size_t member) {
-        note(member, Error{.kind = ErrorKind::timeout}, topology::LifeSign::hung);
+        note(member, Error{.kind = ErrorKind::timeout}, observe::LifeSign::hung);
     }
 
-    void note(std::size_t member, Result<MemberStatus> result, topology::LifeSign sign) {
+    void note(std::size_t member, Result<MemberStatus> result, observe::LifeSign sign) {
         contacts_.on_result(apis_.at(member), {std::move(result), WallTime(time_)}, sign,
-                            topology::Contact::Time(time_));
+                            observe::Contact::Time(time_));
     }
 
     std::vector<std::size_t> recipients() const {
-        return topology::choose_recipients(contacts_, apis_, Value()).members;
+        return observe::choose_recipients(contacts_, apis_, Value()).members;
     }
 
     std::array<Origin, 3> apis_{Origin{false, {"127.0.0.1", 1}}, Origin{false, {"127.0.0.1", 2}},
                                 Origin{false, {"127.0.0.1", 3}}};
-    topology::Contacts contacts_;
+    observe::Contacts contacts_;
     std::chrono::seconds time_{1'900'000'000};
 };
 
@@ -95,19 +95,19 @@ TEST(RecipientAfterAStatus, IsTheLeaderUnlessItHasLostTheDcs) {
         member.observed_at = member.store_seen_at = now;
     }
     cluster.primary = "pg2";
-    EXPECT_EQ(topology::choose_recipient(cluster).value().address.port, 2);
+    EXPECT_EQ(observe::choose_recipient(cluster).value().address.port, 2);
     cluster.members[1].store_seen_at = now - 40s;
-    EXPECT_EQ(topology::choose_recipient(cluster).value().address.port, 1);
+    EXPECT_EQ(observe::choose_recipient(cluster).value().address.port, 1);
     cluster.members[0].store_seen_at = now - 35s;
-    EXPECT_FALSE(topology::choose_recipient(cluster));
+    EXPECT_FALSE(observe::choose_recipient(cluster));
 }
 
 TEST(NextRecipient, IsNotTriedIfTheThreadsOfTheFirstMayWaitForTheDcs) {
     Error error{.kind = ErrorKind::timeout, .delivery = Delivery::not_sent};
     error.step = ErrorStep::tcp;
-    EXPECT_TRUE(topology::may_try_next_member(error, 1s));
+    EXPECT_TRUE(observe::may_try_next_member(error, 1s));
     error.step = ErrorStep::tls;
-    EXPECT_FALSE(topology::may_try_next_member(error, 1s));
+    EXPECT_FALSE(observe::may_try_next_member(error, 1s));
 }
 
 }  // namespace

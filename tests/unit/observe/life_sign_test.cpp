@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 void expect_sign(LifeSign sign, std::initializer_list<Error> errors) {
@@ -52,4 +52,4 @@ TEST(LifeSignTest, AFailureOnTheWayProvesNothing) {
 }
 
 }  // namespace
-}  // namespace patroni::topology
+}  // namespace patroni::observe

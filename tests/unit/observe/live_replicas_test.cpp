@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 using namespace std::chrono_literals;
@@ -71,4 +71,4 @@ TEST_F(PositionOfLeader, IsSetBackByALaterRequest) {
 }
 
 }  // namespace
-}  // namespace patroni::topology
+}  // namespace patroni::observe

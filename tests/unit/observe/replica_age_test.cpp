@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 using namespace std::chrono_literals;
@@ -98,4 +98,4 @@ TEST_F(AgeOfAReplica, GrowsByAMemberKeyWithOnlyTheReceivedPosition) {
 }
 
 }  // namespace
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <cstdint>
 
-namespace patroni::topology {
+namespace patroni::observe {
 namespace {
 
 using namespace std::chrono_literals;
@@ -53,4 +53,4 @@ TEST_F(SampledReplica, MayLackTheEndOfARecordUnlessItsReplayIsPaused) {
 }
 
 }  // namespace
-}  // namespace patroni::topology
+}  // namespace patroni::observe

@@ -164,7 +164,7 @@ TEST(StatusDocument, HasTheClaimsOfTheText) {
     status.problems = {{"writes_wait", "", ""}};
     const auto strict =
         Value::object({{"synchronous_mode", true}, {"synchronous_mode_strict", true}});
-    set_commit_path(status, topology::CommitPath(status, strict));
+    set_commit_path(status, report::CommitPath(status, strict));
     expect_fields(advice::status_document(report_of({status})),
                   {{"clusters.0.accepts_writes", "false"},
                    {"clusters.0.next_commands.0",

@@ -33,9 +33,9 @@ SettingSource configured(const std::string& name, const std::string& value) {
         json(R"({"postgresql":{"parameters":{")" + name + "\":\"" + value + "\"}}}"), name);
 }
 
-patroni::postgres::ServerSetting memory(const std::string& value, const std::string& unit,
-                                        const std::string& text) {
-    patroni::postgres::ServerSetting setting{value, unit, "integer", "", "", ""};
+patroni::server_files::ServerSetting memory(const std::string& value, const std::string& unit,
+                                            const std::string& text) {
+    patroni::server_files::ServerSetting setting{value, unit, "integer", "", "", ""};
     setting.text = text;
     setting.source = "configuration file";
     return setting;
@@ -63,7 +63,8 @@ TEST(SettingSources, ANewValueWaitsForAReload) {
                 ElementsAre("counts member 8MB", "after_restart alter_system 12MB",
                             "overruled file 128MB"));
     // Patroni has changed the value in the same line.
-    server.lines = std::vector{patroni::postgres::SettingLine{"/data/postgresql.conf:20", "16MB"}};
+    server.lines =
+        std::vector{patroni::server_files::SettingLine{"/data/postgresql.conf:20", "16MB"}};
     server.needs_start = false;
     EXPECT_THAT(lines(sources_in(server, configured("shared_buffers", "16MB"), k_own_file)),
                 ElementsAre("counts member 8MB", "after_reload cluster 16MB"));
@@ -73,7 +74,7 @@ TEST(SettingSources, ANewValueWaitsForAReload) {
 }
 
 TEST(SettingSources, AlterSystemHasNoEffectOnOptions) {
-    patroni::postgres::ServerSetting server{"50", "", "integer", "", "", ""};
+    patroni::server_files::ServerSetting server{"50", "", "integer", "", "", ""};
     server.text = "50";
     server.source = "command line";
     server.needs_start = true;

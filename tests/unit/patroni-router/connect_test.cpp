@@ -74,10 +74,10 @@ protected:
 
     Result<Descriptor> connect(const HostPort& server, transport::Endpoints addresses = {}) {
         std::optional<Result<Descriptor>> got;
-        route::TcpSettings settings;
+        router::TcpSettings settings;
         settings.connect = std::chrono::milliseconds(200);
-        route::connect(poller_, std::make_shared<OneHost>(loop_.context, std::move(addresses)),
-                       server, settings, [&](auto result) { got.emplace(std::move(result)); });
+        router::connect(poller_, std::make_shared<OneHost>(loop_.context, std::move(addresses)),
+                        server, settings, [&](auto result) { got.emplace(std::move(result)); });
         EXPECT_FALSE(got) << "never from within the call";
         while (!got && loop_.context.run_one_for(std::chrono::seconds(10)) != 0) {
         }
@@ -91,7 +91,7 @@ protected:
     }
 
     EventLoop loop_;
-    route::Poller poller_{loop_.context};
+    router::Poller poller_{loop_.context};
     std::vector<tcp::acceptor> servers_;
     std::vector<Descriptor> clients_;
 };

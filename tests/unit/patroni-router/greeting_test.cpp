@@ -9,9 +9,9 @@ namespace patroni::testing {
 namespace {
 
 using namespace std::string_literals;
-using route::FirstPacket;
-using route::Greeting;
-using route::parse_first_packet;
+using router::FirstPacket;
+using router::Greeting;
+using router::parse_first_packet;
 using Kind = FirstPacket::Kind;
 using Verdict = Greeting::Verdict;
 
@@ -58,7 +58,7 @@ TEST(Greeting, IsDecidedWhenTheServerAcceptsEncryption) {
 
 TEST(Greeting, NeedsAnotherServerIfThisOneShutsDown) {
     const std::string error =
-        route::error_response("57P03", "the database system is shutting down", "");
+        router::error_response("57P03", "the database system is shutting down", "");
     for (std::size_t size = 1; size < error.size(); ++size) {
         Greeting greeting;
         greeting.on_client_data(k_startup);
@@ -71,7 +71,7 @@ TEST(Greeting, FindsAFullServerUntilTheClientHasSentAPassword) {
     for (const std::string& before : {""s, "R\0\0\0\x08\0\0\0\0"s}) {
         Greeting greeting;
         greeting.on_client_data(k_startup);
-        const std::string response = before + route::error_response("53300", "zu viele", "");
+        const std::string response = before + router::error_response("53300", "zu viele", "");
         EXPECT_EQ(greeting.on_server_data(response), Verdict::full);
         EXPECT_EQ(greeting.release_response(), response);
     }

@@ -13,7 +13,7 @@
 namespace patroni::testing {
 namespace {
 
-using route::LoginReader;
+using router::LoginReader;
 
 constexpr auto k_server_turn = LoginReader::State::waits_for_server;
 constexpr auto k_client_turn = LoginReader::State::waits_for_client;

@@ -153,7 +153,7 @@ TEST_F(RouterWithOneSlot, ACancelRequestAfterRefusedEncryptionNeedsNoSlot) {
     connect(second_, k_ssl_request).send("N");
     EXPECT_EQ(second_.receive(1), "N");
     connect(second_, k_cancel_request);
-    EXPECT_TRUE(is_within(route::k_login_limit)) << "the request has waited for the slot";
+    EXPECT_TRUE(is_within(router::k_login_limit)) << "the request has waited for the slot";
 }
 
 TEST_F(RouterWithOneSlot, AWaitingClientKeepsItsEncryption) {

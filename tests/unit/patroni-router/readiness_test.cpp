@@ -41,8 +41,8 @@ protected:
     }
 
     void add_cluster(const std::string& scope) {
-        auto ports = route::default_ports(scope);
-        for (route::PortSettings& port : ports) {
+        auto ports = router::default_ports(scope);
+        for (router::PortSettings& port : ports) {
             port.listen.clear();
             port.scope = scope;
         }
@@ -97,10 +97,10 @@ protected:
     Simulator sim_;
     Descriptor reservation_ = open_stream_socket(AF_INET);
     std::uint16_t closed_port_ = reserve_port(reservation_);
-    route::RouterSettings settings_;
+    router::RouterSettings settings_;
     Runtime runtime_;
-    route::Router router_{runtime_, [this] { return Result<route::RouterSettings>(settings_); },
-                          [](const std::string&) {}};
+    router::Router router_{runtime_, [this] { return Result<router::RouterSettings>(settings_); },
+                           [](const std::string&) {}};
     std::thread thread_;
 };
 
@@ -151,7 +151,7 @@ TEST_F(RouterReadiness, NeedsAKnownMember) {
 }
 
 TEST_F(RouterReadiness, IgnoresTheMembersOfAnotherCluster) {
-    for (route::PortSettings& port : settings_.clusters[0].ports) {
+    for (router::PortSettings& port : settings_.clusters[0].ports) {
         port.scope = "robin";
     }
     start();

@@ -6,7 +6,7 @@
 #include <array>
 #include <sys/socket.h>
 
-namespace patroni::route {
+namespace patroni::router {
 namespace {
 
 using namespace std::chrono_literals;
@@ -55,4 +55,4 @@ TEST(RelayGate, HoldsOnlyTheDataOfTheClient) {
 }
 
 }  // namespace
-}  // namespace patroni::route
+}  // namespace patroni::router

@@ -13,14 +13,14 @@
 namespace patroni::testing {
 namespace {
 
-using route::RouterSettings;
+using router::RouterSettings;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
 Result<RouterSettings> read_text(const std::string& text) {
     const std::string file = own_file("patroni-router.yml");
     std::ofstream(file) << text;
-    return route::read_router_file(file);
+    return router::read_router_file(file);
 }
 
 constexpr const char* k_cluster = "clusters:\n  demo:\n    etcd3: {hosts: [\"10.0.0.1:2379\"]}\n";
@@ -86,13 +86,13 @@ drivers:
     mapped.api = members[0].api;
     mapped.postgres = members[0].postgres;
     EXPECT_EQ(primary->address_of(mapped).text(), "192.0.2.11:6432");
-    route::PortSettings behind_pooler;
+    router::PortSettings behind_pooler;
     behind_pooler.selector.pooler = true;
     EXPECT_EQ(behind_pooler.address_of(pg1).text(), "pg1:5432") << "the member publishes no pooler";
     pg1.pooler = mapped.pooler = HostPort{"pg1", 6432};
     EXPECT_EQ(behind_pooler.address_of(mapped).text(), "192.0.2.11:5432");
     EXPECT_EQ(behind_pooler.address_of(pg1).text(), "pg1:6432");
-    EXPECT_EQ(route::PortSettings().address_of(pg1).text(), "pg1:5432");
+    EXPECT_EQ(router::PortSettings().address_of(pg1).text(), "pg1:5432");
     const auto* reports = read->find_port("demo/reports");
     EXPECT_EQ(reports->listen[0].text(), "0.0.0.0:5002");
     EXPECT_EQ(reports->listen[1].path, "/run/patroni-router/.s.PGSQL.5002");

@@ -64,13 +64,13 @@ protected:
         thread_.join();
     }
 
-    route::RouterSettings settings() {
-        route::RouterSettings settings;
+    router::RouterSettings settings() {
+        router::RouterSettings settings;
         settings.limits.sessions = max_sessions_;
         settings.limits.waiting = settings.limits.connects = max_logins_;
         settings.status = std::nullopt;
         settings.control = ::testing::TempDir() + "router-" + std::to_string(port_) + "/control";
-        auto ports = route::default_ports("batman");
+        auto ports = router::default_ports("batman");
         ports.pop_back();
         ports[0].selector.target = target_;
         ports[0].selector.max_lag_seconds =
@@ -110,11 +110,11 @@ protected:
     Descriptor reservation_ = open_stream_socket(AF_INET);
     std::uint16_t port_ = reserve_port(reservation_);
     Runtime runtime_;
-    route::Router router_{runtime_, [this] { return Result<route::RouterSettings>(settings()); },
-                          [this](const std::string& line) {
-                              const std::lock_guard lock(log_mutex_);
-                              log_.push_back(line);
-                          }};
+    router::Router router_{runtime_, [this] { return Result<router::RouterSettings>(settings()); },
+                           [this](const std::string& line) {
+                               const std::lock_guard lock(log_mutex_);
+                               log_.push_back(line);
+                           }};
     std::thread thread_;
 };
 

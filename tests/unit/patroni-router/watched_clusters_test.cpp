@@ -16,7 +16,7 @@ using ::testing::StartsWith;
 TEST(WatchedClusters, LogAMemberThatDoesNotRespondAtTheStart) {
     Runtime runtime;
     std::vector<std::string> log;
-    route::WatchedClusters clusters(
+    router::WatchedClusters clusters(
         runtime, [&](const std::string& line) { log.push_back(line); },
         [] { return Result<void>(); });
     clusters.use(clusters.prepare({{.name = "demo",

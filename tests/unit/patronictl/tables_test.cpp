@@ -64,8 +64,8 @@ std::optional<std::string> output_of(const Case& one) {
         config.set("citus", Value::object({{"group", 0}, {"database", "x"}}));
     }
     Session session(streams,
-                    patroni::config::Settings(patroni::config::Configuration(
-                        std::move(config), {}, patroni::config::Dialect::patronictl)),
+                    patroni::client_config::Settings(patroni::client_config::Configuration(
+                        std::move(config), {}, patroni::client_config::Dialect::patronictl)),
                     "WARNING",
                     [&](const std::string& path, std::optional<int> group, bool all_groups) {
                         EXPECT_TRUE(path.starts_with("/service/demo/")) << path;

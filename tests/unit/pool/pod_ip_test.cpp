@@ -12,11 +12,11 @@ using GuardOfAPod = PoolTest;
 TEST(SameServer, OnlyTwoKnownIpAddressesCanDiffer) {
     const HostPort name{"demo-0.demo-pods", 5432};
     const HostPort pod{name.host, 5432, "127.0.0.7"};
-    EXPECT_TRUE(topology::is_same_server(name, pod));
-    EXPECT_TRUE(topology::is_same_server(pod, name));
-    EXPECT_FALSE(topology::is_same_server(pod, HostPort{name.host, 5432, "127.0.0.8"}));
-    EXPECT_FALSE(topology::is_same_server(name, HostPort{name.host, 5433}));
-    EXPECT_FALSE(topology::is_same_server(name, std::nullopt));
+    EXPECT_TRUE(routing::is_same_server(name, pod));
+    EXPECT_TRUE(routing::is_same_server(pod, name));
+    EXPECT_FALSE(routing::is_same_server(pod, HostPort{name.host, 5432, "127.0.0.8"}));
+    EXPECT_FALSE(routing::is_same_server(name, HostPort{name.host, 5433}));
+    EXPECT_FALSE(routing::is_same_server(name, std::nullopt));
 }
 
 TEST_F(GuardOfAPod, AWriteSessionOutlivesItsIpAddressAndIsCutInAFailover) {

@@ -23,14 +23,14 @@ protected:
 TEST(MemberAt, PrefersTheWritableMemberThenTheLockHolderThenOneThatIsNotGone) {
     const HostPort address{"127.0.0.1", 5432};
     Topology cluster;
-    EXPECT_EQ(topology::member_at(cluster, address), nullptr);
+    EXPECT_EQ(routing::member_at(cluster, address), nullptr);
     cluster.members.resize(5);
     cluster.members[0].role = Role::gone;
     cluster.members[2].holds_lock = true;
     cluster.members[3].writable = true;
     for (std::size_t index = 0; index < cluster.members.size(); ++index) {
         cluster.members[index].postgres = address;
-        EXPECT_EQ(topology::member_at(cluster, address),
+        EXPECT_EQ(routing::member_at(cluster, address),
                   &cluster.members[std::min<std::size_t>(index, 3)]);
     }
 }

@@ -30,10 +30,10 @@ TEST(ServerLogin, IsTheSuperuserOnlyForItsOwnCluster) {
 }
 
 TEST(ServerLogin, IsNotTheSuperuserForANamesakeElsewhere) {
-    auto settings = config::load_text(
+    auto settings = client_config::load_text(
                         "{scope: demo, etcd3: {host: a}, postgresql: {authentication: {superuser: "
                         "{username: u}}}}",
-                        "patroni.yml", config::Dialect::patctl)
+                        "patroni.yml", client_config::Dialect::patctl)
                         .value();
     Seeds source = settings.store->seeds;
     EXPECT_THAT(parameters_of(superuser_for(settings, source)), ElementsAre(Pair("user", "u")));
@@ -42,13 +42,13 @@ TEST(ServerLogin, IsNotTheSuperuserForANamesakeElsewhere) {
 }
 
 TEST(ServerLogin, IsNotTheSuperuserInAReplacedDcs) {
-    const config::Environment environment{.variable = [](const std::string& name) {
+    const client_config::Environment environment{.variable = [](const std::string& name) {
         return name == "PATRONI_SUPERUSER_USERNAME" ? std::optional<std::string>("u")
                                                     : std::nullopt;
     }};
-    const auto settings =
-        config::load({.dcs_url = "etcd3://127.0.0.1:2379"}, environment, config::Dialect::patctl)
-            .value();
+    const auto settings = client_config::load({.dcs_url = "etcd3://127.0.0.1:2379"}, environment,
+                                              client_config::Dialect::patctl)
+                              .value();
     ASSERT_THAT(configured_login(settings.configuration, "superuser").parameters, SizeIs(1));
     EXPECT_THAT(superuser_for(settings, settings.store->seeds).parameters, IsEmpty());
 }
@@ -57,7 +57,7 @@ TEST(ServerLogin, IsThatOfTheUserIfThereIsOne) {
     EXPECT_THAT(choose_login({.user = "ann"}, {}, superuser_of_demo(), "demo").parameters,
                 ElementsAre(Pair("user", "ann")));
     for (const std::string variable : {"PGUSER", "PGSERVICE"}) {
-        const config::Environment environment{.variable = [&](const std::string& name) {
+        const client_config::Environment environment{.variable = [&](const std::string& name) {
             return name == variable ? std::optional<std::string>("ann") : std::nullopt;
         }};
         const ServerLogin login = choose_login({}, environment, superuser_of_demo(), "demo");
@@ -76,9 +76,10 @@ protected:
     }
     ServerLogin login_with(const std::string& keys) const {
         const auto settings =
-            config::load_text("{scope: demo, etcd3: {host: a}, postgresql: {data_dir: " + root_ +
-                                  ", authentication: {superuser: {username: u}}, " + keys + "}}",
-                              "patroni.yml", config::Dialect::patctl)
+            client_config::load_text(
+                "{scope: demo, etcd3: {host: a}, postgresql: {data_dir: " + root_ +
+                    ", authentication: {superuser: {username: u}}, " + keys + "}}",
+                "patroni.yml", client_config::Dialect::patctl)
                 .value();
         return choose_login({}, {}, superuser_for(settings, settings.store->seeds), "demo");
     }

@@ -9,24 +9,26 @@ namespace {
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
-const ServerSetting k_work_mem{"4096", "kB", "integer", "64", "2147483647", ""};
-const ServerSetting k_buffers{"16384", "8kB", "integer", "16", "1073741823", ""};
-const ServerSetting k_timeout{"0", "ms", "integer", "0", "2147483647", ""};
-const ServerSetting k_target{"0.9", "", "real", "0", "1", ""};
-const ServerSetting k_commit{"on", "", "enum", "", "", "local,remote_write,remote_apply,on,off"};
-const ServerSetting k_autovacuum{"on", "", "bool", "", "", ""};
-const ServerSetting k_duration{"-1", "ms", "integer", "-1", "2147483647", ""};
-const ServerSetting k_file_mode{"0640", "", "integer", "0", "511", ""};
-const ServerSetting k_isolation{"read committed",
-                                "",
-                                "enum",
-                                "",
-                                "",
-                                "serializable,repeatable read,read committed,read uncommitted"};
-const ServerSetting k_dates{"ISO, MDY", "", "string", "", "", ""};
-const ServerSetting k_path{"\"$user\", public", "", "string", "", "", ""};
+const server_files::ServerSetting k_work_mem{"4096", "kB", "integer", "64", "2147483647", ""};
+const server_files::ServerSetting k_buffers{"16384", "8kB", "integer", "16", "1073741823", ""};
+const server_files::ServerSetting k_timeout{"0", "ms", "integer", "0", "2147483647", ""};
+const server_files::ServerSetting k_target{"0.9", "", "real", "0", "1", ""};
+const server_files::ServerSetting k_commit{"on", "", "enum",
+                                           "",   "", "local,remote_write,remote_apply,on,off"};
+const server_files::ServerSetting k_autovacuum{"on", "", "bool", "", "", ""};
+const server_files::ServerSetting k_duration{"-1", "ms", "integer", "-1", "2147483647", ""};
+const server_files::ServerSetting k_file_mode{"0640", "", "integer", "0", "511", ""};
+const server_files::ServerSetting k_isolation{
+    "read committed",
+    "",
+    "enum",
+    "",
+    "",
+    "serializable,repeatable read,read committed,read uncommitted"};
+const server_files::ServerSetting k_dates{"ISO, MDY", "", "string", "", "", ""};
+const server_files::ServerSetting k_path{"\"$user\", public", "", "string", "", "", ""};
 
-TEST(ServerSetting, ComparesValuesInAnyUnit) {
+TEST(server_files::ServerSetting, ComparesValuesInAnyUnit) {
     EXPECT_FALSE(k_work_mem.differs_from("4MB"));
     EXPECT_FALSE(k_work_mem.differs_from(4096));
     EXPECT_FALSE(k_work_mem.differs_from("4194304B"));
@@ -50,12 +52,12 @@ TEST(ServerSetting, ComparesValuesInAnyUnit) {
     EXPECT_TRUE(k_duration.differs_from(0)) << "-1 logs nothing, and 0 everything";
     EXPECT_FALSE(k_file_mode.differs_from("0640"));
     EXPECT_FALSE(k_file_mode.differs_from(416)) << "what YAML makes of 0640";
-    ServerSetting hidden = k_work_mem;
+    server_files::ServerSetting hidden = k_work_mem;
     hidden.is_of_login = true;
     EXPECT_FALSE(hidden.differs_from("4GB")) << "this login has its own value";
 }
 
-TEST(ServerSetting, RefusesInvalidValues) {
+TEST(server_files::ServerSetting, RefusesInvalidValues) {
     EXPECT_THAT(k_work_mem.fault_of("64kB"), IsEmpty());
     EXPECT_THAT(k_work_mem.fault_of("1kB"), HasSubstr("not from 64 to 2147483647 kB"));
     EXPECT_THAT(k_work_mem.fault_of("5min"), HasSubstr("units B, kB, MB, GB and TB"));
@@ -74,16 +76,18 @@ TEST(ServerSetting, RefusesInvalidValues) {
     EXPECT_THAT(k_work_mem.fault_of("\x1b[2J"), ::testing::Not(HasSubstr("\x1b")));
 }
 
-TEST(ServerSettings, APasswordThatTheServerRepeatsIsMasked) {
-    EXPECT_EQ(without_password("no hush, hushhush", "hush"), "no ***, ******");
-    EXPECT_EQ(without_password("a*b", "*"), "a***b") << "the mask holds this password itself";
-    EXPECT_EQ(without_password("text", ""), "text");
+TEST(server_files::ServerSettings, APasswordThatTheServerRepeatsIsMasked) {
+    EXPECT_EQ(server_files::without_password("no hush, hushhush", "hush"), "no ***, ******");
+    EXPECT_EQ(server_files::without_password("a*b", "*"), "a***b")
+        << "the mask holds this password itself";
+    EXPECT_EQ(server_files::without_password("text", ""), "text");
 }
 
-TEST(ServerSettings, NeedPguser) {
-    patroni::config::Environment environment;
+TEST(server_files::ServerSettings, NeedPguser) {
+    patroni::client_config::Environment environment;
     environment.variable = [](const std::string&) { return std::nullopt; };
-    const auto settings = server_settings(patroni::HostPort{"127.0.0.1", 1}, {environment});
+    const auto settings =
+        server_files::server_settings(patroni::HostPort{"127.0.0.1", 1}, {environment});
     ASSERT_TRUE(settings);
     EXPECT_THAT(*settings, IsEmpty());
 }

@@ -23,7 +23,7 @@ ClusterStatus strict_cluster(const char* tags_of_pg3) {
     return cluster;
 }
 
-topology::CommitPath strict_path(const ClusterStatus& cluster, const char* level = "on") {
+report::CommitPath strict_path(const ClusterStatus& cluster, const char* level = "on") {
     const Value parameters = Value::object({{"synchronous_commit", level}});
     return {cluster, Value::object({{"synchronous_mode", true},
                                     {"synchronous_mode_strict", true},

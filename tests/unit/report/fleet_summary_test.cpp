@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// A cluster without a leader lock, with this configuration.
@@ -71,4 +71,4 @@ TEST(FleetSummary, UnreadableLeaderKeyIsUnknown) {
 }
 
 }  // namespace
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -75,11 +75,11 @@ TEST(ManyMembers, LiveClusterInLinearTime) {
         cluster.scope = "demo";
         cluster.members = published_members(count);
         std::ranges::sort(cluster.members, {}, &PublishedMember::name);
-        topology::LiveCluster live("demo", std::nullopt);
+        routing::LiveCluster live("demo", std::nullopt);
         live.start_events();
         for (std::uint64_t i = 0; i < 3; ++i) {
             cluster.members.front().lag = i;
-            live.on_cluster_changed(&cluster, topology::LiveCluster::Time{});
+            live.on_cluster_changed(&cluster, routing::LiveCluster::Time{});
         }
         EXPECT_EQ(live.topology()->members.size(), count);
     });

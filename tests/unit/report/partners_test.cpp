@@ -9,7 +9,7 @@
 namespace patroni::testing::partners {
 namespace {
 
-using Link = topology::Partner::Link;
+using Link = report::Partner::Link;
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
@@ -33,9 +33,9 @@ ClusterStatus site(const std::string& name, std::string upstream = {}, const cha
     return cluster;
 }
 
-std::vector<topology::SeenCluster> seen(const std::vector<ClusterStatus>& clusters,
-                                        bool are_named = false) {
-    std::vector<topology::SeenCluster> all;
+std::vector<report::SeenCluster> seen(const std::vector<ClusterStatus>& clusters,
+                                      bool are_named = false) {
+    std::vector<report::SeenCluster> all;
     all.reserve(clusters.size());
     for (const ClusterStatus& cluster : clusters) {
         all.push_back({&cluster, codec::site_of(cluster, "dcs"), are_named});
@@ -46,7 +46,7 @@ std::vector<topology::SeenCluster> seen(const std::vector<ClusterStatus>& cluste
 std::vector<Link> links_of(const ClusterStatus& own, const std::vector<ClusterStatus>& others,
                            bool are_named = false, const std::vector<Partnership>& known = {}) {
     std::vector<Link> links;
-    for (const auto& partner : topology::find_partners(
+    for (const auto& partner : report::find_partners(
              {&own, codec::site_of(own, "dcs")}, own.upstream, seen(others, are_named), known)) {
         links.push_back(partner.link);
     }
@@ -55,7 +55,7 @@ std::vector<Link> links_of(const ClusterStatus& own, const std::vector<ClusterSt
 
 ClusterStatus compared(ClusterStatus own, const std::vector<ClusterStatus>& others,
                        std::vector<Partnership>& known, const std::string& source = "dcs") {
-    topology::compare_with_partners(own, codec::site_of(own, source), seen(others), known);
+    report::compare_with_partners(own, codec::site_of(own, source), seen(others), known);
     return own;
 }
 
@@ -123,8 +123,8 @@ TEST(Partners, ThatBothAcceptWritesHaveAProblem) {
         ASSERT_TRUE(cluster.has_problem(problem_kind::writable_partner));
         EXPECT_EQ(cluster.problems.front().severity, Severity::critical);
     }
-    EXPECT_TRUE(topology::is_shared_with_upstream(west, west.problems.front()));
-    EXPECT_FALSE(topology::is_shared_with_upstream(east, east.problems.front()));
+    EXPECT_TRUE(report::is_shared_with_upstream(west, west.problems.front()));
+    EXPECT_FALSE(report::is_shared_with_upstream(east, east.problems.front()));
 }
 
 TEST(Partners, ThatFollowEachOtherHaveAProblemUntilOneIsPromoted) {

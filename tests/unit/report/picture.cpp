@@ -103,7 +103,7 @@ Picture& Picture::overview(std::size_t member, Result<ClusterOverview> answer) {
 }
 
 StatusReport Picture::report() const {
-    return topology::assemble_report(discovery, observations, overviews);
+    return report::assemble_report(discovery, observations, overviews);
 }
 
 ClusterStatus Picture::only() const {

@@ -41,8 +41,8 @@ public:
     ClusterStatus only() const;
 
     Census discovery;
-    std::vector<topology::Observation> observations;
-    std::vector<topology::OverviewAnswer> overviews;
+    std::vector<observe::Observation> observations;
+    std::vector<observe::OverviewAnswer> overviews;
 };
 
 /// The cluster "demo" in a DCS, with the system identifier "1".

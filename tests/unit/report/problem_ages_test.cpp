@@ -6,7 +6,7 @@ namespace patroni::testing {
 namespace {
 
 TEST(ProblemAges, APrimaryThatStaysWithoutTheLockIsCritical) {
-    topology::ProblemAges ages;
+    report::ProblemAges ages;
     const auto severity_at = [&](int second) {
         ClusterProblem problem{"without_lock", "pg1", "", Severity::warning,
                                std::chrono::seconds(30)};
@@ -20,7 +20,7 @@ TEST(ProblemAges, APrimaryThatStaysWithoutTheLockIsCritical) {
 }
 
 TEST(ProblemAges, CountFromTheFirstReport) {
-    topology::ProblemAges ages;
+    report::ProblemAges ages;
     const auto lasted_at = [&](int second, bool is_there = true) {
         ClusterStatus status;
         if (is_there) {

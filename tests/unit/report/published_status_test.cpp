@@ -32,7 +32,7 @@ protected:
         Census discovery;
         discovery.source = "kubernetes";
         discovery.clusters.emplace("demo", stored);
-        std::vector<topology::Observation> observations;
+        std::vector<observe::Observation> observations;
         for (const PublishedMember& member : stored.members) {
             discovery.members.push_back({.name = member.name,
                                          .scope = "demo",
@@ -42,8 +42,8 @@ protected:
             observations.emplace_back().answer = Error{
                 .kind = ErrorKind::unreachable, .message = "no way", .http_status = http_status};
         }
-        StatusReport result = topology::assemble_report(discovery, observations, {});
-        topology::set_verdicts_from_pods(discovery, now, result);
+        StatusReport result = report::assemble_report(discovery, observations, {});
+        report::set_verdicts_from_pods(discovery, now, result);
         return result;
     }
     ClusterStatus status() const { return report().clusters.at(0); }
@@ -107,7 +107,7 @@ TEST_F(PodsOutOfReach, ThePodOverridesWhatItsMemberHasPublished) {
         EXPECT_EQ(status().verdict, expected);
         EXPECT_THAT(status().members[index].reasons,
                     ::testing::Contains(problem_kind::not_running));
-        EXPECT_EQ(topology::summarize(stored, "demo").verdict, expected);
+        EXPECT_EQ(report::summarize(stored, "demo").verdict, expected);
     }
 }
 
@@ -116,7 +116,7 @@ TEST_F(PodsOutOfReach, AServiceMustRouteToTheLeader) {
     stored.missing_labels = {"role=master"};
     EXPECT_THAT(status().problems,
                 ElementsAre(Field(&ClusterProblem::message, HasSubstr("selects role=master"))));
-    EXPECT_THAT(topology::summarize(stored, "demo").reasons,
+    EXPECT_THAT(report::summarize(stored, "demo").reasons,
                 ElementsAre(problem_kind::service_address));
 }
 

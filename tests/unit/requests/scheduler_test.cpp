@@ -6,7 +6,7 @@
 #include <chrono>
 #include <cstdint>
 
-namespace patroni::monitoring {
+namespace patroni::requests {
 namespace {
 
 using namespace std::chrono_literals;
@@ -132,4 +132,4 @@ TEST_F(Scheduling, CallsNeverDelayANeed) {
 }
 
 }  // namespace
-}  // namespace patroni::monitoring
+}  // namespace patroni::requests

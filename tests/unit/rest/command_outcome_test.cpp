@@ -121,8 +121,8 @@ Expected expected_of(std::string_view method, std::string_view path, int status,
     return {path == "/reinitialize" ? unknown : rejected, Reason::bad_request};
 }
 
-protocol::Response response_of(const Value& line) {
-    protocol::Response response;
+http_protocol::Response response_of(const Value& line) {
+    http_protocol::Response response;
     response.status = static_cast<int>(*line.find("status")->if_int());
     response.body = *line.find("body")->if_string();
     for (const Value& header : *line.find("headers")->if_array()) {
@@ -132,7 +132,7 @@ protocol::Response response_of(const Value& line) {
     return response;
 }
 
-protocol::Response text_response(int status, std::string body) {
+http_protocol::Response text_response(int status, std::string body) {
     return {status, "X", {{"Content-Type", "text/html"}}, std::move(body)};
 }
 

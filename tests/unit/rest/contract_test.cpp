@@ -21,7 +21,7 @@ namespace {
 struct Recorded {
     Version version;
     std::string name, target;
-    protocol::Response response;
+    http_protocol::Response response;
 };
 
 std::string path_of_target(const std::string& target) {

@@ -9,8 +9,8 @@ namespace {
 
 using ::testing::HasSubstr;
 
-protocol::Response answer(int status, std::string body) {
-    protocol::Response response;
+http_protocol::Response answer(int status, std::string body) {
+    http_protocol::Response response;
     response.status = status;
     response.body = std::move(body);
     return response;

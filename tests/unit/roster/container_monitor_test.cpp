@@ -82,7 +82,7 @@ TEST_F(MonitorOfContainers, WithoutAScopeChoosesNoneOfSeveral) {
                 ::testing::ThrowsMessage<Failure>(::testing::HasSubstr("several clusters")));
 }
 
-using topology::ObservedCluster;
+using observe::ObservedCluster;
 
 /// The first member is the primary. The keys of the members are their names.
 ObservedCluster running_cluster(const std::string& identifier,
@@ -105,7 +105,7 @@ TEST(FirstChoice, IgnoresAMemberWithOtherDataThatASeedLists) {
     ObservedCluster stray = running_cluster("1", {"y"});
     own.members[0].discovered.notes = stray.members[0].discovered.notes = {};
     own.lock_holder = "x";
-    EXPECT_EQ(topology::ClusterChoice().choose({&stray, &own}), &own);
+    EXPECT_EQ(observe::ClusterChoice().choose({&stray, &own}), &own);
 }
 
 class ChosenCluster : public ::testing::Test {
@@ -113,7 +113,7 @@ protected:
     ChosenCluster() { choice_.choose({&own_}); }
 
     ObservedCluster own_ = running_cluster("1", {"x", "y"});
-    topology::ClusterChoice choice_;
+    observe::ClusterChoice choice_;
 };
 
 TEST_F(ChosenCluster, GetsANewIdentifierFromItsOwnMembers) {

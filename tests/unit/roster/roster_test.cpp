@@ -111,7 +111,7 @@ TEST_F(RememberedMembers, AreNotMistakenForANamesakeWithoutData) {
     twin_.add_member("a1");
     put("twin:patroni", twin_, "a1");
     const auto own = [&] {
-        return topology::select_cluster(client.status(k_limit).clusters, "a").value();
+        return observe::select_cluster(client.status(k_limit).clusters, "a").value();
     };
     EXPECT_EQ(own().lock_holder, "patroni@a1");
     sim_.kill("a1");

@@ -6,7 +6,7 @@
 
 #include <cmath>
 
-namespace patroni::topology {
+namespace patroni::routing {
 namespace {
 
 using ::testing::ElementsAre;
@@ -130,4 +130,4 @@ TEST_F(ReadsByAge, OpenSessionsEndOnlyOnAnOldReplicaWithoutAStream) {
 }
 
 }  // namespace
-}  // namespace patroni::topology
+}  // namespace patroni::routing

@@ -11,9 +11,9 @@ namespace patroni::testing {
 namespace {
 
 using namespace std::chrono_literals;
-using topology::LifeSign;
-using topology::LockExpiry;
-using topology::Successor;
+using observe::LifeSign;
+using routing::LockExpiry;
+using routing::Successor;
 
 /// A cluster with a failover candidate and the default timing.
 class LockExpiryOfLeader : public ::testing::Test {

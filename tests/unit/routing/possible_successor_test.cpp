@@ -6,21 +6,21 @@ namespace patroni::testing {
 namespace {
 
 using namespace std::chrono_literals;
-using topology::LifeSign;
-using topology::Successor;
+using observe::LifeSign;
+using routing::Successor;
 
 class SuccessionOfAReplica : public ::testing::Test {
 protected:
-    static constexpr topology::Contact::Time k_leader_responded{1h};
+    static constexpr observe::Contact::Time k_leader_responded{1h};
 
-    topology::Succession after(ErrorKind error, LifeSign sign, std::chrono::seconds time) {
+    routing::Succession after(ErrorKind error, LifeSign sign, std::chrono::seconds time) {
         TopologyMember replica;
         replica.api = Origin{false, {"127.0.0.2", 8008}};
-        topology::Contacts contacts;
+        observe::Contacts contacts;
         contacts.on_result(*replica.api, {Error{.kind = error}}, sign, k_leader_responded + time);
-        topology::Contact leader;
+        observe::Contact leader;
         leader.responded_at = k_leader_responded;
-        return topology::find_succession({&replica}, contacts, leader, {});
+        return routing::find_succession({&replica}, contacts, leader, {});
     }
 };
 

@@ -18,7 +18,7 @@ protected:
 
     /// `primary` has no name if no container responds as primary.
     std::string holder(const Named& leader, const Named& primary) {
-        topology::ObservedCluster status;
+        observe::ObservedCluster status;
         status.lock_holder = leader.name;
         if (!primary.name.empty()) {
             MemberHealth& row = status.members.emplace_back();
@@ -33,7 +33,7 @@ protected:
         return lock_.find(status, &published).value().holder;
     }
 
-    topology::ReportedLock lock_;
+    routing::ReportedLock lock_;
     std::string patroni_name_;  ///< Of the primary.
 };
 

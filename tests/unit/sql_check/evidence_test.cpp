@@ -8,21 +8,23 @@
 namespace patroni::testing::cluster_problems {
 namespace {
 
-using sql::TestResult;
+using sql_check::TestResult;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 
 constexpr const char* k_read_only =
     R"({"postgresql": {"parameters": {"default_transaction_read_only": true}}})";
 
-sql::Evidence login(TestResult test = TestResult::unknown) {
-    return {
-        .member = "p", .login = sql::LoginResult::accepted, .is_read_only = false, .test = test};
+sql_check::Evidence login(TestResult test = TestResult::unknown) {
+    return {.member = "p",
+            .login = sql_check::LoginResult::accepted,
+            .is_read_only = false,
+            .test = test};
 }
 
-ClusterStatus with(const sql::Evidence& evidence, const char* config = "{}") {
+ClusterStatus with(const sql_check::Evidence& evidence, const char* config = "{}") {
     ClusterStatus cluster = two_members(config).only();
-    sql::add_evidence(evidence, cluster);
+    sql_check::add_evidence(evidence, cluster);
     return cluster;
 }
 
@@ -34,13 +36,13 @@ TEST(SqlEvidence, OnlyATestWriteIsCalledCommitted) {
 }
 
 TEST(SqlEvidence, OfAFormerPrimaryIsIgnored) {
-    sql::Evidence old = login(TestResult::committed);
+    sql_check::Evidence old = login(TestResult::committed);
     old.member = "r";
     EXPECT_EQ(with(old).write_evidence, WriteEvidence::patroni);
 }
 
 TEST(SqlEvidence, AServerThatIsShuttingDownRefusesWrites) {
-    const ClusterStatus cluster = with({.member = "p", .login = sql::LoginResult::not_ready});
+    const ClusterStatus cluster = with({.member = "p", .login = sql_check::LoginResult::not_ready});
     EXPECT_FALSE(cluster.accepts_writes());
     EXPECT_EQ(advice::writes_of(cluster), advice::Writes::refused);
 }
@@ -72,14 +74,14 @@ TEST(SqlEvidence, TheServerTakesPrecedenceOverTheDynamicConfiguration) {
 }
 
 TEST(SqlEvidence, ASettingOfTheRoleRefutesNothing) {
-    sql::Evidence hidden = login(TestResult::committed);
+    sql_check::Evidence hidden = login(TestResult::committed);
     hidden.is_read_only.reset();
     EXPECT_FALSE(with(hidden, k_read_only).accepts_writes());
     EXPECT_THAT(with(hidden).unchecked, ElementsAre("read_only"));
 }
 
 TEST(SqlEvidence, TheSlotOfAMemberIsReportedWithThatMember) {
-    sql::Evidence found = login();
+    sql_check::Evidence found = login();
     found.statistics.slots = {{.name = "r", .retained_bytes = 1'000'000'000}};
     EXPECT_EQ(with(found).verdict, Verdict::ok);
     found.statistics.slots.front().name = "feed";

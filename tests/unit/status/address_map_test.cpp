@@ -99,8 +99,8 @@ TEST_F(AddressMap, PrefersTheKeyWithTheScope) {
 
 TEST_F(AddressMap, LeavesThePublishedAddressToAStandbyCluster) {
     const ClusterStatus cluster = Client(mapped(etcd())).status(30s).clusters.at(0);
-    EXPECT_TRUE(topology::has_server(cluster, private_host("pg1") + ":" + port));
-    EXPECT_FALSE(topology::has_server(cluster, sim.postgres("pg1").text()));
+    EXPECT_TRUE(report::has_server(cluster, private_host("pg1") + ":" + port));
+    EXPECT_FALSE(report::has_server(cluster, sim.postgres("pg1").text()));
 }
 
 TEST_F(AddressMap, AcceptsACertificateForTheMappedHostButNoThirdOne) {

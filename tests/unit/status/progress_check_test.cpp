@@ -80,14 +80,14 @@ TEST(StallCheck, LeavesTheHandshakeOfAStandbyAllOfItsTime) {
     const ScriptedServer busy([](const SeenRequest&) { return std::nullopt; });
     std::vector<RosterEntry> members(1);
     members[0].api = Origin{true, busy.address()};
-    std::vector<topology::Observation> observations(1);
+    std::vector<observe::Observation> observations(1);
     boost::asio::io_context context;
     transport::HttpClient http(context);
     const auto deadline = std::chrono::steady_clock::now() + 500ms;
 
     SamplesByAddress samples;
     observations[0].notes.is_stalled.reset();
-    const auto dispatcher = std::make_shared<monitoring::Dispatcher>(http);
+    const auto dispatcher = std::make_shared<requests::Dispatcher>(http);
     check_progress(*dispatcher, {.deadlines = {.total = deadline, .connect = 100ms}}, members,
                    observations, samples, {ProgressQuestion()}, [] {});
     context.run();
@@ -180,8 +180,8 @@ protected:
 
 private:
     Census census_{{.members = std::vector<RosterEntry>(2)}};
-    std::vector<topology::Observation> observations_{{.answer = MemberStatus()},
-                                                     {.answer = MemberStatus()}};
+    std::vector<observe::Observation> observations_{{.answer = MemberStatus()},
+                                                    {.answer = MemberStatus()}};
 };
 
 TEST_F(ReplayCheck, IsNotNeededForAnIncompleteRecord) {

@@ -28,7 +28,7 @@ protected:
         Picture picture;
         picture.answers("p", primary_at(written)).answers("r", replica);
         questions_ = sample_replicas(picture.discovery, picture.observations, samples_,
-                                     topology::SampleTime(time))
+                                     observe::SampleTime(time))
                          .size();
         return problem_kinds(picture.only());
     }
@@ -115,7 +115,7 @@ protected:
         Picture picture;
         picture.answers("s", standby_leader_at(received, replayed)).store(cluster);
         sample_replicas(picture.discovery, picture.observations, samples_,
-                        topology::SampleTime(time));
+                        observe::SampleTime(time));
         return problem_kinds(picture.only());
     }
 

@@ -14,7 +14,7 @@
 
 namespace patroni::transport::test {
 
-using Outcome = Result<protocol::Response>;
+using Outcome = Result<http_protocol::Response>;
 using std::chrono::milliseconds;
 
 /// An HttpClient and its io_context. Fails if a test leaves a file descriptor open.

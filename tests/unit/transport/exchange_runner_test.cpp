@@ -12,7 +12,7 @@
 namespace patroni::transport::test {
 namespace {
 
-using protocol::HttpExchange;
+using http_protocol::HttpExchange;
 
 /// A peer whose response never ends and is always available.
 class EndlessStream final : public SocketStream {

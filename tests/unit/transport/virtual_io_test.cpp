@@ -33,7 +33,7 @@ protected:
 
     std::string fetch() {
         std::string outcome;
-        http_.start(call_, [&, start = world_.now()](Result<protocol::Response> result) {
+        http_.start(call_, [&, start = world_.now()](Result<http_protocol::Response> result) {
             outcome = result ? result->body : std::string(to_string(result.error().kind));
             outcome += " after " + std::to_string((world_.now() - start) / 1ms);
         });

@@ -23,11 +23,11 @@ class ReadPrefix final : public ReadDialogue {
 public:
     ReadPrefix(std::string prefix, Access access);
 
-    protocol::Request start() override;
-    Step resume(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    Step resume(const http_protocol::Response& response) override;
 
 private:
-    Step snapshot_of(const protocol::Response& response) const;
+    Step snapshot_of(const http_protocol::Response& response) const;
 
     std::string prefix_;
     Access access_;
@@ -42,8 +42,8 @@ public:
     /// `path` is "/NAME".
     ReadService(std::string path, Access access);
 
-    protocol::Request start() override;
-    Step resume(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    Step resume(const http_protocol::Response& response) override;
 
 private:
     std::string path_;
@@ -56,16 +56,16 @@ class WriteKey final : public WriteDialogue {
 public:
     WriteKey(StoreWrite write, Access access);
 
-    protocol::Request start() override;
-    WriteStep resume(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    WriteStep resume(const http_protocol::Response& response) override;
     bool is_write() const override { return !settled_; }
     std::optional<StoreOutcome> settled() const override { return settled_; }
 
 private:
-    WriteStep on_success(const protocol::Response& response);
-    WriteStep on_conflict(const protocol::Response& response);
-    StoreOutcome on_current_key(const protocol::Response& response) const;
-    protocol::Request read_key() const;
+    WriteStep on_success(const http_protocol::Response& response);
+    WriteStep on_conflict(const http_protocol::Response& response);
+    StoreOutcome on_current_key(const http_protocol::Response& response) const;
+    http_protocol::Request read_key() const;
 
     StoreWrite write_;
     Access access_;
@@ -88,13 +88,13 @@ public:
                 std::function<Time()> clock = steady_now);
 
     WatchStep start(const std::string& endpoint) override;
-    WatchStep on_response(const protocol::Response& response) override;
+    WatchStep on_response(const http_protocol::Response& response) override;
 
 private:
     using Entries = std::vector<Entry>;
 
-    WatchStep on_entries(const protocol::Response& response);
-    WatchStep on_missing(const protocol::Response& response);
+    WatchStep on_entries(const http_protocol::Response& response);
+    WatchStep on_missing(const http_protocol::Response& response);
     WatchStep on_state(Entries entries, std::uint64_t index, Time now);
     WatchStep serve(std::vector<WatchEvent> events);
     std::vector<WatchEvent> changed_state(Entries entries);

@@ -9,7 +9,7 @@
 namespace patroni::dcs::consul {
 namespace {
 
-Refusal undecodable(const protocol::Response& response, std::string detail) {
+Refusal undecodable(const http_protocol::Response& response, std::string detail) {
     return {
         answered_error(ErrorKind::decode, response,
                        "not a response of Consul's catalog: " + std::move(detail), response.body),
@@ -21,12 +21,12 @@ Refusal undecodable(const protocol::Response& response, std::string detail) {
 ReadPrefix::ReadPrefix(std::string prefix, Access access)
     : prefix_(std::move(prefix)), access_(std::move(access)) {}
 
-protocol::Request ReadPrefix::start() {
+http_protocol::Request ReadPrefix::start() {
     is_checking_rights_ = false;
     return kv_request("GET", prefix_, "recurse=1&consistent=1", access_);
 }
 
-Step ReadPrefix::resume(const protocol::Response& response) {
+Step ReadPrefix::resume(const http_protocol::Response& response) {
     const bool missing = response.status == 404 && index_of(response);
     // The token may see the prefix, so there really are no keys. The prefix "/" gets a 400.
     if (is_checking_rights_ && (missing || response.status == 200 || response.status == 400)) {
@@ -46,7 +46,7 @@ Step ReadPrefix::resume(const protocol::Response& response) {
     return Snapshot{.revision = missing_at_};
 }
 
-Step ReadPrefix::snapshot_of(const protocol::Response& response) const {
+Step ReadPrefix::snapshot_of(const http_protocol::Response& response) const {
     auto entries = parse_entries(response.body);
     if (!entries) {
         return Refusal{
@@ -62,12 +62,12 @@ Step ReadPrefix::snapshot_of(const protocol::Response& response) const {
 ReadService::ReadService(std::string path, Access access)
     : path_(std::move(path)), access_(std::move(access)) {}
 
-protocol::Request ReadService::start() {
+http_protocol::Request ReadService::start() {
     return api_request("GET", "/v1/catalog/service" + percent_encode_path(path_), "consistent=1",
                        access_);
 }
 
-Step ReadService::resume(const protocol::Response& response) {
+Step ReadService::resume(const http_protocol::Response& response) {
     if (response.status != 200) {
         return explain(response, "read the service " + path_.substr(1));
     }

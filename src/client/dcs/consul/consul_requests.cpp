@@ -32,7 +32,7 @@ constexpr std::string_view k_many_connections = "too many concurrent connections
 
 /// Since Consul 1.15 the text continues with the names of the token and the key. An agent puts its
 /// own words before those of the server.
-Error denied(const protocol::Response& response, const std::string& what) {
+Error denied(const http_protocol::Response& response, const std::string& what) {
     const bool unknown = contains(response.body, "ACL not found");
     return answered_error(ErrorKind::unauthorized, response,
                           unknown ? "Consul does not know this token. Check the ACL token, such "
@@ -43,7 +43,7 @@ Error denied(const protocol::Response& response, const std::string& what) {
 }
 
 /// Consul responds with plain text, and to a missing key with status 404 and an index.
-bool is_of_other_service(const protocol::Response& response) {
+bool is_of_other_service(const http_protocol::Response& response) {
     return response.status / 100 == 3 || response.status == 401 || response.status == 404 ||
            trim(response.body).starts_with('<');
 }
@@ -85,9 +85,9 @@ Access access_of(const Seeds& seeds) {
     return {seeds.token, seeds.datacenter, CredentialFile::of(seeds)};
 }
 
-protocol::Request api_request(std::string method, std::string path, std::string_view query,
-                              const Access& access) {
-    protocol::Request request;
+http_protocol::Request api_request(std::string method, std::string path, std::string_view query,
+                                   const Access& access) {
+    http_protocol::Request request;
     request.method = std::move(method);
     request.target = std::move(path);
     char separator = '?';
@@ -109,22 +109,22 @@ protocol::Request api_request(std::string method, std::string path, std::string_
     return request;
 }
 
-protocol::Request kv_request(std::string method, std::string_view key, std::string_view query,
-                             const Access& access) {
+http_protocol::Request kv_request(std::string method, std::string_view key, std::string_view query,
+                                  const Access& access) {
     return api_request(std::move(method), path_of(key), query, access);
 }
 
-std::optional<std::uint64_t> index_of(const protocol::Response& response) {
+std::optional<std::uint64_t> index_of(const http_protocol::Response& response) {
     const auto text = response.header("X-Consul-Index");
     return text ? parse_integer<std::uint64_t>(trim(*text)) : std::nullopt;
 }
 
 // The header exists if ACLs are enabled.
-bool may_hide_keys(const protocol::Response& response) {
+bool may_hide_keys(const http_protocol::Response& response) {
     return response.header("X-Consul-Default-Acl-Policy").value_or("allow") != "allow";
 }
 
-Refusal explain(const protocol::Response& response, const std::string& what) {
+Refusal explain(const http_protocol::Response& response, const std::string& what) {
     Refusal refusal;
     Error& error = refusal.error;
     error = failed_request("Consul", response, what);
@@ -160,7 +160,7 @@ Refusal explain(const protocol::Response& response, const std::string& what) {
     return refusal;
 }
 
-bool may_have_acted(const protocol::Response& response) {
+bool may_have_acted(const http_protocol::Response& response) {
     // With one of these texts nothing was written, even if the agent forwarded the request.
     if (response.status >= 500) {
         return !contains(response.body, k_no_leader) && !contains(response.body, k_no_datacenter) &&
@@ -196,7 +196,7 @@ Result<std::vector<Entry>> parse_entries(std::string_view body) {
     return entries;
 }
 
-HiddenKeys hidden_keys(const protocol::Response& response, const Access& access) {
+HiddenKeys hidden_keys(const http_protocol::Response& response, const Access& access) {
     if (response.header("X-Consul-Results-Filtered-By-Acls").value_or("") == "true") {
         return HiddenKeys::some;
     }

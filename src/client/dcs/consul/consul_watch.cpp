@@ -80,7 +80,7 @@ Ask WatchPrefix::next() {
     return query;
 }
 
-WatchStep WatchPrefix::on_response(const protocol::Response& response) {
+WatchStep WatchPrefix::on_response(const http_protocol::Response& response) {
     const bool missing = response.status == 404 && index_of(response);
     // See ReadPrefix::resume().
     if (std::exchange(is_checking_rights_, false)) {
@@ -95,7 +95,7 @@ WatchStep WatchPrefix::on_response(const protocol::Response& response) {
     return {.next = explain(response, "read " + prefix_)};
 }
 
-WatchStep WatchPrefix::on_entries(const protocol::Response& response) {
+WatchStep WatchPrefix::on_entries(const http_protocol::Response& response) {
     auto entries = parse_entries(response.body);
     if (!entries) {
         return {.next = Refusal{answered_error(entries.error().kind, response,
@@ -108,7 +108,7 @@ WatchStep WatchPrefix::on_entries(const protocol::Response& response) {
     return on_state(std::move(*entries), index_of(response).value_or(0), clock_());
 }
 
-WatchStep WatchPrefix::on_missing(const protocol::Response& response) {
+WatchStep WatchPrefix::on_missing(const http_protocol::Response& response) {
     answer_bytes_ = 0;
     if (may_hide_keys(response)) {
         // A token without rights must not look like a cluster without keys.

@@ -13,7 +13,7 @@ using Kind = StoreWrite::Kind;
 WriteKey::WriteKey(StoreWrite write, Access access)
     : write_(std::move(write)), access_(std::move(access)) {}
 
-protocol::Request WriteKey::start() {
+http_protocol::Request WriteKey::start() {
     settled_.reset();
     if (write_.kind == Kind::remove_prefix) {
         return kv_request("DELETE", write_.key, "recurse=1", access_);
@@ -28,7 +28,7 @@ protocol::Request WriteKey::start() {
     return request;
 }
 
-WriteStep WriteKey::resume(const protocol::Response& response) {
+WriteStep WriteKey::resume(const http_protocol::Response& response) {
     if (settled_) {
         return on_current_key(response);
     }
@@ -53,11 +53,11 @@ WriteStep WriteKey::resume(const protocol::Response& response) {
     return refusal;
 }
 
-protocol::Request WriteKey::read_key() const {
+http_protocol::Request WriteKey::read_key() const {
     return kv_request("GET", write_.key, "consistent=1", access_);
 }
 
-WriteStep WriteKey::on_success(const protocol::Response& response) {
+WriteStep WriteKey::on_success(const http_protocol::Response& response) {
     StoreOutcome outcome = done_outcome(response.status);
     if (write_.kind != Kind::put) {
         return outcome;
@@ -66,7 +66,7 @@ WriteStep WriteKey::on_success(const protocol::Response& response) {
     return read_key();
 }
 
-WriteStep WriteKey::on_conflict(const protocol::Response& response) {
+WriteStep WriteKey::on_conflict(const http_protocol::Response& response) {
     if (!write_.expected) {
         StoreOutcome outcome;
         outcome.kind = OutcomeKind::rejected;
@@ -79,7 +79,7 @@ WriteStep WriteKey::on_conflict(const protocol::Response& response) {
     return read_key();
 }
 
-StoreOutcome WriteKey::on_current_key(const protocol::Response& response) const {
+StoreOutcome WriteKey::on_current_key(const http_protocol::Response& response) const {
     std::optional<StoredKey> current;
     if (auto entries = parse_entries(response.status == 200 ? response.body : "[]")) {
         const auto found = std::ranges::find(*entries, write_.key, &Entry::key);

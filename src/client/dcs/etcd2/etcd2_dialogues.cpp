@@ -17,8 +17,10 @@ class ReadNodes final : public ReadDialogue {
 public:
     explicit ReadNodes(Credentials credentials) : credentials_(std::move(credentials)) {}
 
-    protocol::Request start() override { return api_request("GET", "/v2/members", credentials_); }
-    Step resume(const protocol::Response& response) override {
+    http_protocol::Request start() override {
+        return api_request("GET", "/v2/members", credentials_);
+    }
+    Step resume(const http_protocol::Response& response) override {
         if (response.status != 200) {
             return explain(response, "/v2/members");
         }

@@ -27,8 +27,8 @@ public:
     /// `path` has no trailing slash: "/service/demo".
     ReadTree(std::string path, Credentials credentials, Missing missing = Missing::error);
 
-    protocol::Request start() override;
-    Step resume(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    Step resume(const http_protocol::Response& response) override;
 
 private:
     std::string path_;
@@ -41,15 +41,15 @@ class WriteKey final : public WriteDialogue {
 public:
     WriteKey(StoreWrite write, Credentials credentials);
 
-    protocol::Request start() override;
-    WriteStep resume(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    WriteStep resume(const http_protocol::Response& response) override;
     bool is_write() const override { return !is_reading_; }
     std::optional<StoreOutcome> settled() const override;
 
 private:
-    WriteStep on_success(const protocol::Response& response) const;
-    WriteStep on_error(const protocol::Response& response);
-    StoreOutcome on_current_key(const protocol::Response& response) const;
+    WriteStep on_success(const http_protocol::Response& response) const;
+    WriteStep on_error(const http_protocol::Response& response);
+    StoreOutcome on_current_key(const http_protocol::Response& response) const;
 
     StoreWrite write_;
     Credentials credentials_;
@@ -63,8 +63,8 @@ public:
     WatchTree(std::string path, Credentials credentials,
               std::shared_ptr<StoreIdentity> identity = nullptr);
 
-    WatchStep on_response(const protocol::Response& response) override;
-    WatchStep on_opened(const protocol::Response& head) override;
+    WatchStep on_response(const http_protocol::Response& response) override;
+    WatchStep on_opened(const http_protocol::Response& head) override;
     std::unique_ptr<ReadDialogue> reader() const override;
 
 private:

@@ -35,11 +35,11 @@ ReadTree::ReadTree(std::string path, Credentials credentials, Missing missing)
     : path_(std::move(path)), credentials_(std::move(credentials)), missing_(missing) {}
 
 // Without a quorum, a node that is cut off would return old values.
-protocol::Request ReadTree::start() {
+http_protocol::Request ReadTree::start() {
     return key_request("GET", path_, "?recursive=true&quorum=true", credentials_);
 }
 
-Step ReadTree::resume(const protocol::Response& response) {
+Step ReadTree::resume(const http_protocol::Response& response) {
     if (missing_ == Missing::empty && error_code(response) == k_key_not_found) {
         return store_state(response);
     }

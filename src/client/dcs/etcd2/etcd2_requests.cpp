@@ -21,7 +21,7 @@ struct ApiError {
     std::string message;
 };
 
-ApiError read_error(const protocol::Response& response) {
+ApiError read_error(const http_protocol::Response& response) {
     const auto document = codec::parse_json(response.body);
     if (!document) {
         return {};
@@ -31,7 +31,7 @@ ApiError read_error(const protocol::Response& response) {
 
 }  // namespace
 
-Snapshot store_state(const protocol::Response& response) {
+Snapshot store_state(const http_protocol::Response& response) {
     const auto number = [&](const char* header) {
         return parse_integer<std::uint64_t>(response.header(header).value_or("")).value_or(0);
     };
@@ -46,11 +46,11 @@ std::uint64_t revision_of(const Value& node) {
     return codec::natural_field(node, "modifiedIndex").value_or(0);
 }
 
-std::optional<std::int64_t> error_code(const protocol::Response& response) {
+std::optional<std::int64_t> error_code(const http_protocol::Response& response) {
     return read_error(response).code;
 }
 
-Refusal explain(const protocol::Response& response, const std::string& path) {
+Refusal explain(const http_protocol::Response& response, const std::string& path) {
     const auto [code, message] = read_error(response);
     if (!code) {
         // A missing key has an error document. A 404 without one comes from the web server of an
@@ -94,7 +94,7 @@ Refusal explain(const protocol::Response& response, const std::string& path) {
 
 // Without an error document the response may come from a proxy. Then only a status that blames the
 // request proves that nothing was written.
-bool may_have_acted(const protocol::Response& response) {
+bool may_have_acted(const http_protocol::Response& response) {
     const auto code = error_code(response);
     if (code) {
         return *code >= k_raft_internal;
@@ -102,15 +102,15 @@ bool may_have_acted(const protocol::Response& response) {
     return dcs::may_have_acted(response);
 }
 
-protocol::Request key_request(std::string method, const std::string& path, std::string_view query,
-                              const Credentials& credentials) {
+http_protocol::Request key_request(std::string method, const std::string& path,
+                                   std::string_view query, const Credentials& credentials) {
     return api_request(std::move(method),
                        "/v2/keys" + percent_encode_path(path) + std::string(query), credentials);
 }
 
-protocol::Request api_request(std::string method, std::string target,
-                              const Credentials& credentials) {
-    protocol::Request request;
+http_protocol::Request api_request(std::string method, std::string target,
+                                   const Credentials& credentials) {
+    http_protocol::Request request;
     request.method = std::move(method);
     request.target = std::move(target);
     if (const Credentials current = credentials.current(); !current.user.empty()) {
@@ -120,7 +120,7 @@ protocol::Request api_request(std::string method, std::string target,
     return request;
 }
 
-Error undecodable(const protocol::Response& response, const std::string& detail) {
+Error undecodable(const http_protocol::Response& response, const std::string& detail) {
     return answered_error(
         ErrorKind::decode, response,
         "not a response of etcd's v2 API" + (detail.empty() ? "" : ": " + detail));

@@ -22,10 +22,10 @@ public:
     Probe(std::string path, Credentials credentials)
         : path_(std::move(path)), credentials_(std::move(credentials)) {}
 
-    protocol::Request start() override {
+    http_protocol::Request start() override {
         return key_request("GET", path_, "?quorum=true", credentials_);
     }
-    Step resume(const protocol::Response& response) override {
+    Step resume(const http_protocol::Response& response) override {
         if (response.status == 200 || error_code(response) == k_key_not_found) {
             return store_state(response);
         }
@@ -60,7 +60,7 @@ WatchStep WatchTree::request_stream() {
                 credentials_)}};
 }
 
-WatchStep WatchTree::on_response(const protocol::Response& response) {
+WatchStep WatchTree::on_response(const http_protocol::Response& response) {
     const auto code = error_code(response);
     if (code == k_index_cleared || code == k_watcher_cleared) {
         return read_again();
@@ -68,7 +68,7 @@ WatchStep WatchTree::on_response(const protocol::Response& response) {
     return {.next = explain(response, path_)};
 }
 
-WatchStep WatchTree::on_opened(const protocol::Response& head) {
+WatchStep WatchTree::on_opened(const http_protocol::Response& head) {
     const Snapshot now = store_state(head);
     WatchStep step = check_endpoint(now.store, now.raft_term);
     if (!std::holds_alternative<Listen>(step.next)) {
@@ -88,7 +88,7 @@ void WatchTree::on_line(std::string_view line, WatchStep& step) {
         return;
     }
     if (codec::int_field(*document, "errorCode")) {
-        protocol::Response response;
+        http_protocol::Response response;
         response.status = 500;
         response.body = line;
         step.next = on_response(response).next;

@@ -16,7 +16,7 @@ constexpr int k_precondition_failed = 412;
 WriteKey::WriteKey(StoreWrite write, Credentials credentials)
     : write_(std::move(write)), credentials_(std::move(credentials)) {}
 
-protocol::Request WriteKey::start() {
+http_protocol::Request WriteKey::start() {
     is_reading_ = false;
     if (write_.kind == Kind::remove_prefix) {
         return key_request("DELETE", write_.key, "?recursive=true", credentials_);
@@ -36,7 +36,7 @@ protocol::Request WriteKey::start() {
     return request;
 }
 
-WriteStep WriteKey::resume(const protocol::Response& response) {
+WriteStep WriteKey::resume(const http_protocol::Response& response) {
     if (is_reading_) {
         return on_current_key(response);
     }
@@ -44,7 +44,7 @@ WriteStep WriteKey::resume(const protocol::Response& response) {
                                                             : on_error(response);
 }
 
-WriteStep WriteKey::on_success(const protocol::Response& response) const {
+WriteStep WriteKey::on_success(const http_protocol::Response& response) const {
     const auto document = codec::parse_json(response.body);
     const Value* node = document ? document->find("node") : nullptr;
     const std::uint64_t revision = node != nullptr ? revision_of(*node) : 0;
@@ -58,7 +58,7 @@ WriteStep WriteKey::on_success(const protocol::Response& response) const {
     return outcome;
 }
 
-WriteStep WriteKey::on_error(const protocol::Response& response) {
+WriteStep WriteKey::on_error(const http_protocol::Response& response) {
     const auto code = error_code(response);
     if (code == k_key_not_found && write_.expected) {
         return conflict_outcome(write_, response.status, true);
@@ -84,7 +84,7 @@ std::optional<StoreOutcome> WriteKey::settled() const {
                        : std::nullopt;
 }
 
-StoreOutcome WriteKey::on_current_key(const protocol::Response& response) const {
+StoreOutcome WriteKey::on_current_key(const http_protocol::Response& response) const {
     const auto document = codec::parse_json(response.body);
     const Value* node = document ? document->find("node") : nullptr;
     const std::string* value = node != nullptr ? codec::find_text(*node, "value") : nullptr;

@@ -13,10 +13,10 @@ class ReadNodes final : public ReadDialogue {
 public:
     explicit ReadNodes(Credentials credentials) : session_(std::move(credentials)) {}
 
-    protocol::Request start() override {
+    http_protocol::Request start() override {
         return session_.start("/cluster/member/list", Value::object({}));
     }
-    Step resume(const protocol::Response& response) override {
+    Step resume(const http_protocol::Response& response) override {
         const std::string what = "list the members of etcd";
         if (auto detour = session_.handle(response, what)) {
             return step_of<Step>(*std::move(detour));
@@ -42,10 +42,10 @@ class ReadAlarm final : public ReadDialogue {
 public:
     explicit ReadAlarm(Credentials credentials) : session_(std::move(credentials)) {}
 
-    protocol::Request start() override {
+    http_protocol::Request start() override {
         return session_.start("/maintenance/alarm", Value::object({{"action", "GET"}}));
     }
-    Step resume(const protocol::Response& response) override {
+    Step resume(const http_protocol::Response& response) override {
         const std::string what = "list the alarms of etcd";
         // A proxy may not offer this path. Each older URL prefix would cost another login.
         if (response.status == 404) {

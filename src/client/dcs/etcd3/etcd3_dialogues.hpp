@@ -19,9 +19,9 @@ public:
     /// `revision` 0 is the newest one. If etcd lacks the revision, the result has the revision 0.
     ReadPrefix(std::string prefix, Credentials credentials, std::uint64_t revision = 0);
 
-    protocol::Request start() override;
-    Step resume(const protocol::Response& response) override;
-    Result<Page> decode(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    Step resume(const http_protocol::Response& response) override;
+    Result<Page> decode(const http_protocol::Response& response) override;
 
 private:
     Value page() const;
@@ -43,14 +43,14 @@ class WriteKey final : public WriteDialogue {
 public:
     WriteKey(StoreWrite write, Credentials credentials);
 
-    protocol::Request start() override;
-    WriteStep resume(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    WriteStep resume(const http_protocol::Response& response) override;
     bool is_write() const override { return !session_.is_login(); }
 
 private:
     std::string path() const;
     Value body() const;
-    WriteStep on_success(const protocol::Response& response) const;
+    WriteStep on_success(const http_protocol::Response& response) const;
 
     StoreWrite write_;
     Session session_;
@@ -68,15 +68,15 @@ public:
     WatchStep on_read(Snapshot snapshot) override;
     std::unique_ptr<ReadDialogue> probe() override;
     WatchStep on_probed(const Snapshot& now) override;
-    WatchStep on_response(const protocol::Response& response) override;
-    WatchStep on_opened(const protocol::Response& head) override;
+    WatchStep on_response(const http_protocol::Response& response) override;
+    WatchStep on_opened(const http_protocol::Response& head) override;
     std::unique_ptr<ReadDialogue> reader() const override;
 
 private:
     WatchStep request_stream() override;
     void on_line(std::string_view line, WatchStep& step) override;
     std::unique_ptr<ReadDialogue> make_probe() const override;
-    WatchStep send(protocol::Request request) const;
+    WatchStep send(http_protocol::Request request) const;
     void on_result(const Value& result, WatchStep& step);
     void on_cancelled(const Value& result, WatchStep& step);
     bool add_events(const Value& events, WatchStep& step);

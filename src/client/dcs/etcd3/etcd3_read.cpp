@@ -53,7 +53,7 @@ void ReadPrefix::begin() {
     is_first_ = true;
 }
 
-protocol::Request ReadPrefix::start() {
+http_protocol::Request ReadPrefix::start() {
     begin();
     restarts_ = 0;
     return session_.start(k_range, page());
@@ -71,7 +71,7 @@ Value ReadPrefix::page() const {
     return body;
 }
 
-Step ReadPrefix::resume(const protocol::Response& response) {
+Step ReadPrefix::resume(const http_protocol::Response& response) {
     const std::string what = "read " + prefix_;
     if (auto detour = session_.handle(response, what)) {
         return step_of<Step>(*std::move(detour));
@@ -112,7 +112,7 @@ Step ReadPrefix::resume(const protocol::Response& response) {
     return arrived;
 }
 
-Result<Page> ReadPrefix::decode(const protocol::Response& response) {
+Result<Page> ReadPrefix::decode(const http_protocol::Response& response) {
     auto document = codec::parse_json(response.body);
     if (!document) {
         return undecodable(response, document.error().message);

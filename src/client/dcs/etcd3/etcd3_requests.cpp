@@ -31,7 +31,7 @@ struct GatewayError {
 
 /// `{"error":T,"message":T,"code":N}` up to etcd 3.5, `{"code":N,"message":T}` since 3.6. Within
 /// streams it is `{"error":{"grpc_code":N,"message":T}}`, since 3.6 with `code`.
-GatewayError read_error(const protocol::Response& response) {
+GatewayError read_error(const http_protocol::Response& response) {
     GatewayError result;
     const auto document = codec::parse_json(response.body);
     if (!document) {
@@ -60,9 +60,9 @@ GatewayError read_error(const protocol::Response& response) {
 /// serves the second and 3.2 the third.
 constexpr std::array<std::string_view, 3> k_gateways = {"/v3", "/v3beta", "/v3alpha"};
 
-protocol::Request post(std::string_view gateway, std::string_view path, const Value& body,
-                       const Secret& password) {
-    protocol::Request request;
+http_protocol::Request post(std::string_view gateway, std::string_view path, const Value& body,
+                            const Secret& password) {
+    http_protocol::Request request;
     request.secrets = {password};
     request.method = "POST";
     request.target = std::string(gateway) + std::string(path);
@@ -71,14 +71,14 @@ protocol::Request post(std::string_view gateway, std::string_view path, const Va
     return request;
 }
 
-bool authentication_is_off(const protocol::Response& response) {
+bool authentication_is_off(const http_protocol::Response& response) {
     const auto error = read_error(response);
     return error.code == k_failed_precondition &&
            contains(error.message, "authentication is not enabled");
 }
 
 // Not all of these errors have their own code.
-bool token_is_stale(const protocol::Response& response) {
+bool token_is_stale(const http_protocol::Response& response) {
     if (response.status == 200) {
         return false;
     }
@@ -89,7 +89,7 @@ bool token_is_stale(const protocol::Response& response) {
 }
 
 /// A node without a leader then refuses immediately. Otherwise it waits for seven seconds.
-void require_leader(protocol::Request& request) {
+void require_leader(http_protocol::Request& request) {
     request.headers.emplace_back("Grpc-Metadata-hasleader", "true");
 }
 
@@ -107,17 +107,17 @@ Secret usable_token(const Credentials& credentials) {
 
 }  // namespace
 
-bool is_compacted(const protocol::Response& response) {
+bool is_compacted(const http_protocol::Response& response) {
     const auto error = read_error(response);
     return error.code == k_out_of_range && contains(error.message, "compacted");
 }
 
-bool is_future_revision(const protocol::Response& response) {
+bool is_future_revision(const http_protocol::Response& response) {
     const auto error = read_error(response);
     return error.code == k_out_of_range && contains(error.message, "future revision");
 }
 
-bool may_have_acted(const protocol::Response& response) {
+bool may_have_acted(const http_protocol::Response& response) {
     const auto error = read_error(response);
     switch (error.code) {
         // Requests carry `Grpc-Metadata-hasleader`. With it, a node without a leader refuses before
@@ -139,7 +139,7 @@ bool may_have_acted(const protocol::Response& response) {
     }
 }
 
-Refusal explain(const protocol::Response& response, std::string_view what) {
+Refusal explain(const http_protocol::Response& response, std::string_view what) {
     const auto gateway = read_error(response);
     Refusal refusal;
     Error& error = refusal.error;
@@ -174,12 +174,12 @@ Refusal explain(const protocol::Response& response, std::string_view what) {
     return refusal;
 }
 
-protocol::Response refused_watch(std::string_view reason) {
+http_protocol::Response refused_watch(std::string_view reason) {
     const auto has = [&](std::string_view part) { return contains(reason, part); };
     const bool is_denied = has("permission denied");
     const bool needs_login = has("invalid auth token") || has("revision of auth store is old") ||
                              has("user name is empty");
-    protocol::Response response;
+    http_protocol::Response response;
     response.status = is_denied ? 403 : needs_login ? 401 : 503;
     response.body = codec::to_json(Value::object({{"code", is_denied     ? k_permission_denied
                                                            : needs_login ? k_unauthenticated
@@ -193,7 +193,7 @@ std::uint64_t number_of(const Value& row, std::string_view field) {
     return text != nullptr ? parse_integer<std::uint64_t>(*text).value_or(0) : 0;
 }
 
-Error undecodable(const protocol::Response& response, const std::string& detail) {
+Error undecodable(const http_protocol::Response& response, const std::string& detail) {
     return answered_error(ErrorKind::decode, response,
                           "not a response of etcd's v3 gateway: " + detail);
 }
@@ -210,7 +210,7 @@ std::string range_end(std::string prefix) {
     return std::string(1, '\0');
 }
 
-protocol::Request Session::start(std::string_view path, Value body) {
+http_protocol::Request Session::start(std::string_view path, Value body) {
     gateway_ = 0;
     is_gateway_known_ = false;
     is_renewed_ = false;
@@ -219,17 +219,17 @@ protocol::Request Session::start(std::string_view path, Value body) {
     return next(path, std::move(body));
 }
 
-protocol::Request Session::next(std::string_view path, Value body) {
+http_protocol::Request Session::next(std::string_view path, Value body) {
     path_ = path;
     body_ = std::move(body);
     return begin();
 }
 
-protocol::Request Session::begin() {
+http_protocol::Request Session::begin() {
     return !is_gateway_known_ && token_.empty() && !credentials_.user.empty() ? login() : request();
 }
 
-protocol::Request Session::login() {
+http_protocol::Request Session::login() {
     is_login_ = true;
     auto request = post(
         k_gateways[gateway_], "/auth/authenticate",
@@ -240,7 +240,7 @@ protocol::Request Session::login() {
     return request;
 }
 
-protocol::Request Session::request() {
+http_protocol::Request Session::request() {
     is_login_ = false;
     auto request = post(k_gateways[gateway_], path_, body_, credentials_.password);
     require_leader(request);
@@ -251,13 +251,13 @@ protocol::Request Session::request() {
     return request;
 }
 
-bool Session::may_fall_back(const protocol::Response& response) const {
+bool Session::may_fall_back(const http_protocol::Response& response) const {
     // A 404 without JSON comes from etcd's web server, which does not know the URL prefix.
     return response.status == 404 && !is_gateway_known_ && gateway_ + 1 < k_gateways.size() &&
            !codec::parse_json(response.body);
 }
 
-std::optional<Session::Detour> Session::handle(const protocol::Response& response,
+std::optional<Session::Detour> Session::handle(const http_protocol::Response& response,
                                                std::string_view what) {
     if (may_fall_back(response)) {
         ++gateway_;
@@ -280,7 +280,7 @@ std::optional<Session::Detour> Session::handle(const protocol::Response& respons
     return std::nullopt;
 }
 
-std::optional<protocol::Request> Session::renew() {
+std::optional<http_protocol::Request> Session::renew() {
     if (credentials_.user.empty() || is_renewed_) {
         return std::nullopt;
     }
@@ -289,7 +289,7 @@ std::optional<protocol::Request> Session::renew() {
     return login();
 }
 
-Session::Detour Session::on_login(const protocol::Response& response, std::string_view what) {
+Session::Detour Session::on_login(const http_protocol::Response& response, std::string_view what) {
     if (response.status != 200) {
         // A user is configured, but authentication is off.
         if (authentication_is_off(response)) {

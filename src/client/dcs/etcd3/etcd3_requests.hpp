@@ -19,17 +19,17 @@ namespace patroni::dcs::etcd3 {
 
 /// The error for users, for any release from 3.2 to 3.7. `what` is the request: "read
 /// /service/demo/".
-Refusal explain(const protocol::Response& response, std::string_view what);
+Refusal explain(const http_protocol::Response& response, std::string_view what);
 /// True if a write may have been executed although the response is an error.
-bool may_have_acted(const protocol::Response& response);
+bool may_have_acted(const http_protocol::Response& response);
 /// True if etcd no longer has the requested revision.
-bool is_compacted(const protocol::Response& response);
+bool is_compacted(const http_protocol::Response& response);
 /// True if etcd has not reached the requested revision.
-bool is_future_revision(const protocol::Response& response);
+bool is_future_revision(const http_protocol::Response& response);
 /// etcd refuses a watch within the stream, after status 200. Returns the `reason` as an ordinary
 /// error response.
-protocol::Response refused_watch(std::string_view reason);
-Error undecodable(const protocol::Response& response, const std::string& detail);
+http_protocol::Response refused_watch(std::string_view reason);
+Error undecodable(const http_protocol::Response& response, const std::string& detail);
 
 /// A 64-bit integer, which the gateway writes as a string. 0 if it is missing.
 std::uint64_t number_of(const Value& row, std::string_view field);
@@ -43,28 +43,28 @@ public:
     explicit Session(Credentials credentials) : credentials_(std::move(credentials)) {}
 
     /// The first request to an endpoint. `path` follows the URL prefix: "/kv/range".
-    protocol::Request start(std::string_view path, Value body);
+    http_protocol::Request start(std::string_view path, Value body);
     /// A further request to the same endpoint.
-    protocol::Request next(std::string_view path, Value body);
+    http_protocol::Request next(std::string_view path, Value body);
 
-    using Detour = std::variant<protocol::Request, Refusal>;
+    using Detour = std::variant<http_protocol::Request, Refusal>;
     /// nullopt if the response belongs to the dialogue, and not to a login or a wrong URL prefix.
     /// `what` is for error messages.
-    std::optional<Detour> handle(const protocol::Response& response, std::string_view what);
+    std::optional<Detour> handle(const http_protocol::Response& response, std::string_view what);
 
     /// A new login, for a watch whose token was refused within the stream. nullopt without a user,
     /// or if it was tried already.
-    std::optional<protocol::Request> renew();
+    std::optional<http_protocol::Request> renew();
 
     /// True if the last request is a login.
     bool is_login() const noexcept { return is_login_; }
 
 private:
-    protocol::Request begin();
-    protocol::Request login();
-    protocol::Request request();
-    Detour on_login(const protocol::Response& response, std::string_view what);
-    bool may_fall_back(const protocol::Response& response) const;
+    http_protocol::Request begin();
+    http_protocol::Request login();
+    http_protocol::Request request();
+    Detour on_login(const http_protocol::Response& response, std::string_view what);
+    bool may_fall_back(const http_protocol::Response& response) const;
 
     Credentials credentials_;
     std::string path_;

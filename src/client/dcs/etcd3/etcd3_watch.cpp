@@ -17,14 +17,14 @@ public:
     Probe(std::string prefix, Credentials credentials)
         : prefix_(std::move(prefix)), session_(std::move(credentials)) {}
 
-    protocol::Request start() override {
+    http_protocol::Request start() override {
         return session_.start("/kv/range",
                               Value::object({{"key", encode_base64(prefix_)},
                                              {"range_end", encode_base64(range_end(prefix_))},
                                              {"count_only", true}}));
     }
 
-    Step resume(const protocol::Response& response) override {
+    Step resume(const http_protocol::Response& response) override {
         const std::string what = "count " + prefix_;
         if (auto detour = session_.handle(response, what)) {
             return step_of<Step>(*std::move(detour));
@@ -106,25 +106,25 @@ WatchStep WatchPrefix::request_stream() {
                                                 {"progress_notify", true}})}})));
 }
 
-WatchStep WatchPrefix::send(protocol::Request request) const {
+WatchStep WatchPrefix::send(http_protocol::Request request) const {
     if (session_.is_login()) {
         return {.next = Ask{std::move(request)}};
     }
     return {.next = Open{std::move(request)}};
 }
 
-WatchStep WatchPrefix::on_response(const protocol::Response& response) {
+WatchStep WatchPrefix::on_response(const http_protocol::Response& response) {
     auto detour = session_.handle(response, what());
     if (!detour) {
         return {.next = explain(response, what())};
     }
-    if (auto* request = std::get_if<protocol::Request>(&*detour)) {
+    if (auto* request = std::get_if<http_protocol::Request>(&*detour)) {
         return send(std::move(*request));
     }
     return {.next = std::get<Refusal>(*std::move(detour))};
 }
 
-WatchStep WatchPrefix::on_opened(const protocol::Response& head) {
+WatchStep WatchPrefix::on_opened(const http_protocol::Response& head) {
     session_.handle(head, what());
     return {};
 }
@@ -136,7 +136,7 @@ void WatchPrefix::on_line(std::string_view line, WatchStep& step) {
         return;
     }
     if (document->find("error") != nullptr) {
-        protocol::Response response;
+        http_protocol::Response response;
         response.status = 503;
         response.body = line;
         step.next = explain(response, what());
@@ -187,7 +187,7 @@ void WatchPrefix::on_cancelled(const Value& result, WatchStep& step) {
         step.next = read_again().next;
         return;
     }
-    const protocol::Response response = refused_watch(reason);
+    const http_protocol::Response response = refused_watch(reason);
     // Older releases call an expired token "permission denied" too.
     if (response.status == 401 || response.status == 403) {
         if (auto login = session_.renew()) {

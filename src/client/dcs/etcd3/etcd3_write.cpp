@@ -36,7 +36,7 @@ StoreOutcome conflict(const Value& document, const StoreWrite& write) {
 WriteKey::WriteKey(StoreWrite write, Credentials credentials)
     : write_(std::move(write)), session_(std::move(credentials)) {}
 
-protocol::Request WriteKey::start() {
+http_protocol::Request WriteKey::start() {
     return session_.start(path(), body());
 }
 
@@ -68,7 +68,7 @@ Value WriteKey::body() const {
          {"failure", list_of(Value::object({{"request_range", Value::object({{"key", key}})}}))}});
 }
 
-WriteStep WriteKey::resume(const protocol::Response& response) {
+WriteStep WriteKey::resume(const http_protocol::Response& response) {
     const std::string what = "write " + write_.key;
     if (auto detour = session_.handle(response, what)) {
         return step_of<WriteStep>(*std::move(detour));
@@ -83,7 +83,7 @@ WriteStep WriteKey::resume(const protocol::Response& response) {
     return refusal;
 }
 
-WriteStep WriteKey::on_success(const protocol::Response& response) const {
+WriteStep WriteKey::on_success(const http_protocol::Response& response) const {
     const auto document = codec::parse_json(response.body);
     const Value* header = document ? document->find("header") : nullptr;
     const std::uint64_t revision = header != nullptr ? number_of(*header, "revision") : 0;

@@ -27,19 +27,19 @@ constexpr std::chrono::seconds k_details_timeout{1};
 /// One request. `use` returns why its response ends the read.
 class ReadOne final : public ReadDialogue {
 public:
-    using Use = std::function<std::optional<Error>(const protocol::Response&)>;
+    using Use = std::function<std::optional<Error>(const http_protocol::Response&)>;
 
-    ReadOne(protocol::Request request, Use use)
+    ReadOne(http_protocol::Request request, Use use)
         : request_(std::move(request)), use_(std::move(use)) {}
 
-    protocol::Request start() override { return request_; }
-    Step resume(const protocol::Response& response) override {
+    http_protocol::Request start() override { return request_; }
+    Step resume(const http_protocol::Response& response) override {
         auto error = use_(response);
         return error ? Step(Refusal{*std::move(error)}) : Step(Snapshot());
     }
 
 private:
-    protocol::Request request_;
+    http_protocol::Request request_;
     Use use_;
 };
 
@@ -242,14 +242,14 @@ JoinedRead::Round JoinedRead::ask_for_details() {
     return round;
 }
 
-void JoinedRead::ask(protocol::Request request, std::function<void(const Value&)> use,
+void JoinedRead::ask(http_protocol::Request request, std::function<void(const Value&)> use,
                      Round& round) {
     if (questions_++ >= k_max_questions) {
         return;
     }
     request.headers.front().second = "application/json";
     ReadOne::Use on_response = [details = details_, target = request.target,
-                                use = std::move(use)](const protocol::Response& response) {
+                                use = std::move(use)](const http_protocol::Response& response) {
         details->responses.insert_or_assign(target, response);
         if (const auto document = codec::parse_json(response.body);
             document && response.status == 200) {
@@ -259,7 +259,7 @@ void JoinedRead::ask(protocol::Request request, std::function<void(const Value&)
     };
     if (const auto known = details_->responses.find(request.target);
         known != details_->responses.end()) {
-        on_response(protocol::Response(known->second));
+        on_response(http_protocol::Response(known->second));
     } else {
         details_->responses[request.target] = {};  // Without a response, it is not repeated either.
         round.push_back(std::make_unique<ReadOne>(std::move(request), std::move(on_response)));

@@ -17,7 +17,7 @@ namespace patroni::dcs::kubernetes {
 /// from its etcd, so a client that repeats its reads must not repeat these requests.
 struct RecentDetails {
     std::chrono::steady_clock::time_point since = {};
-    std::map<std::string, protocol::Response> responses = {};
+    std::map<std::string, http_protocol::Response> responses = {};
 };
 
 /// Reads the keys below a prefix in rounds. The requests of a round can be sent at the same time:
@@ -48,7 +48,7 @@ private:
     Next after_listing();
     void join();
     Round ask_for_details();
-    void ask(protocol::Request request, std::function<void(const Value&)> use, Round& round);
+    void ask(http_protocol::Request request, std::function<void(const Value&)> use, Round& round);
     void explain_pod(Entry& member, Round& round);
     void explain_service(Entry& leader, Round& round);
 

@@ -25,12 +25,12 @@ public:
     ReadObjects(std::string prefix, Listing listing, std::shared_ptr<SeenObjects> seen = nullptr,
                 std::uint64_t moment = 0);
 
-    protocol::Request start() override;
-    Step resume(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    Step resume(const http_protocol::Response& response) override;
 
 private:
-    protocol::Request next_page();
-    Step on_list(const protocol::Response& response);
+    http_protocol::Request next_page();
+    Step on_list(const http_protocol::Response& response);
     void add_object(const Value& object, const std::optional<WallTime>& now);
     Step finish();
 
@@ -55,8 +55,8 @@ public:
 
     WriteKey(StoreWrite write, const Access& access);
 
-    protocol::Request start() override;
-    WriteStep resume(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    WriteStep resume(const http_protocol::Response& response) override;
     bool is_write() const override { return step_ == Step::patch || step_ == Step::create; }
 
 private:
@@ -67,13 +67,13 @@ private:
         create,
     };
 
-    protocol::Request read_object();
-    protocol::Request read_labels();
-    protocol::Request patch(std::optional<std::uint64_t> expected);
-    protocol::Request create();
-    WriteStep on_object(const protocol::Response& response);
-    WriteStep on_missing(const protocol::Response& response);
-    StoreOutcome done(const protocol::Response& response) const;
+    http_protocol::Request read_object();
+    http_protocol::Request read_labels();
+    http_protocol::Request patch(std::optional<std::uint64_t> expected);
+    http_protocol::Request create();
+    WriteStep on_object(const http_protocol::Response& response);
+    WriteStep on_missing(const http_protocol::Response& response);
+    StoreOutcome done(const http_protocol::Response& response) const;
     std::string path(const std::string& name = "") const {
         return access_.path(path_.name_space, object_.kind, name);
     }
@@ -96,13 +96,13 @@ public:
     /// `prefix`: "/default/demo/".
     RemoveObjects(std::string prefix, const Access& access);
 
-    protocol::Request start() override;
-    WriteStep resume(const protocol::Response& response) override;
+    http_protocol::Request start() override;
+    WriteStep resume(const http_protocol::Response& response) override;
     bool is_write() const override { return is_deleting_; }
     bool has_written() const override { return deleted_ > 0 || failed_; }
 
 private:
-    WriteStep on_list(const protocol::Response& response);
+    WriteStep on_list(const http_protocol::Response& response);
     WriteStep delete_next();
     Refusal with_progress(Refusal refusal) const;
 
@@ -125,8 +125,8 @@ public:
 
     WatchStep start(const std::string& endpoint) override;
     WatchStep on_read(Snapshot snapshot) override;
-    WatchStep on_response(const protocol::Response& response) override;
-    WatchStep on_opened(const protocol::Response& head) override;
+    WatchStep on_response(const http_protocol::Response& response) override;
+    WatchStep on_opened(const http_protocol::Response& head) override;
     WatchStep on_probed(const Snapshot& now) override;
     std::unique_ptr<ReadDialogue> reader() const override;
 

@@ -33,7 +33,7 @@ ReadObjects::ReadObjects(std::string prefix, Listing listing, std::shared_ptr<Se
     }
 }
 
-protocol::Request ReadObjects::start() {
+http_protocol::Request ReadObjects::start() {
     continue_.clear();
     snapshot_ = {};
     objects_ = {};
@@ -43,7 +43,7 @@ protocol::Request ReadObjects::start() {
     return next_page();
 }
 
-protocol::Request ReadObjects::next_page() {
+http_protocol::Request ReadObjects::next_page() {
     std::string query =
         access_.selector(path_.scope, path_.group, kind_) + "&limit=" + std::to_string(k_page_size);
     if (!continue_.empty()) {
@@ -54,7 +54,7 @@ protocol::Request ReadObjects::next_page() {
     return access_.read(kind_, access_.path(path_.name_space, kind_) + query, Access::Form::list);
 }
 
-Step ReadObjects::resume(const protocol::Response& response) {
+Step ReadObjects::resume(const http_protocol::Response& response) {
     if (response.status == 200) {
         return on_list(response);
     }
@@ -65,7 +65,7 @@ Step ReadObjects::resume(const protocol::Response& response) {
     return access_.explain(response, "list", kind_, path_.name_space);
 }
 
-Step ReadObjects::on_list(const protocol::Response& response) {
+Step ReadObjects::on_list(const http_protocol::Response& response) {
     const auto document = codec::parse_json(response.body);
     const Value metadata = document ? codec::object_field(*document, "metadata") : Value();
     if (metadata.is_null() || codec::text_field(*document, "kind") == "Status") {

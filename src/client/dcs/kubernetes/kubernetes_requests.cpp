@@ -38,7 +38,7 @@ std::vector<Layout> layouts_of(const Seeds::KubernetesAccess& how) {
 
 }  // namespace
 
-void ApiServer::authorize(protocol::Request& request) const {
+void ApiServer::authorize(http_protocol::Request& request) const {
     if (const Secret token = tokens->get(); !token.empty()) {
         request.headers.emplace_back("Authorization", "Bearer " + token.reveal());
     } else if (!user.empty()) {
@@ -110,8 +110,8 @@ std::string Access::describe(const std::string& action, Kind kind,
            (name_space.empty() ? "all namespaces" : name_space);
 }
 
-Refusal Access::explain(const protocol::Response& response, const std::string& action, Kind kind,
-                        const std::string& name_space) const {
+Refusal Access::explain(const http_protocol::Response& response, const std::string& action,
+                        Kind kind, const std::string& name_space) const {
     std::string hint;
     if (name_space.empty()) {
         hint = "Name the namespaces instead: -n A,B";
@@ -138,14 +138,14 @@ std::string Access::selector(const std::string& scope, std::optional<int> group,
                 : "&fieldSelector=" + percent_encode_query("spec.nodeName=" + node_));
 }
 
-std::optional<protocol::Request> Access::node_request() const {
+std::optional<http_protocol::Request> Access::node_request() const {
     if (node_.empty()) {
         return std::nullopt;
     }
     return request("GET", path_of("", "nodes", node_), Form::single);
 }
 
-std::optional<Error> Access::node_error(const protocol::Response& response) const {
+std::optional<Error> Access::node_error(const http_protocol::Response& response) const {
     if (response.status == 200) {
         return std::nullopt;
     }
@@ -160,8 +160,8 @@ std::optional<Error> Access::node_error(const protocol::Response& response) cons
     return error;
 }
 
-protocol::Request Access::request(std::string method, std::string target, Form form) const {
-    protocol::Request request;
+http_protocol::Request Access::request(std::string method, std::string target, Form form) const {
+    http_protocol::Request request;
     request.method = std::move(method);
     request.target = std::move(target);
     request.headers.emplace_back("Accept", form == Form::list ? k_list_of_metadata : k_metadata);
@@ -172,8 +172,8 @@ protocol::Request Access::request(std::string method, std::string target, Form f
     return request;
 }
 
-protocol::Request Access::read(Kind kind, std::string target, Form form) const {
-    protocol::Request read = request("GET", std::move(target), form);
+http_protocol::Request Access::read(Kind kind, std::string target, Form form) const {
+    http_protocol::Request read = request("GET", std::move(target), form);
     if (kind == Kind::pods || layout().uses_endpoints) {
         read.headers.front().second = k_table;
     }
@@ -189,12 +189,12 @@ std::string id_of(const Value& object) {
     return codec::text_field(metadata, "namespace") + "/" + codec::text_field(metadata, "name");
 }
 
-std::string reason_of(const protocol::Response& response) {
+std::string reason_of(const http_protocol::Response& response) {
     const auto status = codec::parse_json(response.body);
     return status ? codec::text_field(*status, "reason") : std::string();
 }
 
-Refusal ApiServer::explain(const protocol::Response& response, const std::string& what,
+Refusal ApiServer::explain(const http_protocol::Response& response, const std::string& what,
                            const std::string& hint) const {
     Refusal refusal;
     Error& error = refusal.error;

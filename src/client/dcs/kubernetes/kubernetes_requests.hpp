@@ -40,12 +40,12 @@ struct ApiServer {
     std::shared_ptr<TokenSource> tokens;
     std::string user;
     Secret password;
-    std::vector<protocol::Header> impersonation;
+    std::vector<http_protocol::Header> impersonation;
 
-    void authorize(protocol::Request& request) const;
+    void authorize(http_protocol::Request& request) const;
     /// The error for users. `what` is the request: "read configmaps". A refused token is renewed.
     /// `hint` is a sentence for a missing permission.
-    Refusal explain(const protocol::Response& response, const std::string& what,
+    Refusal explain(const http_protocol::Response& response, const std::string& what,
                     const std::string& hint = "") const;
 };
 
@@ -83,7 +83,7 @@ public:
     std::string path_of(const std::string& name_space, std::string_view resource,
                         const std::string& name = "") const;
     /// Like `ApiServer::explain`, for a request about objects of one kind.
-    Refusal explain(const protocol::Response& response, const std::string& action, Kind kind,
+    Refusal explain(const http_protocol::Response& response, const std::string& action, Kind kind,
                     const std::string& name_space) const;
     /// "ConfigMap default/demo-config".
     std::string name_of(const Value& object) const;
@@ -91,13 +91,13 @@ public:
     std::string selector(const std::string& scope, std::optional<int> group,
                          Kind kind = Kind::state) const;
     /// Checks that the configured node exists; nullopt without one.
-    std::optional<protocol::Request> node_request() const;
-    std::optional<Error> node_error(const protocol::Response& response) const;
+    std::optional<http_protocol::Request> node_request() const;
+    std::optional<Error> node_error(const http_protocol::Response& response) const;
 
     enum class Form { list, single };
-    protocol::Request request(std::string method, std::string target, Form form) const;
+    http_protocol::Request request(std::string method, std::string target, Form form) const;
     /// For objects that ObjectTable reads.
-    protocol::Request read(Kind kind, std::string target, Form form) const;
+    http_protocol::Request read(Kind kind, std::string target, Form form) const;
 
 private:
     struct Layouts {
@@ -122,6 +122,6 @@ inline constexpr int k_max_conflicts = 5;
 std::string id_of(const Value& object);
 
 /// The `reason` of a Status, such as "AlreadyExists".
-std::string reason_of(const protocol::Response& response);
+std::string reason_of(const http_protocol::Response& response);
 
 }  // namespace patroni::dcs::kubernetes

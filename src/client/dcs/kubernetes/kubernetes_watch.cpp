@@ -23,12 +23,12 @@ public:
     ReadRevisions(Access access, std::string target, std::shared_ptr<Probe> probe)
         : access_(std::move(access)), target_(std::move(target)), probe_(std::move(probe)) {}
 
-    protocol::Request start() override {
+    http_protocol::Request start() override {
         probe_->objects.clear();
         return access_.request("GET", target_, Access::Form::list);
     }
 
-    Step resume(const protocol::Response& response) override {
+    Step resume(const http_protocol::Response& response) override {
         const auto list = codec::parse_json(response.body);
         if (response.status != 200 || !list) {
             return access_.server()->explain(response, "watch");
@@ -126,7 +126,7 @@ WatchStep WatchObjects::on_stream_closed() {
     return early_ends_ < k_max_early_ends ? open() : read_again();
 }
 
-WatchStep WatchObjects::on_response(const protocol::Response& response) {
+WatchStep WatchObjects::on_response(const http_protocol::Response& response) {
     if (response.status == 410) {
         return read_again();
     }
@@ -135,7 +135,7 @@ WatchStep WatchObjects::on_response(const protocol::Response& response) {
 
 /// The server accepts the stream even if it no longer has the changes, or was restored and will
 /// send nothing. So the endpoint is probed.
-WatchStep WatchObjects::on_opened(const protocol::Response&) {
+WatchStep WatchObjects::on_opened(const http_protocol::Response&) {
     opened_at_ = last_event_at_ = steady_now();
     return {.probe_now = true};
 }

@@ -41,12 +41,12 @@ WriteKey::WriteKey(StoreWrite write, const Access& access)
     }
 }
 
-protocol::Request WriteKey::start() {
+http_protocol::Request WriteKey::start() {
     // An object can exist without this key.
     return write_.expected == 0U ? read_object() : patch(write_.expected);
 }
 
-protocol::Request WriteKey::read_object() {
+http_protocol::Request WriteKey::read_object() {
     step_ = Step::read;
     return access_.request("GET", path(object_.name), Access::Form::single);
 }
@@ -62,7 +62,7 @@ Value WriteKey::document(std::optional<std::uint64_t> expected) const {
     return Value::object({{"metadata", std::move(metadata)}});
 }
 
-protocol::Request WriteKey::patch(std::optional<std::uint64_t> expected) {
+http_protocol::Request WriteKey::patch(std::optional<std::uint64_t> expected) {
     step_ = Step::patch;
     auto request = access_.request("PATCH", path(object_.name), Access::Form::single);
     request.headers.emplace_back("Content-Type", "application/strategic-merge-patch+json");
@@ -72,14 +72,14 @@ protocol::Request WriteKey::patch(std::optional<std::uint64_t> expected) {
 
 /// Patroni finds an object only by its labels, and operators have their own. Every cluster has an
 /// object with its configuration and one with its leader.
-protocol::Request WriteKey::read_labels() {
+http_protocol::Request WriteKey::read_labels() {
     step_ = Step::read_labels;
     KeyPath other = path_;
     other.name = path_.name == "config" ? "leader" : "config";
     return access_.request("GET", path(object_of(other, access_).name), Access::Form::single);
 }
 
-protocol::Request WriteKey::create() {
+http_protocol::Request WriteKey::create() {
     step_ = Step::create;
     auto request = access_.request("POST", path(), Access::Form::single);
     request.headers.emplace_back("Content-Type", "application/json");
@@ -87,7 +87,7 @@ protocol::Request WriteKey::create() {
     return request;
 }
 
-WriteStep WriteKey::resume(const protocol::Response& response) {
+WriteStep WriteKey::resume(const http_protocol::Response& response) {
     if (step_ == Step::read && response.status == 200) {
         return on_object(response);
     }
@@ -114,7 +114,7 @@ WriteStep WriteKey::resume(const protocol::Response& response) {
     return refusal;
 }
 
-WriteStep WriteKey::on_object(const protocol::Response& response) {
+WriteStep WriteKey::on_object(const http_protocol::Response& response) {
     const auto object = codec::parse_json(response.body);
     const auto entries =
         object ? keys_of(*object, object_.kind, access_).entries : std::vector<Entry>();
@@ -129,7 +129,7 @@ WriteStep WriteKey::on_object(const protocol::Response& response) {
                                 : std::nullopt);
 }
 
-WriteStep WriteKey::on_missing(const protocol::Response& response) {
+WriteStep WriteKey::on_missing(const http_protocol::Response& response) {
     if (step_ == Step::read_labels || step_ == Step::create) {
         return Refusal{
             Error{.kind = ErrorKind::not_found,
@@ -146,7 +146,7 @@ WriteStep WriteKey::on_missing(const protocol::Response& response) {
     return conflict_outcome(write_, response.status, true);
 }
 
-StoreOutcome WriteKey::done(const protocol::Response& response) const {
+StoreOutcome WriteKey::done(const http_protocol::Response& response) const {
     const auto object = codec::parse_json(response.body);
     return done_outcome(response.status, object ? revision_of(*object) : 0);
 }
@@ -156,7 +156,7 @@ RemoveObjects::RemoveObjects(std::string prefix, const Access& access)
       path_(parse_key(prefix_)),
       access_(access.found_for(path_.name_space, path_.scope).value_or(access)) {}
 
-protocol::Request RemoveObjects::start() {
+http_protocol::Request RemoveObjects::start() {
     is_deleting_ = false;
     return access_.request(
         "GET",
@@ -164,7 +164,7 @@ protocol::Request RemoveObjects::start() {
         Access::Form::list);
 }
 
-WriteStep RemoveObjects::resume(const protocol::Response& response) {
+WriteStep RemoveObjects::resume(const http_protocol::Response& response) {
     if (response.status == 200 && !is_deleting_) {
         return on_list(response);
     }
@@ -198,7 +198,7 @@ Refusal RemoveObjects::with_progress(Refusal refusal) const {
     return refusal;
 }
 
-WriteStep RemoveObjects::on_list(const protocol::Response& response) {
+WriteStep RemoveObjects::on_list(const http_protocol::Response& response) {
     const auto document = codec::parse_json(response.body);
     if (!document || document->find("items") == nullptr) {
         return Refusal{answered_error(ErrorKind::decode, response, "not a Kubernetes list"),

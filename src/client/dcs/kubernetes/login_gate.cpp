@@ -14,7 +14,7 @@ namespace {
 class HeldCall : public std::enable_shared_from_this<HeldCall> {
 public:
     HeldCall(transport::HttpClient& http, std::shared_ptr<TokenSource> tokens, transport::Call call,
-             Callback<void(Result<protocol::Response>)> done)
+             Callback<void(Result<http_protocol::Response>)> done)
         : http_(http), tokens_(std::move(tokens)), call_(std::move(call)), done_(std::move(done)) {}
 
     void start() {
@@ -62,7 +62,7 @@ private:
     void send() {
         if (const Secret token = tokens_->get(); !token.empty()) {
             auto& headers = call_.request.headers;
-            std::erase_if(headers, [](const protocol::Header& header) {
+            std::erase_if(headers, [](const http_protocol::Header& header) {
                 return header.first == "Authorization";
             });
             headers.emplace_back("Authorization", "Bearer " + token.reveal());
@@ -75,7 +75,7 @@ private:
         }
         // The handle of this call must stay valid until its end.
         step_ = http_.start(std::move(call_),
-                            [self = shared_from_this()](Result<protocol::Response> response) {
+                            [self = shared_from_this()](Result<http_protocol::Response> response) {
                                 std::exchange(self->done_, nullptr)(std::move(response));
                             });
     }
@@ -89,7 +89,7 @@ private:
     transport::HttpClient& http_;
     std::shared_ptr<TokenSource> tokens_;
     transport::Call call_;
-    Callback<void(Result<protocol::Response>)> done_;
+    Callback<void(Result<http_protocol::Response>)> done_;
     Operation step_;
     bool is_cancelled_ = false;
 };
@@ -99,7 +99,7 @@ public:
     explicit LoginGate(std::shared_ptr<TokenSource> tokens) : tokens_(std::move(tokens)) {}
 
     Operation start(transport::HttpClient& http, transport::Call call,
-                    Callback<void(Result<protocol::Response>)> done) const override {
+                    Callback<void(Result<http_protocol::Response>)> done) const override {
         const auto held =
             std::make_shared<HeldCall>(http, tokens_, std::move(call), std::move(done));
         held->start();

@@ -32,8 +32,9 @@ print(json.dumps(out))
 )py";
 
 transport::Call call_to(const ApiServer& server, transport::Call call) {
-    std::erase_if(call.request.headers,
-                  [](const protocol::Header& header) { return header.first == "Authorization"; });
+    std::erase_if(call.request.headers, [](const http_protocol::Header& header) {
+        return header.first == "Authorization";
+    });
     server.authorize(call.request);
     call.behind = call.origin.address;
     call.lane = 1;  // A direct call may still try to connect.
@@ -46,7 +47,7 @@ transport::Call call_to(const ApiServer& server, transport::Call call) {
 }
 
 /// The responses of Patroni are no Status.
-bool is_status(const protocol::Response& response) {
+bool is_status(const http_protocol::Response& response) {
     if (response.status < 400 || !contains(response.body, "\"Status\"")) {
         return false;
     }
@@ -60,7 +61,7 @@ std::string verb_of(const std::string& method) {
 }
 
 Error proxy_error(const ApiServer& server, const std::string& method,
-                  const protocol::Response& response) {
+                  const http_protocol::Response& response) {
     Error error = server.explain(response, verb_of(method) + " pods/proxy").error;
     const bool is_refused = contains(error.server_text.raw(), "connection refused");
     if (response.status == 404) {
@@ -89,8 +90,9 @@ transport::Call proxy_call(const ApiServer& server, const std::string& path, con
     return call_to(server, std::move(call));
 }
 
-Result<protocol::Response> proxy_response(const ApiServer& server, const transport::Call& direct,
-                                          Result<protocol::Response> response) {
+Result<http_protocol::Response> proxy_response(const ApiServer& server,
+                                               const transport::Call& direct,
+                                               Result<http_protocol::Response> response) {
     if (response && !is_status(*response)) {
         response->certificate.reset();  // It is that of the API server.
         return response;
@@ -124,7 +126,7 @@ transport::Call exec_review(const ApiServer& server, const std::string& path, co
     return call;
 }
 
-bool denies_exec(const Result<protocol::Response>& review) {
+bool denies_exec(const Result<http_protocol::Response>& review) {
     const auto document = review ? codec::parse_json(review->body) : Result<Value>();
     return document &&
            codec::bool_field(codec::object_field(*document, "status"), "allowed") == false;
@@ -140,13 +142,13 @@ std::vector<std::string> exec_command(const transport::Call& call) {
             call.request.target, std::to_string(std::clamp(left, seconds(1), seconds(30)).count())};
 }
 
-Result<protocol::Response> exec_response(const std::string& output) {
+Result<http_protocol::Response> exec_response(const std::string& output) {
     // kubectl can print warnings before it.
     const std::string_view last = split(trim(output), '\n').back();
     const auto document = codec::parse_json(last);
     const Value answer = document ? *document : Value();
     if (const auto status = codec::int_field(answer, "status"); status >= 100 && status < 600) {
-        protocol::Response response;
+        http_protocol::Response response;
         response.status = static_cast<int>(*status);
         response.headers = {{"Date", codec::text_field(answer, "date")}};
         response.body = codec::text_field(answer, "body");

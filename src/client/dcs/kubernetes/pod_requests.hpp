@@ -20,16 +20,17 @@ struct PodName {
 transport::Call proxy_call(const ApiServer& server, const std::string& path, const PodName& pod,
                            transport::Call call);
 /// Returns the pod's response, or an Error if the response is the API server's own.
-Result<protocol::Response> proxy_response(const ApiServer& server, const transport::Call& direct,
-                                          Result<protocol::Response> response);
+Result<http_protocol::Response> proxy_response(const ApiServer& server,
+                                               const transport::Call& direct,
+                                               Result<http_protocol::Response> response);
 
 /// Asks whether this user may run commands in the pod. Each user may ask that.
 transport::Call exec_review(const ApiServer& server, const std::string& path, const PodName& pod,
                             const transport::Deadlines& deadlines);
 /// True only if the response denies it.
-bool denies_exec(const Result<protocol::Response>& review);
+bool denies_exec(const Result<http_protocol::Response>& review);
 /// The command that sends a GET request within the pod. Patroni itself needs Python.
 std::vector<std::string> exec_command(const transport::Call& call);
-Result<protocol::Response> exec_response(const std::string& output);
+Result<http_protocol::Response> exec_response(const std::string& output);
 
 }  // namespace patroni::dcs::kubernetes

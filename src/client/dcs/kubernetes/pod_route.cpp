@@ -11,7 +11,7 @@ namespace patroni::dcs::kubernetes {
 namespace {
 
 using Reach = PodRoutes::Reach;
-using Answer = Result<protocol::Response>;
+using Answer = Result<http_protocol::Response>;
 using std::chrono::milliseconds;
 
 /// Within a Kubernetes cluster, a connection takes a few milliseconds.

@@ -15,12 +15,12 @@
 #include <string>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// Finds addresses such as localhost, the default of `connect_address`. If all members have one,
 /// the whole cluster is on one host.
-Problems find_local_addresses(const PublishedView& published) {
+Problems find_local_addresses(const observe::PublishedView& published) {
     const auto is_remote = [](const PublishedMember& member) {
         return (member.api && !is_local_host(member.api->address.host)) ||
                (member.postgres && !is_local_host(member.postgres->host));
@@ -57,7 +57,8 @@ bool waits_for_data(const MemberHealth& member) {
 
 }  // namespace
 
-Problems find_write_problems(const ClusterStatus& cluster, const PublishedView& published) {
+Problems find_write_problems(const ClusterStatus& cluster,
+                             const observe::PublishedView& published) {
     Problems problems;
     if (cluster.primary) {
         problems = read_only_problems(*cluster.primary, published.config());
@@ -65,8 +66,8 @@ Problems find_write_problems(const ClusterStatus& cluster, const PublishedView& 
     // If the hang was seen before the request, Patroni was not asked for the role.
     const MemberHealth* primary =
         cluster.find(cluster.primary.value_or(cluster.lock_holder.value_or("")));
-    if (primary != nullptr && notes_of(*primary).is_postgres_hung &&
-        !settings::is_standby_cluster(published.config())) {
+    if (primary != nullptr && observe::notes_of(*primary).is_postgres_hung &&
+        !cluster_settings::is_standby_cluster(published.config())) {
         problems.push_back({problem_kind::connections_hang, primary->name,
                             "accepts connections on its PostgreSQL port, but does not respond to "
                             "them. Check its disk, and whether the postmaster is suspended"});
@@ -74,7 +75,8 @@ Problems find_write_problems(const ClusterStatus& cluster, const PublishedView& 
     return problems;
 }
 
-Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published) {
+Problems find_schedule_problems(const ClusterStatus& cluster,
+                                const observe::PublishedView& published) {
     const Cluster* stored = published.cluster();
     if (stored != nullptr && stored->waiting_switchover) {
         const auto& waiting = *stored->waiting_switchover;
@@ -104,7 +106,8 @@ Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedVie
                  (cluster.paused == true ? ": the cluster is paused" : "")}};
 }
 
-Problems find_config_problems(const ClusterStatus& cluster, const PublishedView& published) {
+Problems find_config_problems(const ClusterStatus& cluster,
+                              const observe::PublishedView& published) {
     Problems problems = find_local_addresses(published);
     std::ranges::move(find_shared_addresses(cluster), std::back_inserter(problems));
     // Patroni >= 3.2 corrects the other two settings.
@@ -112,7 +115,7 @@ Problems find_config_problems(const ClusterStatus& cluster, const PublishedView&
         const auto version = Version::parse(member.patroni_version);
         return version && *version < Version{3, 2, 0};
     });
-    if (is_affected && !settings::has_time_to_retry(published.config())) {
+    if (is_affected && !cluster_settings::has_time_to_retry(published.config())) {
         problems.push_back({problem_kind::misconfigured, "",
                             "ttl is less than loop_wait + 2 * retry_timeout: the leader can lose "
                             "its lock while the DCS is slow"});
@@ -120,7 +123,7 @@ Problems find_config_problems(const ClusterStatus& cluster, const PublishedView&
     return problems;
 }
 
-Problems find_slot_problems(const ClusterStatus& cluster, const PublishedView& published) {
+Problems find_slot_problems(const ClusterStatus& cluster, const observe::PublishedView& published) {
     constexpr std::uint64_t k_max_bytes = 10'000'000'000;
     const Cluster* stored = published.cluster();
     if (stored == nullptr || !stored->leader_lsn || !cluster.lock_holder) {
@@ -149,7 +152,8 @@ Problems find_slot_problems(const ClusterStatus& cluster, const PublishedView& p
                  ": start its consumer, or drop the slot"}};
 }
 
-Problems find_service_problems(const ClusterStatus& cluster, const PublishedView& published) {
+Problems find_service_problems(const ClusterStatus& cluster,
+                               const observe::PublishedView& published) {
     const Cluster* stored = published.cluster();
     if (stored == nullptr || !cluster.is_led_by(stored->leader.value_or(""))) {
         return {};
@@ -172,7 +176,8 @@ Problems find_certificate_problems(const ClusterStatus& cluster) {
     return problems;
 }
 
-Problems find_initialize_problems(const ClusterStatus& cluster, const PublishedView& published) {
+Problems find_initialize_problems(const ClusterStatus& cluster,
+                                  const observe::PublishedView& published) {
     if (published.cluster() == nullptr || !published.cluster()->initialize) {
         return {};
     }
@@ -203,4 +208,4 @@ Problems find_initialize_problems(const ClusterStatus& cluster, const PublishedV
                    "patctl remove"}};
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -18,7 +18,7 @@
 #include <functional>
 #include <limits>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// "pg2 has the nofailover tag; pg3 is not responding"
@@ -69,33 +69,34 @@ bool is_synchronous_on_primary(const ClusterStatus& cluster, const MemberHealth&
     const MemberHealth* primary = cluster.leader();
     return primary != nullptr &&
            std::ranges::any_of(primary->replication, [&](const ReplicationConnection& standby) {
-               return standby.sync_state == "sync" && has_name_of(standby, member);
+               return standby.sync_state == "sync" && observe::has_name_of(standby, member);
            });
 }
 
 /// An asynchronous replica without lag can still miss the next commit. In quorum mode, the standby
 /// with the last commit is not known in advance.
-bool has_every_commit(const ClusterStatus& cluster, const PublishedView& published,
+bool has_every_commit(const ClusterStatus& cluster, const observe::PublishedView& published,
                       const MemberHealth& member) {
-    return settings::is_synchronous(published.config()) && cluster.sync &&
+    return cluster_settings::is_synchronous(published.config()) && cluster.sync &&
            cluster.sync->commits_wait == true && member.role == Role::sync_standby &&
            member.healthy && member.lag_source == FactSource::live &&
            member.receive_lag_bytes == 0U && is_synchronous_on_primary(cluster, member);
 }
 
 /// During a bulk load, a replica that keeps pace is often too far behind for a moment.
-bool has_candidate_that_keeps_pace(const ClusterStatus& cluster, const PublishedView& published) {
+bool has_candidate_that_keeps_pace(const ClusterStatus& cluster,
+                                   const observe::PublishedView& published) {
     const PromotionRules without_lag(cluster, published, std::numeric_limits<std::uint64_t>::max());
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
         return member.healthy && member.lag_bytes > 0U &&
-               notes_of(member).receipt == Movement::keeps_pace &&
+               observe::notes_of(member).receipt == observe::Movement::keeps_pace &&
                without_lag.obstacle(member).empty();
     });
 }
 
 }  // namespace
 
-void check_candidates(ClusterStatus& cluster, const PublishedView& published,
+void check_candidates(ClusterStatus& cluster, const observe::PublishedView& published,
                       std::uint64_t max_lag) {
     const PromotionRules rules(cluster, published, max_lag);
     const bool can_take_lock = !cluster.has_problem(problem_kind::store_unwritable);
@@ -115,11 +116,12 @@ void check_candidates(ClusterStatus& cluster, const PublishedView& published,
     cluster.takes_switchover = can_take_lock && rules.accepts_switchover();
 }
 
-Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView& published) {
+Problems find_candidate_problems(const ClusterStatus& cluster,
+                                 const observe::PublishedView& published) {
     // A single node, or replicas that all have the nofailover tag, are intended.
     const auto others = cluster.successors();
     const bool is_intended = std::ranges::none_of(others, [](const MemberHealth* member) {
-        return settings::allows_promotion(member->tags);
+        return cluster_settings::allows_promotion(member->tags);
     });
     if (is_intended || *others.front()->can_take_over ||
         cluster.has_problem(problem_kind::store_unwritable) ||
@@ -133,9 +135,9 @@ bool has_streaming_replica(const ClusterStatus& cluster) {
     // Replicas go on streaming from a primary that has demoted itself.
     const auto streams_from_standby = [&](const MemberHealth& member) {
         return std::ranges::any_of(cluster.members, [&](const MemberHealth& upstream) {
-            return is_replica(upstream.role) &&
+            return observe::is_replica(upstream.role) &&
                    std::ranges::any_of(upstream.replication, [&](const auto& standby) {
-                       return is_connection_of(member, standby, upstream).value_or(false);
+                       return observe::is_connection_of(member, standby, upstream).value_or(false);
                    });
         });
     };
@@ -145,12 +147,12 @@ bool has_streaming_replica(const ClusterStatus& cluster) {
     });
 }
 
-std::optional<ClusterProblem> overdue_promotion(const PublishedView& published, WallTime free_since,
-                                                WallTime now) {
+std::optional<ClusterProblem> overdue_promotion(const observe::PublishedView& published,
+                                                WallTime free_since, WallTime now) {
     // An HA loop can have begun just before, and each of them can repeat its requests to the DCS.
     const std::chrono::seconds retries(std::clamp<std::int64_t>(
-        settings::number_in_effect(published.config(), "retry_timeout"), 0, 3600));
-    if (now - free_since <= 2 * settings::loop_wait(published.config()) + retries) {
+        cluster_settings::number_in_effect(published.config(), "retry_timeout"), 0, 3600));
+    if (now - free_since <= 2 * cluster_settings::loop_wait(published.config()) + retries) {
         return std::nullopt;
     }
     const bool has_pods = published.cluster() != nullptr && codec::has_pods(*published.cluster());
@@ -162,15 +164,15 @@ std::optional<ClusterProblem> overdue_promotion(const PublishedView& published, 
             " may lack the permission to write the leader lock, or a pre_promote script may fail"};
 }
 
-void check_promotion(ClusterStatus& cluster, const PublishedView& published,
+void check_promotion(ClusterStatus& cluster, const observe::PublishedView& published,
                      std::optional<WallTime> before) {
     const auto next = std::ranges::find_if(cluster.members, [](const MemberHealth& member) {
         return member.takes_over && member.observed_at;
     });
     // A member releases the lock again if its pre_promote script fails.
     const MemberHealth* holder = cluster.find(cluster.lock_holder.value_or(""));
-    const bool is_attempt = holder != nullptr && holder->observed_at && is_replica(holder->role) &&
-                            holder->state == "running";
+    const bool is_attempt = holder != nullptr && holder->observed_at &&
+                            observe::is_replica(holder->role) && holder->state == "running";
     const bool has_store = std::ranges::none_of(
         std::array{problem_kind::store_silent, problem_kind::store_unseen, problem_kind::failsafe},
         [&](const char* kind) { return cluster.has_problem(kind); });
@@ -265,4 +267,4 @@ FailoverForecast forecast_failover(const ClusterStatus& cluster) {
             std::chrono::seconds(0)};
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

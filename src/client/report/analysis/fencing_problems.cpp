@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// Replication connections with the name of a member.
@@ -18,9 +18,9 @@ NamedConnections find_connections(const MemberHealth& member, const ClusterStatu
     NamedConnections found;
     for (const MemberHealth& upstream : cluster.members) {
         for (const ReplicationConnection& standby : upstream.replication) {
-            if (is_connection_of(member, standby, upstream) == true) {
+            if (observe::is_connection_of(member, standby, upstream) == true) {
                 found.is_member = true;
-            } else if (has_name_of(standby, member)) {
+            } else if (observe::has_name_of(standby, member)) {
                 found.other_server = "a standby of that name at " +
                                      standby.client_address.value_or("an unknown address") +
                                      " streams from " + upstream.name;
@@ -60,7 +60,7 @@ std::string postgres_state(const MemberHealth& member) {
     const std::string where = member.postgres         ? " at " + member.postgres->text()
                               : member.discovered.api ? " on " + member.discovered.api->address.host
                                                       : std::string();
-    if (notes_of(member).postgres_refuses_logins) {
+    if (observe::notes_of(member).postgres_refuses_logins) {
         return "its PostgreSQL" + where + " is shutting down or starting, and refuses logins";
     }
     if (member.postgres_listens == true) {
@@ -77,7 +77,7 @@ ClusterProblem make_problem(const MemberHealth& member, const ClusterStatus& clu
         postgres_state(member) +
         (other_server.empty() ? ". " : "; " + other_server + ", but may be another server. ");
     // Sessions outlast a smart shutdown, and a server that starts can become a second primary.
-    if (member.postgres_listens != true || notes_of(member).postgres_refuses_logins) {
+    if (member.postgres_listens != true || observe::notes_of(member).postgres_refuses_logins) {
         return {problem_kind::former_leader_unseen, member.name,
                 message + "Make sure that it is stopped"};
     }
@@ -92,7 +92,8 @@ ClusterProblem make_problem(const MemberHealth& member, const ClusterStatus& clu
 }  // namespace
 
 /// A stopped server or a standby accepts no writes, even if it was the leader.
-Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView& /*published*/) {
+Problems find_fencing_problems(const ClusterStatus& cluster,
+                               const observe::PublishedView& /*published*/) {
     if (!cluster.primary && (cluster.standby_leader || !cluster.primaries_seen.empty())) {
         return {};
     }
@@ -132,4 +133,4 @@ Problems find_unnamed_former_leader(const ClusterStatus& cluster) {
                                 "that is none of these members, make sure that it is stopped"}};
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

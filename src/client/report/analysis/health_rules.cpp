@@ -18,7 +18,7 @@
 
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// " (last replayed commit is 250 s old)"
@@ -55,7 +55,7 @@ public:
           leader_(leader),
           cluster_(cluster),
           config_(config),
-          max_lag_(settings::maximum_lag_on_failover(config)),
+          max_lag_(cluster_settings::maximum_lag_on_failover(config)),
           is_in_kubernetes_(is_in_kubernetes),
           problems_(problems) {}
 
@@ -63,7 +63,7 @@ public:
         if (member_.role == Role::gone && is_in_kubernetes_) {
             add_reason(problem_kind::gone,
                        "has no pod: it was deleted, or the cluster was scaled down");
-        } else if (is_missing_container(member_)) {
+        } else if (observe::is_missing_container(member_)) {
             add_reason(problem_kind::gone,
                        "was listed by registrator, but is not there now, and does not respond: the "
                        "container has stopped, or the member was removed");
@@ -129,7 +129,7 @@ private:
         if (member_.error) {
             add_mismatch("");
         }
-        if (member_.discovered.seen_at && !is_container(member_.discovered)) {
+        if (member_.discovered.seen_at && !observe::is_container(member_.discovered)) {
             add_reason(
                 problem_kind::gone,
                 "responds, but its member key has expired: its Patroni cannot reach the DCS, "
@@ -140,11 +140,11 @@ private:
         if (member_.state == "running" || member_.role != Role::unknown) {
             check_role();
         }
-        const MemberKind kind = kind_of(member_, cluster_);
-        if (!kind.serves_queries || !is_standby(kind.role)) {
+        const observe::MemberKind kind = observe::kind_of(member_, cluster_);
+        if (!kind.serves_queries || !observe::is_standby(kind.role)) {
             return;
         }
-        const ReplicaJudgement found = judge(member_);
+        const observe::ReplicaJudgement found = judge(member_);
         if (kind.role == Role::standby_leader) {
             check_standby_leader(found);
         } else {
@@ -208,7 +208,7 @@ private:
         }
     }
 
-    void check_standby_leader(const ReplicaJudgement& found) {
+    void check_standby_leader(const observe::ReplicaJudgement& found) {
         if (found.lacks_stream) {
             add_reason(problem_kind::not_streaming,
                        "receives no WAL from its upstream" +
@@ -217,7 +217,7 @@ private:
                            replay_age(member_) +
                            ". If the upstream is lost, so are its latest commits");
         }
-        if (!settings::delays_standby_leader(config_)) {
+        if (!cluster_settings::delays_standby_leader(config_)) {
             check_replay(found);
         }
     }
@@ -226,16 +226,16 @@ private:
         return leader_ != nullptr && leader_->role == Role::standby_leader ? "leader" : "primary";
     }
 
-    ReplicaJudgement judge(const MemberHealth& standby) const {
-        return judge_standby(standby, leader_, cluster_, config_);
+    observe::ReplicaJudgement judge(const MemberHealth& standby) const {
+        return observe::judge_standby(standby, leader_, cluster_, config_);
     }
 
-    bool is_lagging(const ReplicaJudgement& found) const {
-        return is_faulty(found.receipt) &&
-               member_.lag_bytes > settings::tolerated_lag(member_.tags, max_lag_);
+    bool is_lagging(const observe::ReplicaJudgement& found) const {
+        return observe::is_faulty(found.receipt) &&
+               member_.lag_bytes > cluster_settings::tolerated_lag(member_.tags, max_lag_);
     }
 
-    void check_replication(const ReplicaJudgement& found) {
+    void check_replication(const observe::ReplicaJudgement& found) {
         if (leader_ == nullptr) {
             return;
         }
@@ -253,7 +253,7 @@ private:
                                                         ? "is in archive recovery, not streaming"
                                                         : "is not streaming");
         } else if (found.receipt == ReplicaProgress::stands_still &&
-                   (is_sync(member_.role) || !is_lagging(found))) {
+                   (observe::is_sync(member_.role) || !is_lagging(found))) {
             add_reason(problem_kind::not_streaming,
                        std::string(member_.replication_state ? "reports streaming, but " : "") +
                            "receives no WAL. Check its connection to the " + leader_word() +
@@ -262,7 +262,8 @@ private:
             add_reason(
                 problem_kind::not_streaming,
                 "has diverged: it has WAL that the primary lacks. Save its data before a reinit");
-        } else if (may_have_diverged(member_, timeline_to_follow(*leader_, cluster_))) {
+        } else if (observe::may_have_diverged(member_,
+                                              observe::timeline_to_follow(*leader_, cluster_))) {
             add_reason(problem_kind::not_streaming,
                        "reports no timeline and may have diverged from the " + leader_word() +
                            ". If this does not change, check its log");
@@ -274,14 +275,15 @@ private:
             return;
         }
         const MemberHealth* upstream = &member_;
-        for (int depth = 0; depth < k_max_cascade_depth; ++depth) {
-            const MemberKind kind = kind_of(*upstream, cluster_);
-            if (kind.wal_source != WalSource::other_replica) {
+        for (int depth = 0; depth < observe::k_max_cascade_depth; ++depth) {
+            const observe::MemberKind kind = observe::kind_of(*upstream, cluster_);
+            if (kind.wal_source != observe::WalSource::other_replica) {
                 return;
             }
             upstream = find_by_own_name(cluster_, kind.upstream);
-            const auto progress = limited_by_upstream(ReplicaProgress::follows, judge(*upstream));
-            if (is_faulty(progress)) {
+            const auto progress =
+                observe::limited_by_upstream(ReplicaProgress::follows, judge(*upstream));
+            if (observe::is_faulty(progress)) {
                 return add_reason(problem_kind::not_streaming,
                                   "gets its WAL through " + upstream->name + ", which " +
                                       (progress == ReplicaProgress::diverged ? "has diverged"
@@ -290,7 +292,7 @@ private:
         }
     }
 
-    void check_receipt(const ReplicaJudgement& found) {
+    void check_receipt(const observe::ReplicaJudgement& found) {
         const std::string age =
             member_.lag_source == FactSource::live ? "" : " (last published value)";
         if (is_lagging(found)) {
@@ -299,9 +301,10 @@ private:
         }
     }
 
-    void check_replay(const ReplicaJudgement& found) {
+    void check_replay(const observe::ReplicaJudgement& found) {
         const std::string age = member_.replayed_lsn ? "" : " (last published value)";
-        if (is_faulty(found.replay) && member_.bytes_to_replay() > k_tolerated_replay_bytes) {
+        if (observe::is_faulty(found.replay) &&
+            member_.bytes_to_replay() > observe::k_tolerated_replay_bytes) {
             add_reason(problem_kind::replay_lag,
                        "replay is " + byte_size_text(member_.bytes_to_replay()) + " behind" + age +
                            replay_age(member_) +
@@ -332,4 +335,4 @@ void check_health(MemberHealth& member, const MemberHealth* leader, const Cluste
     HealthCheck(member, leader, cluster, config, is_in_kubernetes, problems).run();
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Sets `healthy` and `reasons` of a member, whose lags must be known (`fill_lag`), and adds a
 /// problem for each reason. docs/reference/problems.md lists the reasons.
@@ -16,4 +16,4 @@ void check_health(MemberHealth& member, const MemberHealth* leader, const Cluste
                   const Value& config, bool is_in_kubernetes,
                   std::vector<ClusterProblem>& problems);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// Only the DCS and `GET /cluster` publish the address of PostgreSQL. A member URL and Patroni's
@@ -28,16 +28,17 @@ bool has_list_of_members(const ClusterStatus& cluster, const Census& census) {
 }
 
 /// An address that refuses connections has no running Patroni.
-bool may_hide_leader(const Observation& seen) {
+bool may_hide_leader(const observe::Observation& seen) {
     if (seen.answer) {
-        return runs_as_leader(*seen.answer);
+        return observe::runs_as_leader(*seen.answer);
     }
     return seen.answer.error().kind != ErrorKind::connect_refused || seen.postgres_listens == true;
 }
 
 /// Returns a listed member whose cluster is unknown, and that may be the leader of `own`.
-const RosterEntry* find_unplaced_leader(const ObservedSource& source, const Group& own) {
-    for (const Group& other : source.groups()) {
+const RosterEntry* find_unplaced_leader(const observe::ObservedSource& source,
+                                        const observe::Group& own) {
+    for (const observe::Group& other : source.groups()) {
         if (!other.ambiguous || (!other.scope.empty() && other.scope != own.scope)) {
             continue;
         }
@@ -54,7 +55,8 @@ const RosterEntry* find_unplaced_leader(const ObservedSource& source, const Grou
 /// Replicas go on streaming from a demoted primary, but that one then streams from no server.
 bool are_all_streaming(const ClusterStatus& cluster) {
     return std::ranges::all_of(cluster.members, [&](const MemberHealth& member) {
-        return member.replication_state && is_stream(kind_of(member, cluster).wal_source);
+        return member.replication_state &&
+               observe::is_stream(observe::kind_of(member, cluster).wal_source);
     });
 }
 
@@ -62,7 +64,8 @@ bool are_all_streaming(const ClusterStatus& cluster) {
 
 std::string why_view_is_partial(const ClusterStatus& cluster,
                                 const std::vector<std::string>& unlisted,
-                                const ObservedSource& source, const Group& group) {
+                                const observe::ObservedSource& source,
+                                const observe::Group& group) {
     if (cluster.lock_source != FactSource::none) {
         // Only in a paused cluster can a primary remain without the lock.
         const bool may_lack_lock = cluster.paused == true && !unlisted.empty();
@@ -86,4 +89,4 @@ std::string why_view_is_partial(const ClusterStatus& cluster,
     return {};
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// For a cluster without a running leader. Returns why a member that is not among its rows may be
 /// the primary, or an empty text if the view is whole. `unlisted` are its
@@ -15,6 +15,6 @@ namespace patroni::topology {
 /// docs/contributors/decisions/0004-unknown-or-no-leader.md.
 std::string why_view_is_partial(const ClusterStatus& cluster,
                                 const std::vector<std::string>& unlisted,
-                                const ObservedSource& source, const Group& group);
+                                const observe::ObservedSource& source, const observe::Group& group);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

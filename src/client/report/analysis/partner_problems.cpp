@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// A partnership keeps its direction while both or none of the sites follow the other.
@@ -42,19 +42,22 @@ std::optional<bool> has_primary(const ClusterStatus& cluster) {
     return cluster.standby_leader ? std::optional(false) : std::nullopt;
 }
 
-std::optional<WalPosition> position_of_leader(const ClusterStatus& cluster) {
+std::optional<observe::WalPosition> position_of_leader(const ClusterStatus& cluster) {
     const MemberHealth* leader = cluster.leader();
-    return leader != nullptr ? position_of(last_position(*leader), leader->timeline) : std::nullopt;
+    return leader != nullptr
+               ? observe::position_of(observe::last_position(*leader), leader->timeline)
+               : std::nullopt;
 }
 
 std::optional<std::uint64_t> lag_behind(const ClusterStatus& standby, const ClusterStatus& source) {
     const auto reached = position_of_leader(standby);
     const auto end = position_of_leader(source);
-    if (!standby.standby_leader || !reached || !end || !are_comparable(*reached, *end)) {
+    if (!standby.standby_leader || !reached || !end || !observe::are_comparable(*reached, *end)) {
         return std::nullopt;
     }
     // A standby that is ahead was read later, or has another history.
-    const bool is_streaming = is_stream(kind_of(*standby.leader(), standby).wal_source);
+    const bool is_streaming =
+        observe::is_stream(observe::kind_of(*standby.leader(), standby).wal_source);
     if (reached->lsn > end->lsn && !is_streaming) {
         return std::nullopt;
     }
@@ -140,4 +143,4 @@ bool is_shared_with_upstream(const ClusterStatus& cluster, const ClusterProblem&
            });
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

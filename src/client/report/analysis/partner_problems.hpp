@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Adds to `known` which of `others` follow `cluster` or are followed by it. Then sets the partners
 /// of `cluster`, and adds `writable_partner` or `no_writable_site`. `others` may include it.
@@ -20,4 +20,4 @@ bool is_problem_of_partners(const ClusterProblem& problem);
 /// True if the cluster has this problem together with its upstream.
 bool is_shared_with_upstream(const ClusterStatus& cluster, const ClusterProblem& problem);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -10,7 +10,7 @@
 #include <functional>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 std::uint64_t position_of(const MemberHealth& member) {
@@ -30,7 +30,7 @@ std::string own_obstacle(const MemberHealth& member) {
                    ? "does not report its state"
                    : "is not responding";
     }
-    if (!settings::allows_promotion(member.tags)) {
+    if (!cluster_settings::allows_promotion(member.tags)) {
         return "has the nofailover tag";
     }
     if (member.role == Role::uninitialized) {
@@ -47,13 +47,13 @@ std::string own_obstacle(const MemberHealth& member) {
 
 }  // namespace
 
-PromotionRules::PromotionRules(const ClusterStatus& cluster, const PublishedView& published,
-                               std::uint64_t max_lag)
+PromotionRules::PromotionRules(const ClusterStatus& cluster,
+                               const observe::PublishedView& published, std::uint64_t max_lag)
     : cluster_(cluster),
       stored_(published.cluster()),
       max_lag_(max_lag),
       min_timeline_(stored_ != nullptr && !stored_->standby_cluster &&
-                            settings::is_truthy(stored_->config.find("check_timeline"))
+                            cluster_settings::is_truthy(stored_->config.find("check_timeline"))
                         ? stored_->timeline
                         : 0) {
     if (const auto& sync = cluster.sync) {
@@ -69,7 +69,8 @@ PromotionRules::PromotionRules(const ClusterStatus& cluster, const PublishedView
             }
         }
     } else {
-        is_synchronous_ = stored_ == nullptr && settings::is_synchronous(published.config());
+        is_synchronous_ =
+            stored_ == nullptr && cluster_settings::is_synchronous(published.config());
     }
     if (stored_ != nullptr) {
         request_ = stored_->waiting_switchover ? stored_->waiting_switchover
@@ -78,7 +79,7 @@ PromotionRules::PromotionRules(const ClusterStatus& cluster, const PublishedView
     for (const MemberHealth& member : cluster.members) {
         if (is_competitor(member)) {
             competitors_.push_back({&member, position_of(member),
-                                    settings::failover_priority(member.tags),
+                                    cluster_settings::failover_priority(member.tags),
                                     is_last_leader(member.name)});
         }
         if (second_primary_ == nullptr && is_second_primary(member)) {
@@ -99,11 +100,11 @@ std::string PromotionRules::obstacle(const MemberHealth& member) const {
         return cluster_.sync ? "is not synchronous" : "may not be synchronous";
     }
     if (stored_ != nullptr && !stored_->failsafe.empty() &&
-        settings::is_truthy(stored_->config.find("failsafe_mode")) &&
+        cluster_settings::is_truthy(stored_->config.find("failsafe_mode")) &&
         std::ranges::count(stored_->failsafe, member.name) == 0) {
         return "is missing in the failsafe key";
     }
-    if (is_on_old_timeline(member) && !own_timeline(member)) {
+    if (is_on_old_timeline(member) && !observe::own_timeline(member)) {
         return "cannot read its timeline, which check_timeline requires";
     }
     if (is_on_old_timeline(member)) {
@@ -135,7 +136,7 @@ bool PromotionRules::has_quorum(const MemberHealth& member) const {
 bool PromotionRules::is_second_primary(const MemberHealth& member) const {
     return cluster_.primaries_seen.size() > 1 && cluster_.lock_holder != member.name &&
            std::ranges::count(cluster_.primaries_seen, member.name) > 0 &&
-           settings::allows_promotion(member.tags) && !member.watchdog_failed &&
+           cluster_settings::allows_promotion(member.tags) && !member.watchdog_failed &&
            (!is_synchronous_ || is_synchronous(member.name)) &&
            (stored_ == nullptr || stored_->find(member.name) != nullptr);
 }
@@ -150,7 +151,7 @@ bool PromotionRules::is_last_leader(const std::string& member) const {
 
 /// True even before the `sync` key exists.
 bool PromotionRules::lacks_synchronous_place(const MemberHealth& member) const {
-    return stored_ != nullptr && settings::is_synchronous(stored_->config) &&
+    return stored_ != nullptr && cluster_settings::is_synchronous(stored_->config) &&
            !stored_->quorum_mode && !is_synchronous(member.name);
 }
 
@@ -167,7 +168,7 @@ std::uint64_t PromotionRules::lag_of(const MemberHealth& member) const {
 bool PromotionRules::may_compete(const MemberHealth& member) const {
     return member.role_source == FactSource::live && !cluster_.is_led_by(member.name) &&
            (member.received_lsn || member.replayed_lsn) &&
-           settings::allows_promotion(member.tags) && !member.watchdog_failed;
+           cluster_settings::allows_promotion(member.tags) && !member.watchdog_failed;
 }
 
 /// In synchronous mode, only members that can have the last commit compete.
@@ -182,7 +183,7 @@ bool PromotionRules::is_healthy_competitor(const MemberHealth& member) const {
 bool PromotionRules::is_next_leader(const MemberHealth& member) const {
     if (member.role_source != FactSource::live || member.state != "running" ||
         member.role == Role::primary || member.role == Role::uninitialized ||
-        !settings::allows_promotion(member.tags) || cluster_.is_led_by(member.name)) {
+        !cluster_settings::allows_promotion(member.tags) || cluster_.is_led_by(member.name)) {
         return false;
     }
     if (cluster_.paused == true) {
@@ -220,7 +221,7 @@ bool PromotionRules::wins_request(const MemberHealth& member,
 /// leader may have more; the others do not wait for it.
 bool PromotionRules::wins_race(const MemberHealth& member) const {
     const std::uint64_t position = position_of(member);
-    const std::int64_t priority = settings::failover_priority(member.tags);
+    const std::int64_t priority = cluster_settings::failover_priority(member.tags);
     std::int64_t votes = is_quorum_ && is_synchronous(member.name) ? 0 : -1;
     bool has_most_wal = true;
     for (const Competitor& other : competitors_) {
@@ -266,11 +267,11 @@ bool PromotionRules::is_switchover_candidate(const MemberHealth& member) const {
 bool PromotionRules::has_switchover_quorum(std::int64_t candidates,
                                            bool has_named_candidate) const {
     const MemberHealth* leader = cluster_.leader();
-    const std::int64_t quorum =
-        is_quorum_ && leader != nullptr
-            ? settings::switchover_quorum(leader->patroni_version, quorum_, has_named_candidate)
-            : 0;
+    const std::int64_t quorum = is_quorum_ && leader != nullptr
+                                    ? cluster_settings::switchover_quorum(
+                                          leader->patroni_version, quorum_, has_named_candidate)
+                                    : 0;
     return candidates - 1 >= quorum;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

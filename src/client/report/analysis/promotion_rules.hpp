@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Predicts which member Patroni would promote if the leader lock were free. Each Patroni decides
 /// this for itself, in `is_healthiest_node` of its ha.py. tests/servers/predictions compares the
@@ -19,7 +19,7 @@ namespace patroni::topology {
 class PromotionRules {
 public:
     /// The lags of the members must be known. All arguments must outlive this object.
-    PromotionRules(const ClusterStatus& cluster, const PublishedView& published,
+    PromotionRules(const ClusterStatus& cluster, const observe::PublishedView& published,
                    std::uint64_t max_lag);
 
     /// Returns why the member is not eligible: "has the nofailover tag". Empty: it is.
@@ -57,7 +57,7 @@ private:
     std::uint64_t lag_of(const MemberHealth& member) const;
     bool is_lagging(const MemberHealth& member) const { return lag_of(member) > max_lag_; }
     bool is_on_old_timeline(const MemberHealth& member) const {
-        return own_timeline(member).value_or(0) < min_timeline_;
+        return observe::own_timeline(member).value_or(0) < min_timeline_;
     }
 
     const ClusterStatus& cluster_;
@@ -76,4 +76,4 @@ private:
     const MemberHealth* second_primary_ = nullptr;
 };
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 using std::chrono::seconds;
@@ -26,7 +26,7 @@ bool has_sign_of_life(const ClusterStatus& cluster) {
             member.holds_lock != true) {
             return false;
         }
-        if (notes_of(member).postgres_refuses_logins) {
+        if (observe::notes_of(member).postgres_refuses_logins) {
             return false;
         }
         const bool has_refused = member.error && member.error->kind == ErrorKind::connect_refused;
@@ -93,4 +93,4 @@ void add_late_reason(MemberHealth& member, ClusterStatus& cluster, const char* k
     add_late_problem(cluster, {kind, member.name, std::move(message)});
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

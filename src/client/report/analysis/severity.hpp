@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Sets the severity and the alert delay (`hold`). A hidden primary (`has_hidden_primary`) makes
 /// some problems less severe.
@@ -23,4 +23,4 @@ void add_late_problem(ClusterStatus& cluster, ClusterProblem problem);
 void add_late_reason(MemberHealth& member, ClusterStatus& cluster, const char* kind,
                      std::string message);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -5,21 +5,21 @@
 #include <algorithm>
 #include <map>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// False for an address that is left from a stopped member or pod, and can be in use again. The
 /// loopback address of a member on another host is `misconfigured` instead.
 bool has_current_address(const MemberHealth& member) {
-    return published_postgres(member) && member.discovered.api && member.role != Role::gone &&
-           (!member.pod || member.role_source == FactSource::live) &&
-           (!is_local_host(published_postgres(member)->host) ||
-            is_local_host(published_api(member)->address.host));
+    return observe::published_postgres(member) && member.discovered.api &&
+           member.role != Role::gone && (!member.pod || member.role_source == FactSource::live) &&
+           (!is_local_host(observe::published_postgres(member)->host) ||
+            is_local_host(observe::published_api(member)->address.host));
 }
 
 bool is_on_own_host(const MemberHealth& member) {
-    return host_key(published_postgres(member)->host) ==
-           host_key(published_api(member)->address.host);
+    return host_key(observe::published_postgres(member)->host) ==
+           host_key(observe::published_api(member)->address.host);
 }
 
 /// If only one member has its REST API on the host of the address, the others are wrong.
@@ -42,7 +42,7 @@ void add_sharing_members(const std::vector<const MemberHealth*>& members, Proble
         const MemberHealth* other = member == first ? *second : first;
         problems.push_back({problem_kind::shared_address, member->name,
                             "publishes the same address as " + other->name + ", " +
-                                published_postgres(*member)->text() +
+                                observe::published_postgres(*member)->text() +
                                 ", so connections can reach the wrong PostgreSQL. Check "
                                 "postgresql.connect_address in its configuration"});
     }
@@ -54,7 +54,7 @@ Problems find_shared_addresses(const ClusterStatus& cluster) {
     std::map<HostPort, std::vector<const MemberHealth*>> by_address;
     for (const MemberHealth& member : cluster.members) {
         if (has_current_address(member)) {
-            const HostPort postgres = *published_postgres(member);
+            const HostPort postgres = *observe::published_postgres(member);
             by_address[{host_key(postgres.host), postgres.port}].push_back(&member);
         }
     }
@@ -65,4 +65,4 @@ Problems find_shared_addresses(const ClusterStatus& cluster) {
     return problems;
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 using std::chrono::seconds;
@@ -73,4 +73,4 @@ void add_store_problem(ClusterStatus& cluster, const MemberHealth* leader,
     }
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -10,13 +10,13 @@
 #include <string>
 #include <utility>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 using Condition = CommitPath::Condition;
 
 std::string stall_text(const MemberHealth& standby) {
-    if (notes_of(standby).is_stalled == true) {
+    if (observe::notes_of(standby).is_stalled == true) {
         return "is a synchronous standby and receives no WAL, so commits are blocked. Unless its "
                "connection recovers, PostgreSQL closes it after wal_sender_timeout";
     }
@@ -42,7 +42,8 @@ std::string shared_names_text(const MemberHealth& primary) {
 
 /// Patroni confirms commits with fewer copies than configured, even in strict mode.
 Problems check_standby_count(std::size_t count, const Value& config) {
-    const std::int64_t wanted = settings::number_in_effect(config, "synchronous_node_count");
+    const std::int64_t wanted =
+        cluster_settings::number_in_effect(config, "synchronous_node_count");
     if (std::cmp_greater_equal(count, wanted)) {
         return {};
     }
@@ -101,7 +102,7 @@ bool has_working_chosen_standby(const CommitPath& commits) {
 
 }  // namespace
 
-Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published) {
+Problems find_sync_problems(const ClusterStatus& cluster, const observe::PublishedView& published) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
     const CommitPath& commits = commit_path(cluster);
     if (primary == nullptr) {
@@ -132,4 +133,4 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
                  shared_names_text(*primary)}};
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace patroni::topology {
+namespace patroni::report {
 namespace {
 
 /// Returns the forecast for the message of a problem, and sets its time.
@@ -32,7 +32,7 @@ bool has_no_patroni(const MemberHealth& member) {
 }
 
 bool runs_without_patroni(const MemberHealth& member) {
-    return member.postgres_listens == true && !notes_of(member).postgres_refuses_logins &&
+    return member.postgres_listens == true && !observe::notes_of(member).postgres_refuses_logins &&
            !has_responded(member);
 }
 
@@ -47,7 +47,7 @@ bool may_be_primary(const MemberHealth& member) {
     if (memory_of(member.discovered).was_primary && runs_without_patroni(member)) {
         return true;
     }
-    return !has_left(member) && !has_no_patroni(member);
+    return !observe::has_left(member) && !has_no_patroni(member);
 }
 
 /// PostgreSQL replays all received WAL before its promotion is complete.
@@ -81,9 +81,9 @@ Verdict add_leader_unseen(ClusterStatus& cluster, const std::string& member,
 
 /// True if only TLS hides a leader that is running, by its member key and its port.
 bool is_hidden_by_tls(const MemberHealth& member) {
-    return has_tls_error(member) && member.holds_lock == true &&
-           member.role_source == FactSource::dcs && serves_queries(member.state) &&
-           is_leader(member.role) && member.postgres_listens != false;
+    return observe::has_tls_error(member) && member.holds_lock == true &&
+           member.role_source == FactSource::dcs && observe::serves_queries(member.state) &&
+           observe::is_leader(member.role) && member.postgres_listens != false;
 }
 
 /// True if the DCS or a port shows a danger that only the members can rule out.
@@ -97,7 +97,7 @@ bool may_have_other_problem(const ClusterStatus& cluster) {
 }
 
 Verdict without_response(ClusterStatus& cluster, bool is_in_kubernetes) {
-    if (!cluster.members.empty() && std::ranges::all_of(cluster.members, has_tls_error)) {
+    if (!cluster.members.empty() && std::ranges::all_of(cluster.members, observe::has_tls_error)) {
         cluster.problems.push_back(
             {problem_kind::nobody_answered, "",
              "no member reported its state: " + cluster.members.front().error->message});
@@ -162,14 +162,14 @@ Verdict with_unresponsive_holder(ClusterStatus& cluster, const MemberHealth* hol
     if (has_key && !holder->discovered.api) {
         return add("but publishes no usable REST API address");
     }
-    if (has_key && holder->error && !is_silent(*holder->error)) {
+    if (has_key && holder->error && !observe::is_silent(*holder->error)) {
         return add("but did not report its state: " + holder->error->message);
     }
     constexpr std::chrono::seconds k_max_expiry_delay{1};  // Of a lock in the DCS.
     const bool streams = has_streaming_replica(cluster);
     const bool listens = holder != nullptr && holder->postgres_listens == true;
     if (has_key && (listens || streams) &&
-        notes_of(*holder).silent_for >= cluster.ttl + k_max_expiry_delay) {
+        observe::notes_of(*holder).silent_for >= cluster.ttl + k_max_expiry_delay) {
         return add(
             "and has renewed it within the last " + std::to_string(cluster.ttl.count()) +
             " s, so its Patroni was running then; its REST API cannot be reached from this host");
@@ -263,7 +263,7 @@ bool has_hidden_primary(const ClusterStatus& cluster) {
     }
     const bool reports_replication =
         std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
-            return has_responded(member) && tells_replication(member);
+            return has_responded(member) && observe::tells_replication(member);
         });
     return !reports_replication &&
            std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
@@ -286,4 +286,4 @@ void set_verdict(ClusterStatus& cluster, const std::string& why_partial, bool is
     }
 }
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

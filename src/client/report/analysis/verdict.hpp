@@ -4,7 +4,7 @@
 
 #include <string>
 
-namespace patroni::topology {
+namespace patroni::report {
 
 /// Sets the verdict, and adds the problems of a cluster without a leader. docs/reference/status.md
 /// has the rules. The checks of the members come first. `why_partial` is the result of
@@ -15,4 +15,4 @@ void set_verdict(ClusterStatus& cluster, const std::string& why_partial, bool is
 /// from it, while there is no failover.
 bool has_hidden_primary(const ClusterStatus& cluster);
 
-}  // namespace patroni::topology
+}  // namespace patroni::report

@@ -50,21 +50,21 @@ protected:
     std::vector<std::string> faults() const { return row(status(), "r").reasons; }
 
     ReplicaProgress progress_in_monitor() const {
-        topology::LiveReplicas replicas;
-        const topology::SampleTime now(std::chrono::hours(1));
+        observe::LiveReplicas replicas;
+        const observe::SampleTime now(std::chrono::hours(1));
         replicas.on_keys(keys(), now);
         std::vector<TopologyMember> members(1);
         members[0].name = "r";
         members[0].role = Role::replica;
         members[0].tags = replica_.tags;
-        replicas.judge(members, topology::LiveReplicas::Leader::works, now);
+        replicas.judge(members, observe::LiveReplicas::Leader::works, now);
         return members[0].progress;
     }
 
     /// For the cases that the keys alone show.
     void expect_healthy(bool is_healthy) const {
         EXPECT_EQ(faults().empty(), is_healthy) << ::testing::PrintToString(faults());
-        EXPECT_EQ(topology::published_problems(keys()).empty(), is_healthy);
+        EXPECT_EQ(report::published_problems(keys()).empty(), is_healthy);
         EXPECT_EQ(progress_in_monitor() == ReplicaProgress::follows, is_healthy);
     }
 
@@ -79,8 +79,8 @@ TEST_F(DelayedReplica, WaitsOnItsOldTimeline) {
     const ClusterStatus cluster = status();
     const MemberHealth member = row(cluster, "r");
     EXPECT_EQ(member.lag_bytes, 89'995'000U);
-    EXPECT_FALSE(topology::lacks_wal(member, cluster));
-    EXPECT_FALSE(topology::may_receive_wal(member));
+    EXPECT_FALSE(report::lacks_wal(member, cluster));
+    EXPECT_FALSE(report::may_receive_wal(member));
 }
 
 TEST_F(DelayedReplica, FindsTheHistoryWithoutTheDcs) {
@@ -142,7 +142,7 @@ TEST_F(DelayedReplica, MustNotBePaused) {
 }
 
 TEST(ReplicaBehindADelayedOne, StandsStillWhileThatWaits) {
-    EXPECT_EQ(topology::limited_by_upstream(ReplicaProgress::follows, {.is_waiting = true}),
+    EXPECT_EQ(observe::limited_by_upstream(ReplicaProgress::follows, {.is_waiting = true}),
               ReplicaProgress::stands_still);
 }
 

@@ -22,12 +22,12 @@ MemberHealth standby(const std::string& name) {
 void judge(ClusterStatus& cluster, Lsn published) {
     Cluster stored;
     stored.leader_lsn = published;
-    topology::check_candidates(cluster, topology::PublishedView(stored), 1048576);
+    report::check_candidates(cluster, observe::PublishedView(stored), 1048576);
 }
 
 std::string obstacle(MemberHealth member, ClusterStatus cluster = {}) {
     cluster.members.push_back(std::move(member));
-    topology::check_candidates(cluster, {}, 1048576);
+    report::check_candidates(cluster, {}, 1048576);
     const MemberHealth& judged = cluster.members.back();
     EXPECT_EQ(judged.can_take_over, judged.obstacle.empty());
     return judged.obstacle;
@@ -149,11 +149,11 @@ TEST(FailoverCandidates, WaitsForASecondPrimary) {
     EXPECT_TRUE(third.takes_over);
     Cluster stored;
     stored.members.emplace_back().name = "pg1";
-    topology::check_candidates(cluster, topology::PublishedView(stored), 1048576);
+    report::check_candidates(cluster, observe::PublishedView(stored), 1048576);
     EXPECT_EQ(third.obstacle, "is waiting until pg1, a second primary, has stopped");
     EXPECT_FALSE(third.takes_over);
     cluster.members[0].tags = Value::object({{"nofailover", true}});
-    topology::check_candidates(cluster, topology::PublishedView(stored), 1048576);
+    report::check_candidates(cluster, observe::PublishedView(stored), 1048576);
     EXPECT_EQ(third.obstacle, "") << "Patroni asks only who could lead";
 }
 
@@ -161,7 +161,7 @@ TEST(FailoverCandidates, LeaderIsNoCandidate) {
     ClusterStatus cluster;
     cluster.primary = "pg1";
     cluster.members = {standby("pg1")};
-    topology::check_candidates(cluster, {}, 1048576);
+    report::check_candidates(cluster, {}, 1048576);
     EXPECT_FALSE(cluster.members[0].can_take_over);
 }
 
@@ -175,9 +175,9 @@ protected:
     /// `seconds` ago, an earlier report found the promotion due.
     ClusterStatus checked(std::optional<int> seconds = std::nullopt) const {
         ClusterStatus result = cluster;
-        topology::check_candidates(result, {}, 1048576);
-        topology::check_promotion(result, topology::PublishedView(stored),
-                                  seconds ? std::optional(ago(*seconds)) : std::nullopt);
+        report::check_candidates(result, {}, 1048576);
+        report::check_promotion(result, observe::PublishedView(stored),
+                                seconds ? std::optional(ago(*seconds)) : std::nullopt);
         return result;
     }
     bool is_overdue(std::optional<int> seconds = std::nullopt) const {
@@ -194,7 +194,7 @@ TEST_F(OverduePromotion, NeedsTwoHaLoopsAndTheirRetries) {
     EXPECT_EQ(checked().promotion_due_since, now);
     EXPECT_FALSE(is_overdue(30));
     EXPECT_TRUE(is_overdue(31));
-    EXPECT_EQ(topology::forecast_failover(checked(31)).text,
+    EXPECT_EQ(report::forecast_failover(checked(31)).text,
               "Patroni should have promoted pg2 by now");
     cluster.promoted_at = ago(20);
     EXPECT_FALSE(is_overdue(600)) << "this is another outage";
@@ -226,22 +226,22 @@ TEST(FailoverDescription, DescribesTheFailover) {
     cluster.lock_source = FactSource::dcs;
     cluster.members = {standby("pg2"), standby("pg3")};
     cluster.members[1].tags = Value::object({{"nofailover", true}});
-    topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::forecast_failover(cluster).text,
+    report::check_candidates(cluster, {}, 1048576);
+    EXPECT_EQ(report::forecast_failover(cluster).text,
               "Patroni will promote pg2 in its next HA loop. If that does not happen, patctl "
               "doctor shows why");
     cluster.lock_holder = "pg1";
-    EXPECT_EQ(topology::forecast_failover(cluster).text,
+    EXPECT_EQ(report::forecast_failover(cluster).text,
               "Patroni will promote pg2 when the leader lock expires (within 30 s)");
     cluster.paused = true;
-    topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::forecast_failover(cluster).text,
+    report::check_candidates(cluster, {}, 1048576);
+    EXPECT_EQ(report::forecast_failover(cluster).text,
               "no automatic failover while the cluster is paused; pg2 could take over");
     cluster.members.erase(cluster.members.begin());
-    EXPECT_EQ(topology::forecast_failover(cluster).text,
+    EXPECT_EQ(report::forecast_failover(cluster).text,
               "no failover candidate: pg3 has the nofailover tag");
     cluster.problems.push_back({"store_unseen", "", ""});
-    EXPECT_EQ(topology::forecast_failover(cluster).text,
+    EXPECT_EQ(report::forecast_failover(cluster).text,
               "no failover until Patroni reaches the DCS again");
 }
 
@@ -250,8 +250,8 @@ TEST(FailoverDescription, PromisesNothingWhileReplicasStreamFromAnUnlistedServer
     cluster.lock_source = FactSource::dcs;
     cluster.members = {standby("pg2")};
     cluster.members[0].replication_state = "streaming";
-    topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::forecast_failover(cluster).text,
+    report::check_candidates(cluster, {}, 1048576);
+    EXPECT_EQ(report::forecast_failover(cluster).text,
               "replicas are still streaming, so the last leader may accept writes. Patroni can "
               "promote pg2 only if that leader no longer responds as primary");
 }
@@ -260,12 +260,12 @@ TEST(FailoverDescription, HasATimeOnlyForAPromotionThatWillHappen) {
     ClusterStatus cluster;
     cluster.lock_source = FactSource::dcs;
     cluster.members = {standby("pg2")};
-    topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::forecast_failover(cluster).within, std::chrono::seconds(0));
+    report::check_candidates(cluster, {}, 1048576);
+    EXPECT_EQ(report::forecast_failover(cluster).within, std::chrono::seconds(0));
     cluster.lock_holder = "pg1";
-    EXPECT_EQ(topology::forecast_failover(cluster).within, cluster.ttl);
+    EXPECT_EQ(report::forecast_failover(cluster).within, cluster.ttl);
     cluster.problems = {{problem_kind::store_silent, "", ""}};
-    EXPECT_FALSE(topology::forecast_failover(cluster).within);
+    EXPECT_FALSE(report::forecast_failover(cluster).within);
 }
 
 TEST(FailoverDescription, WaitsForAStartingLeader) {
@@ -275,15 +275,15 @@ TEST(FailoverDescription, WaitsForAStartingLeader) {
     cluster.members = {standby("pg1"), standby("pg2")};
     cluster.members[0].role = Role::primary;
     cluster.members[0].state = "starting";
-    topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::forecast_failover(cluster).text,
+    report::check_candidates(cluster, {}, 1048576);
+    EXPECT_EQ(report::forecast_failover(cluster).text,
               "Patroni will promote pg2 only if one start takes more than 300 s "
               "(primary_start_timeout). Each crash restarts that time");
     cluster.primary_start_timeout = std::chrono::seconds(0);
-    EXPECT_EQ(topology::forecast_failover(cluster).text,
+    EXPECT_EQ(report::forecast_failover(cluster).text,
               "Patroni will promote pg2 in its next HA loop (primary_start_timeout is 0)");
     cluster.members[0].patroni_version = "0.90";  // Without this setting.
-    EXPECT_EQ(topology::forecast_failover(cluster).text,
+    EXPECT_EQ(report::forecast_failover(cluster).text,
               "Patroni will promote pg2 when the leader lock expires (within 30 s)");
 }
 

@@ -65,9 +65,9 @@ TEST(StoreProblem, AReplicaOfADemotedPrimaryIsNoSignOfAnotherOne) {
     ClusterStatus cluster = picture.only();
     cluster.members = {*cluster.find("p"), *cluster.find("r"), *cluster.find("off")};
     cluster.members[1].postgres_addresses = {"10.0.0.2"};
-    EXPECT_FALSE(topology::has_streaming_replica(cluster));
+    EXPECT_FALSE(report::has_streaming_replica(cluster));
     cluster.members[0].replication.clear();
-    EXPECT_TRUE(topology::has_streaming_replica(cluster));
+    EXPECT_TRUE(report::has_streaming_replica(cluster));
 }
 
 TEST(StoreProblem, LongTimeMeansAnotherClock) {

@@ -100,7 +100,7 @@ TEST(SyncProblems, AListedStandbyWithoutASignOfLifeIsCritical) {
     auto picture = two_members(R"({"synchronous_mode": true, "synchronous_mode_strict": true})",
                                primary_with_standby("streaming", "sync"));
     cluster_in(picture).sync = SyncState{"p", {"r"}, {}};
-    topology::Observation& standby = picture.observations.back();
+    observe::Observation& standby = picture.observations.back();
     standby.answer = Error{.kind = ErrorKind::timeout, .message = "no response"};
     EXPECT_FALSE(picture.only().has_problem("standby_unseen")) << "only this host may be cut off";
     EXPECT_TRUE(advice::has_writable_primary(picture.only()));
@@ -176,7 +176,8 @@ TEST(SyncProblems, OneUnnamedStandbyOfAQuorumIsEnough) {
 TEST(SyncProblems, ANewPrimaryWaitsForTheFormerQuorum) {
     const auto after_promotion = [](const char* mode) {
         auto picture = two_members(mode);
-        cluster_in(picture).quorum_mode = settings::is_quorum_mode(cluster_in(picture).config);
+        cluster_in(picture).quorum_mode =
+            cluster_settings::is_quorum_mode(cluster_in(picture).config);
         cluster_in(picture).sync = SyncState{"r", {"p"}, {}};
         return picture.only();
     };
