@@ -13,7 +13,7 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// The importance of a LogEvent, the lowest first.
 enum class LogLevel {
-    trace,    ///< A step of a request, such as connecting.
+    trace,    ///< Each step of each request, such as connecting.
     debug,    ///< A request has received its response, was cancelled, or has failed again.
     info,     ///< A Monitor has observed a change of a cluster, or a Pool has received a notice.
     warning,  ///< A new failure, a PostgreSQL warning, stale connections, or a lost DCS.

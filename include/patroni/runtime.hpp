@@ -16,7 +16,7 @@ namespace [[gnu::visibility("default")]] patroni {
 /// for the network or for another program, but local files such as certificates are read on the
 /// loop.
 ///
-/// Exceptions. A callback may throw anything, and so may a function in options, such as a trace.
+/// Exceptions. A callback may throw anything, and so may a function in options, such as a log.
 /// The library completes its current step as if the callback had returned. Then `run()` throws the
 /// exception. If several callbacks have thrown, each further `run()` throws the next exception.
 /// All operations, watches and monitors continue when the loop runs again, including the one whose

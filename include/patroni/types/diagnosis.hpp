@@ -7,7 +7,6 @@
 #include <patroni/types/url.hpp>
 
 #include <chrono>
-#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -54,8 +53,6 @@ struct EndpointDiagnosis {
 /// Options of `diagnose_endpoints` and `forecast_quorum`.
 struct DiagnosisOptions {
     std::chrono::milliseconds timeout{2500};  ///< For all endpoints together.
-    /// Called with one line for each step of each request. Lines never contain a secret.
-    std::function<void(std::string_view)> trace = {};
     /// Receives events with a level, including one for each request.
     Log log = {};
 };

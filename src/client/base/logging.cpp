@@ -52,17 +52,13 @@ void write_log(const Log& log, RequestEvent request, WarningCauses& causes) {
     log.write({level, std::move(message), std::move(request)});
 }
 
-Log with_trace(Log log, std::function<void(std::string_view)> trace) {
-    if (!trace) {
-        return log;
+Log trace_log(std::function<void(std::string_view)> write_line) {
+    if (!write_line) {
+        return {};
     }
-    return {LogLevel::trace,
-            [log = std::move(log), trace = std::move(trace)](const LogEvent& event) {
-                if (log.is_enabled(event.level)) {
-                    log.write(event);
-                }
+    return {LogLevel::trace, [write_line = std::move(write_line)](const LogEvent& event) {
                 if (!event.request) {
-                    trace(event.message);
+                    write_line(event.message);
                 }
             }};
 }

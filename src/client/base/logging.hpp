@@ -16,13 +16,7 @@ void write_log(const Log& log, LogLevel level, std::string message);
 /// their level is not enabled, because they end those causes.
 void write_log(const Log& log, RequestEvent request, WarningCauses& causes);
 
-/// Returns a log that also passes its lines to the trace, except those about whole requests.
-Log with_trace(Log log, std::function<void(std::string_view)> trace);
-
-/// Combines the fields `log` and `trace` of public options.
-template <class Options>
-Log log_of(const Options& options) {
-    return with_trace(options.log, options.trace);
-}
+/// Returns a log for `patctl -vv`. It passes on every message, except those about whole requests.
+Log trace_log(std::function<void(std::string_view)> write_line);
 
 }  // namespace patroni

@@ -55,7 +55,7 @@ bool is_written_by_members(std::string_view key) {
 class [[gnu::visibility("hidden")]] Store::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, StoreOptions options)
-        : loop_(runtime, {.log = log_of(options)}),
+        : loop_(runtime, {.log = options.log}),
           seeds_(std::move(seeds)),
           is_writable_(options.writable) {
         make_backend();

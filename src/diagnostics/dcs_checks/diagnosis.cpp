@@ -186,7 +186,7 @@ Result<std::vector<EndpointDiagnosis>> diagnose_endpoints(const Seeds& seeds,
     }
     const auto deadline = deadline_after(or_default(options.timeout, DiagnosisOptions().timeout));
     boost::asio::io_context loop(1);
-    transport::HttpClient http(loop, {.log = log_of(options)});
+    transport::HttpClient http(loop, {.log = options.log});
     auto endpoints = endpoints_of(loop, http, seeds, deadline);
     if (!endpoints) {
         return std::move(endpoints).error();

@@ -46,7 +46,7 @@ public:
         : seeds_(seeds),
           timeout_(std::min<std::chrono::milliseconds>(
               or_default(options.timeout, DiagnosisOptions().timeout), std::chrono::hours(1))),
-          http_(loop_, {.log = log_of(options)}) {}
+          http_(loop_, {.log = options.log}) {}
 
     QuorumForecast run(const std::vector<std::string>& host_names) {
         list_nodes();

@@ -103,7 +103,7 @@ TEST_F(ByProxy, FailuresNameTheProxyAndNoSecret) {
         call.deadlines.connect = milliseconds(100);
         std::string trace;
         HttpClient::Options options;
-        options.log = with_trace({}, [&](std::string_view line) { trace += line; });
+        options.log = trace_log([&](std::string_view line) { trace += line; });
         make_client(std::move(options));
         const Outcome outcome = fetch(std::move(call));
         make_client({});

@@ -75,7 +75,7 @@ TEST_F(HttpClientTest, RejectsAnInvalidRequest) {
 TEST_F(HttpClientTest, TracesStepsWithoutTheQuery) {
     std::vector<std::string> lines;
     HttpClient::Options options;
-    options.log = with_trace({}, [&](std::string_view line) { lines.emplace_back(line); });
+    options.log = trace_log([&](std::string_view line) { lines.emplace_back(line); });
     make_client(std::move(options));
     LoopbackServer server([](Peer& peer) {
         peer.read_request();
@@ -134,7 +134,7 @@ TEST_F(HttpClientTest, IgnoresProxiesOfTheEnvironment) {
 TEST_F(HttpClientTest, TracesHoldNoCredentials) {
     std::string lines;
     HttpClient::Options options;
-    options.log = with_trace({}, [&](std::string_view line) { lines.append(line).append("\n"); });
+    options.log = trace_log([&](std::string_view line) { lines.append(line).append("\n"); });
     make_client(std::move(options));
     LoopbackServer server([](Peer& peer) {
         peer.read_request();

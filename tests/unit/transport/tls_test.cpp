@@ -341,7 +341,7 @@ TEST_F(Tls, UsesARenewedCertificateWithoutRestart) {
         context.get());
     std::string lines;
     HttpClient::Options options;
-    options.log = with_trace({}, [&](std::string_view line) { lines.append(line).append("\n"); });
+    options.log = trace_log([&](std::string_view line) { lines.append(line).append("\n"); });
     make_client(std::move(options));
     TlsSettings settings;
     settings.ca_file = own.path("ca.pem");
