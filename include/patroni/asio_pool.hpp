@@ -79,17 +79,21 @@ public:
     using executor_type = boost::asio::any_io_executor;
     /// The argument of the work.
     using Transaction = typename Pool<Driver>::Transaction;
+    /// See `Pool::OnConnect`.
+    using OnConnect = typename Pool<Driver>::OnConnect;
 
     /// `executor` calls the handlers that have no executor of their own. Throws like Pool.
     AsioPool(const executor_type& executor, Monitor& monitor, Driver driver,
-             PoolOptions options = {})
-        : pool_(monitor, std::move(driver), std::move(options)), link_(link_to(executor)) {}
+             PoolOptions options = {}, OnConnect on_connect = {})
+        : pool_(monitor, std::move(driver), std::move(options), std::move(on_connect)),
+          link_(link_to(executor)) {}
     /// Uses an AsioMonitor, and keeps its AsioLoop running.
     template <std::same_as<AsioMonitor> Source>
     AsioPool(const executor_type& executor, Source& monitor, Driver driver,
-             PoolOptions options = {})
+             PoolOptions options = {}, OnConnect on_connect = {})
         : loop_(monitor.hosted_.thread()),
-          pool_(monitor.hosted_.shared().monitor, std::move(driver), std::move(options)),
+          pool_(monitor.hosted_.shared().monitor, std::move(driver), std::move(options),
+                std::move(on_connect)),
           link_(link_to(executor)) {}
     /// Cancels all calls, and posts their handlers. It blocks until running work has returned, and
     /// while the driver's `connect` is running. So the work must not wait for the executor.

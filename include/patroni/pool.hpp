@@ -45,6 +45,13 @@ public:
     using Connection = typename Driver::Connection;  ///< The connection type of the driver.
     /// The result of the driver's `begin`.
     using Transaction = decltype(std::declval<const Driver&>().begin(std::declval<Connection&>()));
+    /// Prepares each new connection before its first use, for example with SET or PREPARE. The pool
+    /// commits its transaction. It runs on threads of the pool, even at the same time, and must not
+    /// use the pool. It is interrupted after `PoolOptions::timeout`.
+    ///
+    /// If it throws, the pool closes the connection, and the waiting call throws that exception. If
+    /// the connection was lost, the pool opens another one instead.
+    using OnConnect = std::function<void(Transaction&)>;
 
     /// A connection that is in use. The destructor returns it to the pool. An open transaction is
     /// never committed: the pool closes the connection or rolls back. A running statement is
@@ -60,10 +67,14 @@ public:
             }
         }
 
-        Connection& operator*() const noexcept { return connection_of(*slot_); }
+        Connection& operator*() const& noexcept { return connection_of(*slot_); }
+        /// Keep the lease in a variable. Otherwise the pool lends the connection to another caller.
+        Connection& operator*() const&& = delete;
         Connection* operator->() const noexcept { return std::addressof(**this); }
         /// The PostgreSQL server of this connection, even behind a pooler.
-        const HostPort& endpoint() const noexcept { return slot_->endpoint; }
+        const HostPort& endpoint() const& noexcept { return slot_->endpoint; }
+        /// A temporary returns a copy.
+        HostPort endpoint() const&& { return slot_->endpoint; }
         /// Reports the SQLSTATE of a failed statement, or "" if it has none. The pool then closes
         /// the connections that the error affects.
         void report_error(std::string_view sqlstate) { core_->report_error(*slot_, sqlstate); }
@@ -80,7 +91,7 @@ public:
 
     /// Throws Failure (config) if `max_connections` or `max_attempts` is less than 1, or if
     /// `max_age` or `max_idle_time` is negative.
-    Pool(Monitor& monitor, Driver driver, PoolOptions options = {})
+    Pool(Monitor& monitor, Driver driver, PoolOptions options = {}, OnConnect on_connect = {})
         : driver_(std::make_shared<const Driver>(std::move(driver))),
           core_(std::make_shared<PoolCore>(
               monitor, with_port_of(*driver_, std::move(options)),
@@ -88,7 +99,7 @@ public:
               [shared = driver_](const std::exception& exception) {
                   return shared->sqlstate(exception);
               },
-              session_functions(driver_))) {}
+              session_functions(driver_, std::move(on_connect)))) {}
     /// Like `close`. Leases stay valid.
     ~Pool() { close(); }
     Pool(const Pool&) = delete;
@@ -123,7 +134,8 @@ public:
     /// - `cancelled` after `close` or a stop request;
     /// - the errors of `Monitor::select` and of `PoolCallOptions::after`.
     ///
-    /// If the server rejects the login, it throws the exception of the driver.
+    /// If the server rejects the login, it throws the exception of the driver. It also throws the
+    /// exceptions of OnConnect.
     Lease acquire() { return Lease(core_, {}); }
     /// Like `acquire()`, with limits or a position.
     Lease acquire(const PoolCallOptions& options) { return Lease(core_, options); }
@@ -164,8 +176,8 @@ private:
     }
 
     /// They share the driver, because a lease can keep the core alive.
-    static PoolCore::SessionFunctions session_functions(
-        const std::shared_ptr<const Driver>& driver) {
+    static PoolCore::SessionFunctions session_functions(const std::shared_ptr<const Driver>& driver,
+                                                        OnConnect on_connect) {
         using Slot = PoolCore::Slot;
         PoolCore::SessionFunctions functions;
         functions.socket = [driver](const Slot& slot) {
@@ -184,6 +196,13 @@ private:
         if constexpr (PoolDriverWithQuery<Driver>) {
             functions.query_value = [driver](const Slot& slot, const char* statement) {
                 return driver->query_value(connection_of(slot), statement);
+            };
+        }
+        if (on_connect) {
+            functions.on_connect = [driver, work = std::move(on_connect)](const Slot& slot) {
+                Transaction started = driver->begin(connection_of(slot));
+                work(started);
+                started.commit();
             };
         }
         return functions;

@@ -47,6 +47,7 @@ public:
         std::function<void(const Slot&)> begin_and_roll_back = {};
         std::function<PoolSessionState(const Slot&)> state = {};
         std::function<std::string(const Slot&, const char*)> query_value = {};
+        std::function<void(const Slot&)> on_connect = {};
     };
 
     PoolCore(Monitor& monitor, PoolOptions options, Connect connect, ReadSqlstate sqlstate,

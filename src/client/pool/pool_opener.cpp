@@ -1,5 +1,6 @@
 #include "pool/pool_opener.hpp"
 
+#include "base/clock.hpp"
 #include "base/start_thread.hpp"
 #include "monitor/blocked_call.hpp"
 #include "monitor/monitor_impl.hpp"
@@ -14,6 +15,8 @@ namespace {
 
 /// Generous, because a server without a response is withdrawn from all callers.
 constexpr std::chrono::milliseconds k_port_timeout_after_failure{1000};
+/// A connection that is too late for its call still serves the next one.
+constexpr std::chrono::seconds k_min_time_for_on_connect{2};
 /// For `PoolGuard::report_error`.
 constexpr std::string_view k_server_not_responding = "08001";
 
@@ -138,6 +141,9 @@ void PoolOpener::run(Opening& opening) {
         if (PoolEntry* entry = std::exchange(outcome.entry, nullptr)) {
             outcome = identify(*entry, opening.deadline);
         }
+        if (outcome.entry != nullptr && sessions_.has_on_connect()) {
+            outcome = prepare(*std::exchange(outcome.entry, nullptr), opening.deadline);
+        }
     } catch (...) {
         outcome.exception = std::current_exception();
     }
@@ -212,6 +218,54 @@ PoolOpener::Outcome PoolOpener::identify(PoolEntry& entry, PoolCall::Time deadli
     }
     connections_.release(entry, &PoolStatistics::Closed::stale);
     return failed;
+}
+
+/// It follows `identify`, so the user's function never runs on a server of another cluster.
+PoolOpener::Outcome PoolOpener::prepare(PoolEntry& entry, PoolCall::Time deadline) {
+    Outcome outcome;
+    PoolCloseReason reason = &PoolStatistics::Closed::unclean;
+    try {
+        const std::stop_callback on_end(destroyed_.get_token(),
+                                        [&] { entry.shut_down(PoolEntry::Cut::cancelled); });
+        connections_.set_deadline(entry,
+                                  std::max(deadline, steady_now() + k_min_time_for_on_connect));
+        reason = run_on_connect(entry, outcome);
+    } catch (...) {
+        outcome.exception = std::current_exception();
+    }
+    connections_.clear_deadline(entry);
+    if (entry.cut == PoolEntry::Cut::overdue) {
+        outcome = {.error = Error{.kind = ErrorKind::timeout,
+                                  .message = "on_connect did not end in time. Check its "
+                                             "statements, or raise the timeout",
+                                  .endpoint = entry.endpoint.text()}};
+    }
+    if (reason == nullptr && entry.cut == PoolEntry::Cut::none) {
+        return {.entry = &entry};
+    }
+    connections_.release(entry, reason);
+    return outcome;
+}
+
+/// Throws the exception of the user's function, unless its server has failed or was demoted.
+PoolCloseReason PoolOpener::run_on_connect(PoolEntry& entry, Outcome& outcome) {
+    using Verdict = PoolSessions::Verdict;
+    try {
+        sessions_.on_connect(entry);
+    } catch (const std::exception& exception) {
+        const auto sqlstate = sessions_.sqlstate(exception);
+        const Verdict verdict = sqlstate ? sessions_.judge(entry, *sqlstate) : Verdict::statement;
+        if (verdict != Verdict::lost && verdict != Verdict::demoted) {
+            throw;
+        }
+        outcome.error = pool_driver_error(ErrorKind::timeout,
+                                          "a new connection has failed during on_connect. Check "
+                                          "the log of this server",
+                                          entry.endpoint, exception);
+        return close_reason_of(verdict);
+    }
+    return connections_.is_current(entry) ? sessions_.check_after_transaction(entry)
+                                          : &PoolStatistics::Closed::stale;
 }
 
 /// A report withdraws the server from all users of the Monitor. But a rejected login or a wrong

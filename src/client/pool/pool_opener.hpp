@@ -30,8 +30,8 @@ public:
     ~PoolOpener();
 
     /// Returns a connection in use, or nullptr if a later try may succeed. Throws the exception of
-    /// the driver for a rejected login. A read tries other members before it gives up on a full
-    /// one.
+    /// the driver for a rejected login, and that of `Pool::OnConnect`. A read tries other members
+    /// before it gives up on a full one.
     ///
     /// If the call is cancelled or overdue before, it throws Failure. The attempt then continues
     /// with `turn`, and its connection becomes idle.
@@ -70,6 +70,8 @@ private:
     void run(Opening& opening);
     Outcome connect(const Opening& opening);
     Outcome identify(PoolEntry& entry, PoolCall::Time deadline);
+    Outcome prepare(PoolEntry& entry, PoolCall::Time deadline);
+    PoolCloseReason run_on_connect(PoolEntry& entry, Outcome& outcome);
     void report_failure(const HostPort& endpoint, std::string_view sqlstate);
     PortResponse probe(const HostPort& endpoint) const;
     void join_ended();

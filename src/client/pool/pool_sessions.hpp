@@ -32,6 +32,9 @@ public:
     bool can_query() const noexcept { return functions_.query_value != nullptr; }
     /// Throws the exceptions of the driver.
     std::string query_value(const PoolEntry& entry, const char* statement) const;
+    bool has_on_connect() const noexcept { return functions_.on_connect != nullptr; }
+    /// Throws the exceptions of the driver and of the user's function.
+    void on_connect(const PoolEntry& entry) const { functions_.on_connect(entry); }
 
     /// Judges an error after its transaction has ended. It may send statements.
     Verdict judge(const PoolEntry& entry, std::string_view sqlstate) const;
