@@ -105,7 +105,9 @@ class Failure : public std::runtime_error {
 public:
     /// `what()` is `to_line(error)`.
     explicit Failure(Error error) : std::runtime_error(to_line(error)), error_(std::move(error)) {}
-    const Error& error() const noexcept { return error_; }
+    const Error& error() const& noexcept { return error_; }
+    /// A temporary returns a copy.
+    Error error() const&& { return error_; }
 
 private:
     Error error_;

@@ -97,7 +97,9 @@ public:
     // NOLINTEND(*-explicit-*)
 
     /// What the server gets. nullopt is NULL.
-    const std::optional<std::string>& text() const noexcept { return text_; }
+    const std::optional<std::string>& text() const& noexcept { return text_; }
+    /// A temporary returns a copy.
+    std::optional<std::string> text() const&& { return text_; }
 
 private:
     std::optional<std::string> text_;
@@ -129,7 +131,9 @@ public:
     // NOLINTEND(*-explicit-*)
 
     /// In the order of their numbers.
-    const std::vector<LibpqParameter>& values() const noexcept { return values_; }
+    const std::vector<LibpqParameter>& values() const& noexcept { return values_; }
+    /// A temporary returns a copy.
+    std::vector<LibpqParameter> values() const&& { return values_; }
 
 private:
     std::vector<LibpqParameter> values_;

@@ -20,7 +20,9 @@ public:
 
     bool empty() const noexcept { return text_.empty(); }
     /// Use it only in the request that needs it.
-    const std::string& reveal() const noexcept { return text_; }
+    const std::string& reveal() const& noexcept { return text_; }
+    /// A temporary returns a copy.
+    std::string reveal() const&& { return text_; }
 
 private:
     void wipe() noexcept;

@@ -28,17 +28,12 @@ public:
     /// "...".
     std::string escaped(std::size_t max_bytes = std::string::npos) const;
     /// The original bytes. Do not print them to a terminal.
-    const std::string& raw() const noexcept { return text_; }
+    const std::string& raw() const& noexcept { return text_; }
+    /// A temporary returns a copy.
+    std::string raw() const&& { return text_; }
 
-    /// For compatibility with earlier versions, where these texts were a std::string. All of these
-    /// functions use the escaped text.
+    /// The conversion and the concatenations use the escaped text.
     operator std::string() const { return escaped(); }
-    std::size_t size() const { return escaped().size(); }
-    std::size_t find(std::string_view part, std::size_t from = 0) const {
-        return escaped().find(part, from);
-    }
-    bool starts_with(std::string_view part) const { return escaped().starts_with(part); }
-    bool ends_with(std::string_view part) const { return escaped().ends_with(part); }
     friend std::string operator+(std::string text, const UntrustedText& end) {
         return std::move(text) + end.escaped();
     }
