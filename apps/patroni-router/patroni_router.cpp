@@ -265,7 +265,7 @@ int check(const Options& options) {
 int serve(const Options& options) {
     patroni::daemon_support::prepare_process();
     patroni::Runtime runtime;
-    runtime.impl().awaits_logins = true;
+    impl_of(runtime).awaits_logins = true;
     patroni::router::Router router(
         runtime, [&options] { return read_settings(options); },
         [](const std::string& line) { patroni::daemon_support::log_line(timestamp() + line); },

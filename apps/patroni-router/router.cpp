@@ -65,7 +65,7 @@ class Router::Impl {
 public:
     Impl(Runtime& runtime, Read read, Log log, client_config::Environment environment)
         : runtime_(runtime),
-          context_(runtime.impl().context),
+          context_(impl_of(runtime).context),
           read_(std::move(read)),
           log_(std::move(log)),
           shared_parts_(transport::SharedParts::of(context_)),

@@ -25,7 +25,7 @@ WatchedClusters::WatchedClusters(Runtime& runtime, std::function<void(const std:
       log_(std::move(log)),
       reapply_(std::move(reapply)),
       environment_(std::move(environment)),
-      restart_timer_(runtime.impl().context) {}
+      restart_timer_(impl_of(runtime).context) {}
 
 WatchedClusters::ByName WatchedClusters::prepare(
     const std::vector<ClusterSettings>& settings) const {

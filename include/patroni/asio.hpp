@@ -39,13 +39,13 @@
 ///   `may_have_been_sent`.
 /// - Their handlers are posted, so the executor's context must live until they have run.
 /// - An AsioLoop may be destroyed before the objects that use it.
-/// - Traces and other functions in options are called on the loop's thread. They must not call the
+/// - The log and other functions in options are called on the loop's thread. They must not call the
 ///   library.
 ///
 /// ### Exceptions
 /// - An exception from a handler leaves the `run()` of its executor, as usual in Asio. It does not
 ///   affect the library.
-/// - An exception from a trace or from the function of `PoolGuard::on_clear` is discarded, and the
+/// - An exception from the log or from the function of `PoolGuard::on_clear` is discarded, and the
 ///   loop continues.
 ///
 /// ### fork
@@ -157,23 +157,6 @@ public:
             false,
             [timeout](Client& client, Callback<void(Result<StatusReport>)> done) {
                 return client.start_status(timeout, std::move(done));
-            },
-            std::forward<Token>(token));
-    }
-
-    /// `Client::start_writable_primary`: void(Result<WritablePrimary>).
-    template <class Token>
-    [[deprecated("AsioMonitor::async_select knows it at any time")]]
-    auto async_writable_primary(std::chrono::milliseconds timeout, std::string_view scope,
-                                Token&& token) {
-        return hosted_.template launch<WritablePrimary>(
-            false,
-            [timeout, scope = std::string(scope)](Client& client,
-                                                  Callback<void(Result<WritablePrimary>)> done) {
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
-                return client.start_writable_primary(timeout, scope, std::move(done));
-#pragma GCC diagnostic pop
             },
             std::forward<Token>(token));
     }

@@ -64,10 +64,10 @@ public:
     bool is_inherited() const noexcept;
 
     class Impl;
-    /// Internal: only the library itself uses this.
-    Impl& impl() noexcept { return *impl_; }
 
 private:
+    friend Impl& impl_of(Runtime& runtime) noexcept { return *runtime.impl_; }
+
     std::unique_ptr<Impl> impl_;
 };
 

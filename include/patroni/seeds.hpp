@@ -35,7 +35,7 @@ class CredentialFile;
 /// members. Every Client, Monitor, Store and Maintenance needs them.
 ///
 /// Create them with a function at the end, such as `Seeds::etcd3("10.0.0.1,10.0.0.2", "batman")`,
-/// and set more fields if needed. Comments name the kinds that use a field; other kinds ignore it.
+/// and set more fields if needed. The fields of one DCS are in a struct of their own.
 ///
 /// A proxy that is set in the environment is used only for Kubernetes.
 struct Seeds {
@@ -57,6 +57,52 @@ struct Seeds {
         consul_catalog,  ///< Consul's service catalog.
     };
 
+    /// For etcd, with either API.
+    struct EtcdOptions {
+        /// The endpoints are proxies. Otherwise, if no endpoint responds, the nodes listed by etcd
+        /// are tried.
+        bool uses_proxies = false;
+        /// The domain with the SRV records of the endpoints. `endpoints` is used if there are none.
+        std::string srv_domain = {};
+        std::string srv_suffix = {};  ///< "NAME" queries _etcd-client-NAME instead of _etcd-client.
+        /// Uses TLS for every endpoint from DNS, even if the response does not ask for it.
+        /// Otherwise a forged response could disable encryption.
+        bool found_with_tls = false;
+    };
+
+    /// For Consul. Its ACL token is `Seeds::token`.
+    struct ConsulOptions {
+        std::string datacenter = {};  ///< Empty: that of the agent.
+    };
+
+    /// For ZooKeeper.
+    struct ZookeeperOptions {
+        std::string chroot = {};  ///< The root node, such as "/patroni".
+        /// The authentication data by scheme: {"digest", "user:password"}.
+        std::vector<std::pair<std::string, Secret>> auth_data = {};
+        /// The ACL of new nodes. Each entry is "scheme:id" with letters of "rwcda" (read, write,
+        /// create, delete, admin). Empty: no restrictions.
+        std::vector<std::pair<std::string, std::string>> acl = {};
+        /// The REST APIs of Exhibitor, a supervisor that lists the ZooKeeper servers. `endpoints`
+        /// is used if no Exhibitor responds.
+        std::vector<Origin> exhibitors = {};
+        /// How long a list from Exhibitor is used before it is queried again.
+        std::chrono::seconds exhibitor_poll_interval{300};
+        bool found_with_tls = false;  ///< Uses TLS for every server that Exhibitor lists.
+    };
+
+    /// For registrator's entries.
+    struct RegistratorOptions {
+        Registry registry = Registry::etcd2;
+        /// Such as "/dingo-postgresql95-8008", or the service in Consul's catalog.
+        std::string directory = {};
+        /// Chooses one of several clusters with the same scope. In a URL, append
+        /// `?system_identifier=NUMBER`. Empty: any cluster.
+        std::string system_identifier = {};
+        /// The members use HTTPS, which the entries do not show. In a URL, append `?members=https`.
+        bool members_use_tls = false;
+    };
+
     /// Access to Patroni's objects in Kubernetes, as in the `kubernetes` section of its
     /// configuration.
     struct KubernetesAccess {
@@ -66,6 +112,12 @@ struct Seeds {
         std::vector<std::pair<std::string, std::string>> labels = {};
         std::string scope_label = "cluster-name";  ///< The label with the cluster name.
         bool uses_endpoints = false;  ///< The state is in Endpoints, not in ConfigMaps.
+        /// Only clusters with a pod that has these labels, written as for `kubectl -l`.
+        std::string selector = {};
+        /// Only members with pods on this node. Error `not_found` if the node does not exist. Error
+        /// `unauthorized` if it has no members and this user may not check whether it exists.
+        std::string node = {};
+
         /// The file with the token, for example of a service account. Read again when it changes.
         std::string token_file = {};
         /// A program with its arguments that prints an `ExecCredential` with the token or a
@@ -74,89 +126,58 @@ struct Seeds {
         std::vector<std::string> token_command = {};
         /// "NAME=value", only for `token_command`.
         std::vector<std::string> token_environment = {};
+        /// The headers that make requests on behalf of another user, as `kubectl --as` does:
+        /// {"Impersonate-User", "alice"}.
+        std::vector<std::pair<std::string, std::string>> impersonation = {};
+        /// Names these credentials in messages, such as "context west, user admin".
+        std::string login = {};
+        /// The file that configures them, for the report of `run_doctor`.
+        std::string login_place = {};
+
+        /// The path prefix of the API, for example with Rancher: "/k8s/clusters/c-m-abcd".
+        std::string path = {};
         /// Sends all requests to members through the API server. Otherwise that happens only while
         /// no pod has been reached directly. The API server removes the passwords of members.
         bool through_api_server = false;
-        /// The path prefix of the API, for example with Rancher: "/k8s/clusters/c-m-abcd".
-        std::string path = {};
-        /// Internal, for messages: the login, such as "context west, user admin".
-        std::string login = {};
-        std::string login_place = {};  ///< Internal, for messages: where the login was configured.
-        /// Internal, for Drain: only members with pods on this node. Error `not_found` if the node
-        /// does not exist. Error `unauthorized` if it has no members and this user may not check
-        /// whether the node exists.
-        std::string node = {};
-        std::string context = {};     ///< Internal: the kubeconfig context; empty in a pod.
-        std::string kubeconfig = {};  ///< Internal: the files with `context`, as in KUBECONFIG.
         /// For programs that people run by hand: if no other way to a member is permitted, or a
         /// change needs the credentials in its pod, `kubectl exec` is used. That starts a process
         /// in the pod for each request, so it is not for frequent polls.
         bool uses_kubectl = false;
-        /// Only clusters with a pod that has these labels, written as for `kubectl -l`.
-        std::string selector = {};
-        /// Internal: the headers that make requests on behalf of another user (`as`).
-        std::vector<std::pair<std::string, std::string>> impersonation = {};
+        std::string context = {};     ///< The `--context` of `kubectl`; empty in a pod.
+        std::string kubeconfig = {};  ///< The KUBECONFIG of `kubectl`; empty: its default.
     };
 
     Kind kind = Kind::members;
-    Registry registry = Registry::etcd2;  ///< Only for registrator.
     /// The servers of the DCS, or the REST APIs. They are tried in this order, except that a
     /// Monitor starts at a random server of the DCS.
-    std::vector<Origin> endpoints;
-    /// For registrator: its directory, such as "/dingo-postgresql95-8008", or the service in
-    /// Consul's catalog.
-    std::string directory;
+    std::vector<Origin> endpoints = {};
+    /// Limits the result to the cluster with this name; empty: all clusters.
+    std::string scope = {};
     /// For a DCS: Patroni's `namespace`, the prefix of its keys, with or without slashes around it.
     /// For Kubernetes: the namespace of the objects, several ("a,b"), or "*" for all. With several,
     /// cluster names have the form "batman@default".
     std::string name_space = "service";
-    /// The cluster name; empty: all clusters. `discover` and `status` use it only with a DCS.
-    std::string scope;
-    /// Credentials for the DCS. Never sent to members.
-    std::string user;
-    Secret password;
-    /// For Consul: the ACL token. For Kubernetes: the bearer token. Empty: anonymous.
-    Secret token;
-    /// For Consul: the datacenter; empty: that of the agent.
-    std::string datacenter;
-    /// For ZooKeeper: the root node, such as "/patroni".
-    std::string chroot;
-    /// For ZooKeeper: the authentication data by scheme: {"digest", "user:password"}.
-    std::vector<std::pair<std::string, Secret>> auth_data;
-    /// For ZooKeeper: the ACL of new nodes. Each entry is "scheme:id" with letters of "rwcda"
-    /// (read, write, create, delete, admin). Empty: no restrictions.
-    std::vector<std::pair<std::string, std::string>> acl;
-    /// For etcd: the domain with the SRV records of the endpoints. `endpoints` is used if there are
-    /// none.
-    std::string srv_domain;
-    std::string srv_suffix;  ///< "NAME" queries _etcd-client-NAME instead of _etcd-client.
-    /// For ZooKeeper: the REST APIs of Exhibitor, a supervisor that lists the ZooKeeper servers.
-    /// `endpoints` is used if no Exhibitor responds.
-    std::vector<Origin> exhibitors;
-    /// How long a list from Exhibitor is used before it is queried again.
-    std::chrono::seconds exhibitor_poll_interval{300};
-    bool exhibitor_names_tls = false;  ///< Deprecated: use `found_with_tls`.
-    /// Uses TLS for every endpoint from DNS or Exhibitor, even if the response does not ask for it.
-    /// Otherwise a forged DNS response could disable encryption.
-    bool found_with_tls = false;
-    KubernetesAccess kubernetes = {};  ///< Only for Kubernetes.
-    /// For a DCS that uses HTTPS. For members, see `ClientOptions::member_tls`.
-    TlsSettings tls;
-    /// For etcd: the endpoints are proxies. Otherwise, if no endpoint responds, the nodes listed by
-    /// etcd are tried.
-    bool uses_proxies = false;
-    /// For registrator: chooses one of several clusters with the same scope. In a URL, append
-    /// `?system_identifier=NUMBER`. Empty: any cluster.
-    std::string system_identifier = {};
-    /// For registrator, whose entries have no scheme: the members use HTTPS. In a URL, append
-    /// `?members=https`.
-    bool members_use_tls = false;
     /// Replaces the addresses that members have published, for status, selections and changes. The
     /// key is the name of a member, or "SCOPE/NAME" if several clusters have that name.
     std::map<std::string, MemberAddress> addresses = {};
-    /// Internal: the file that the credentials came from. It is read again when the DCS rejects
-    /// them, unless you have changed them in this object.
+
+    /// Credentials for the DCS. Never sent to members.
+    std::string user = {};
+    Secret password = {};
+    /// For Consul: the ACL token. For Kubernetes: the bearer token. Empty: anonymous.
+    Secret token = {};
+    /// It is set if the credentials are from a kubeconfig or from Patroni's configuration. That
+    /// file is read again when the DCS rejects them, unless you have changed them in this object.
+    /// Set it to nullptr if the file must not be read again.
     std::shared_ptr<CredentialFile> credential_file = nullptr;
+    /// For a DCS that uses HTTPS. For members, see `ClientOptions::member_tls`.
+    TlsSettings tls = {};
+
+    EtcdOptions etcd_options = {};
+    ConsulOptions consul_options = {};
+    ZookeeperOptions zookeeper_options = {};
+    KubernetesAccess kubernetes = {};
+    RegistratorOptions registrator_options = {};
 
     /// Parses a source URL. Separate several hosts with commas. The scheme selects the kind:
     /// - `http://HOST`, `https://HOST` or no scheme: `api`;

@@ -27,8 +27,6 @@ struct StoreOptions {
     /// Enables writes. Otherwise they throw Failure (config), which protects clusters from mistakes
     /// of programs that only read.
     bool writable = false;
-    /// Called with one line for each step of each request. Lines never contain a secret.
-    std::function<void(std::string_view)> trace = {};
     /// Receives events with a level, including one for each request.
     Log log = {};
 };

@@ -77,7 +77,8 @@ void check_error(const Error& error, std::string_view text, bool may_tell = fals
 void check_seeds(const client_config::StoreSettings& settings) {
     const Seeds& seeds = settings.seeds;
     fuzz::check(is_store(seeds.kind), "a configuration names a store");
-    fuzz::check(!seeds.endpoints.empty() || !seeds.srv_domain.empty() || !seeds.exhibitors.empty(),
+    fuzz::check(!seeds.endpoints.empty() || !seeds.etcd_options.srv_domain.empty() ||
+                    !seeds.zookeeper_options.exhibitors.empty(),
                 "a store has an endpoint, or is to be found");
     for (const Origin& endpoint : seeds.endpoints) {
         fuzz::check(parse_origin(endpoint.text(), 0).has_value(), "an endpoint is one");

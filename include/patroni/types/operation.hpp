@@ -12,7 +12,7 @@ namespace [[gnu::visibility("default")]] patroni {
 class Operation {
 public:
     Operation() = default;
-    /// Internal: the library creates the handles.
+    /// For an asynchronous function of your own, or a test double. `cancel()` calls this function.
     explicit Operation(std::function<void()> cancel) : cancel_(std::move(cancel)) {}
 
     /// Ends the operation with an Error of kind `cancelled`. The callback is called soon, but never

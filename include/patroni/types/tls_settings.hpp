@@ -24,6 +24,8 @@ struct TlsSettings {
     /// A directory with one file for each CA, prepared with `openssl rehash`. Can be combined with
     /// ca_file.
     std::string ca_directory = {};
+    /// Also trusts the system's CAs if ca_file or ca_directory is set.
+    bool adds_system_authorities = false;
     std::string certificate_file = {};  ///< PEM chain; empty: no client certificate.
     std::string key_file = {};          ///< PEM; empty: the key is in certificate_file.
     /// The password of an encrypted key. Without it, an encrypted key is an error; there is no
@@ -36,10 +38,9 @@ struct TlsSettings {
     bool verify = true;
     /// If false, the certificate chain is verified but not the host name.
     bool verify_name = true;
-    /// Internal, for messages: where the file names were configured, such as "patroni.yml:5".
+    /// Where your program has read each file name, such as {"ca.pem", "app.yml:5"}. An error about
+    /// that file then names this place.
     std::map<std::string, std::string> named_at = {};
-    /// Also trusts the system's CAs if ca_file or ca_directory is set.
-    bool adds_system_authorities = false;
 
     /// Ignores `named_at`. Connections and sessions can be shared between equal settings.
     friend bool operator==(const TlsSettings& a, const TlsSettings& b) {

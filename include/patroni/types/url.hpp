@@ -25,7 +25,9 @@ struct HostPort {
     /// `host:port`, with brackets around IPv6 addresses.
     std::string text() const;
     /// `ip` if there is one, otherwise `host`. Open the socket to it.
-    const std::string& ip_or_host() const noexcept { return ip.empty() ? host : ip; }
+    const std::string& ip_or_host() const& noexcept { return ip.empty() ? host : ip; }
+    /// A temporary returns a copy.
+    std::string ip_or_host() const&& { return ip_or_host(); }
 
     friend auto operator<=>(const HostPort&, const HostPort&) = default;
 };
@@ -43,15 +45,16 @@ struct Url;
 struct Origin {
     bool tls = false;  ///< True for HTTPS.
     HostPort address;
-    /// Internal: forwards the requests if the host is not directly reachable; see
-    /// `Seeds::KubernetesAccess::through_api_server`. Ignored in comparisons.
-    std::shared_ptr<const Proxy> proxy = nullptr;
-    /// Internal: the HTTP, HTTPS or SOCKS5 proxy for the connection, with its credentials:
-    /// `http://`, `https://` or `socks5://`. Ignored in comparisons.
-    std::shared_ptr<const Url> way = nullptr;
-    /// Internal: the IP address of the host if its name can be resolved only there, as that of a
-    /// pod. The certificate must still have the name. Ignored in comparisons.
+    /// If it is not empty, connect to this IP address, as for a pod whose name does not resolve
+    /// here. The certificate must still have the name. Ignored in comparisons.
     std::string ip = {};
+    /// The proxy for the connection, with its credentials: `http://`, `https://` or `socks5://`.
+    /// Ignored in comparisons.
+    std::shared_ptr<const Url> way = nullptr;
+    /// The route to a discovered member that may not be reachable directly; see `Seeds::addresses`
+    /// and `Seeds::KubernetesAccess::through_api_server`. Set it to nullptr to call `address`
+    /// itself. Ignored in comparisons.
+    std::shared_ptr<const Proxy> proxy = nullptr;
 
     /// `http://host:port` or `https://host:port`.
     std::string text() const;

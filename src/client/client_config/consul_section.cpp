@@ -64,7 +64,7 @@ void read_consul(Section& section, StoreSettings& settings) {
     seeds.kind = Seeds::Kind::consul;
     seeds.endpoints = agents(section);
     seeds.token = section.token("token");
-    seeds.datacenter = section.text("dc");
+    seeds.consul_options.datacenter = section.text("dc");
     // Reads are always consistent, as in patronictl.
     const auto consistency = section.text("consistency");
     if (!consistency.empty() && consistency != "default" && consistency != "consistent" &&

@@ -108,12 +108,12 @@ Endpoints named_endpoints(Section& section) {
 void read_srv(Section& section, Seeds& seeds) {
     for (const auto* key : {"srv", "discovery_srv", "srv_domain"}) {
         if (auto domain = section.text(key); !domain.empty()) {
-            seeds.srv_domain = std::move(domain);
+            seeds.etcd_options.srv_domain = std::move(domain);
         }
     }
-    seeds.srv_suffix = section.text("srv_suffix");
-    for (const auto& [key, value] :
-         {std::pair("srv", &seeds.srv_domain), {"srv_suffix", &seeds.srv_suffix}}) {
+    seeds.etcd_options.srv_suffix = section.text("srv_suffix");
+    for (const auto& [key, value] : {std::pair("srv", &seeds.etcd_options.srv_domain),
+                                     {"srv_suffix", &seeds.etcd_options.srv_suffix}}) {
         const bool good = std::all_of(value->begin(), value->end(), [](char c) {
             return is_letter(c) || is_digit(c) || c == '-' || c == '.' || c == '_';
         });
@@ -137,7 +137,7 @@ void read_trust(Section& section, StoreSettings& settings) {
         }
         tls.key_file.clear();
     }
-    settings.seeds.found_with_tls =
+    settings.seeds.etcd_options.found_with_tls =
         protocol_of(section) == "https" || has_ca || !tls.certificate_file.empty();
     const auto verify = section.boolean("verify");
     tls.verify = section.dialect() == Dialect::patronictl || verify.value_or(true);
@@ -161,7 +161,7 @@ void read_etcd(Section& section, StoreSettings& settings) {
         read_srv(section, seeds);
     }
     seeds.endpoints = std::move(named.all);
-    if (seeds.endpoints.empty() && seeds.srv_domain.empty()) {
+    if (seeds.endpoints.empty() && seeds.etcd_options.srv_domain.empty()) {
         // As in Patroni, an empty variable overrides the file.
         for (const auto* key : {"hosts", "host", "url", "proxy", "srv"}) {
             if (section.has(key)) {
@@ -180,7 +180,7 @@ void read_etcd(Section& section, StoreSettings& settings) {
         seeds.user = section.checked_text("username");
         seeds.password = section.secret("password");
     }
-    seeds.uses_proxies = section.flag("use_proxies", false) || named_by_proxy;
+    seeds.etcd_options.uses_proxies = section.flag("use_proxies", false) || named_by_proxy;
     read_trust(section, settings);
     std::ranges::move(section.unknown_keys(k_etcd_keys), std::back_inserter(settings.warnings));
 }

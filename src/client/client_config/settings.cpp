@@ -101,10 +101,12 @@ bool accepts_any_server(const TlsSettings& tls) {
 /// Patroni silently sends passwords to such servers.
 void warn_of_unverified_server(const Section& section, StoreSettings& settings) {
     const Seeds& seeds = settings.seeds;
-    const bool uses_tls =
-        seeds.found_with_tls || std::ranges::any_of(seeds.endpoints, &Origin::tls);
+    const bool uses_tls = seeds.etcd_options.found_with_tls ||
+                          seeds.zookeeper_options.found_with_tls ||
+                          std::ranges::any_of(seeds.endpoints, &Origin::tls);
     const bool has_secret = !seeds.password.empty() || !seeds.token.empty() ||
-                            !seeds.auth_data.empty() || !seeds.kubernetes.token_file.empty();
+                            !seeds.zookeeper_options.auth_data.empty() ||
+                            !seeds.kubernetes.token_file.empty();
     if (section.dialect() == Dialect::patronictl && uses_tls && has_secret &&
         accepts_any_server(seeds.tls)) {
         settings.warnings.push_back(

@@ -54,7 +54,8 @@ void read_acls(Section& section, Seeds& seeds) {
             return;
         }
         const bool has_scheme = principal.find(':') != std::string::npos;
-        seeds.acl.emplace_back(has_scheme ? principal : "x509:" + principal, *letters);
+        seeds.zookeeper_options.acl.emplace_back(has_scheme ? principal : "x509:" + principal,
+                                                 *letters);
     }
 }
 
@@ -72,7 +73,7 @@ void read_access(Section& section, Seeds& seeds) {
             section.fail(Section::item("auth_data", scheme),
                          "expected credentials, such as digest: 'USER:PASSWORD'");
         }
-        seeds.auth_data.emplace_back(scheme, Secret(std::move(credential)));
+        seeds.zookeeper_options.auth_data.emplace_back(scheme, Secret(std::move(credential)));
     }
     read_acls(section, seeds);
     TlsSettings& tls = seeds.tls;
@@ -103,7 +104,7 @@ void read_zookeeper(Section& section, StoreSettings& settings) {
         return section.fail("hosts", parsed.error().message);
     }
     seeds.endpoints = std::move(parsed->endpoints);
-    seeds.chroot = std::move(parsed->chroot);
+    seeds.zookeeper_options.chroot = std::move(parsed->chroot);
     read_access(section, seeds);
     std::ranges::move(section.unknown_keys(k_zookeeper_keys),
                       std::back_inserter(settings.warnings));
@@ -117,14 +118,15 @@ void read_exhibitor(Section& section, StoreSettings& settings) {
         if (!origin) {
             return section.fail("hosts", origin.error().message);
         }
-        seeds.exhibitors.push_back(std::move(*origin));
+        seeds.zookeeper_options.exhibitors.push_back(std::move(*origin));
     }
-    if (seeds.exhibitors.empty()) {
+    if (seeds.zookeeper_options.exhibitors.empty()) {
         section.fail("", "no host: expected 'hosts', such as [\"10.0.0.1\"]");
     }
-    seeds.exhibitor_poll_interval = std::chrono::seconds(section.seconds("poll_interval", 300));
+    seeds.zookeeper_options.exhibitor_poll_interval =
+        std::chrono::seconds(section.seconds("poll_interval", 300));
     read_access(section, seeds);
-    seeds.found_with_tls = section.flag("use_ssl", false);
+    seeds.zookeeper_options.found_with_tls = section.flag("use_ssl", false);
     std::ranges::move(section.unknown_keys(k_exhibitor_keys),
                       std::back_inserter(settings.warnings));
 }

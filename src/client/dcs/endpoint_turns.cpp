@@ -130,9 +130,9 @@ bool is_dead_or_hung(const Result<http_protocol::Response>& liveness) {
 StoreAccess access_of(transport::HttpClient& http, const Seeds& seeds) {
     StoreAccess access{.endpoints = seeds.endpoints,
                        .tls = std::make_shared<TlsSettings>(seeds.tls)};
-    const bool is_etcd =
-        seeds.kind == Seeds::Kind::etcd2 || seeds.kind == Seeds::Kind::etcd3 ||
-        (seeds.kind == Seeds::Kind::registrator && seeds.registry == Seeds::Registry::etcd2);
+    const bool is_etcd = seeds.kind == Seeds::Kind::etcd2 || seeds.kind == Seeds::Kind::etcd3 ||
+                         (seeds.kind == Seeds::Kind::registrator &&
+                          seeds.registrator_options.registry == Seeds::Registry::etcd2);
     access.has_password = is_etcd && !seeds.password.empty();
     access.credential_file = CredentialFile::of(seeds);
     if (must_find_endpoints(seeds)) {

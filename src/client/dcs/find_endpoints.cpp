@@ -55,10 +55,10 @@ public:
                 self->fail();
             }
         });
-        if (!seeds_.srv_domain.empty()) {
+        if (!seeds_.etcd_options.srv_domain.empty()) {
             return query_dns();
         }
-        for (const auto& exhibitor : seeds_.exhibitors) {
+        for (const auto& exhibitor : seeds_.zookeeper_options.exhibitors) {
             servers_.push_back(exhibitor);
         }
         request_next("/exhibitor/v1/cluster/list");
@@ -107,10 +107,10 @@ private:
         }
         if (servers_.empty()) {
             if (!last_error_) {
-                last_error_ =
-                    Error{.kind = ErrorKind::resolve,
-                          .message = "DNS has no etcd SRV record for " + seeds_.srv_domain +
-                                     " (queried " + srv_names(seeds_).front() + " and others)"};
+                last_error_ = Error{.kind = ErrorKind::resolve,
+                                    .message = "DNS has no etcd SRV record for " +
+                                               seeds_.etcd_options.srv_domain + " (queried " +
+                                               srv_names(seeds_).front() + " and others)"};
             }
             return fail();
         }
@@ -162,7 +162,7 @@ private:
             last_error_->endpoint = url;
             return request_next(path);
         }
-        const bool is_exhibitor = !seeds_.exhibitors.empty();
+        const bool is_exhibitor = !seeds_.zookeeper_options.exhibitors.empty();
         auto found = is_exhibitor ? exhibitor_servers(response->body) : client_urls(response->body);
         if (response->status == 200 && !found.empty() && found.size() <= k_max_found) {
             return on_found(std::move(found));
@@ -180,7 +180,8 @@ private:
 
     void on_found(std::vector<Origin> found) {
         for (Origin& origin : found) {
-            origin.tls = origin.tls || seeds_.found_with_tls || seeds_.exhibitor_names_tls;
+            origin.tls = origin.tls || seeds_.etcd_options.found_with_tls ||
+                         seeds_.zookeeper_options.found_with_tls;
         }
         finish(std::move(found));
     }
@@ -229,14 +230,16 @@ std::vector<Origin> sorted_unique(std::vector<Origin> origins) {
 }  // namespace
 
 bool must_find_endpoints(const Seeds& seeds) {
-    return !seeds.srv_domain.empty() || !seeds.exhibitors.empty();
+    return !seeds.etcd_options.srv_domain.empty() || !seeds.zookeeper_options.exhibitors.empty();
 }
 
 std::string first_endpoint(const Seeds& seeds) {
-    if (!seeds.srv_domain.empty()) {
-        return "SRV records of " + seeds.srv_domain;
+    if (!seeds.etcd_options.srv_domain.empty()) {
+        return "SRV records of " + seeds.etcd_options.srv_domain;
     }
-    const auto& origins = seeds.exhibitors.empty() ? seeds.endpoints : seeds.exhibitors;
+    const auto& origins = seeds.zookeeper_options.exhibitors.empty()
+                              ? seeds.endpoints
+                              : seeds.zookeeper_options.exhibitors;
     return origins.empty() ? std::string() : origins.front().text();
 }
 
@@ -248,9 +251,10 @@ std::string all_endpoints(const Seeds& seeds) {
 std::vector<std::string> srv_names(const Seeds& seeds) {
     std::vector<std::string> names;
     for (const auto service : k_services) {
-        names.push_back("_etcd" + std::string(service) +
-                        (seeds.srv_suffix.empty() ? "" : "-" + seeds.srv_suffix) + "._tcp." +
-                        seeds.srv_domain);
+        names.push_back(
+            "_etcd" + std::string(service) +
+            (seeds.etcd_options.srv_suffix.empty() ? "" : "-" + seeds.etcd_options.srv_suffix) +
+            "._tcp." + seeds.etcd_options.srv_domain);
     }
     return names;
 }
@@ -298,7 +302,8 @@ Operation find_endpoints(transport::HttpClient& http, const Seeds& seeds,
 
 std::vector<Origin> EndpointSearch::known() const {
     const auto age = steady_now() - found_at_;
-    return age < seeds_.exhibitor_poll_interval ? endpoints_ : std::vector<Origin>();
+    return age < seeds_.zookeeper_options.exhibitor_poll_interval ? endpoints_
+                                                                  : std::vector<Origin>();
 }
 
 Operation EndpointSearch::start(transport::SteadyTime deadline,

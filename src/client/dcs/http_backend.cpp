@@ -19,7 +19,7 @@ HttpBackend::HttpBackend(transport::HttpClient& http, const Seeds& seeds,
         return;
     }
     access_.identity = std::make_shared<StoreIdentity>();
-    if (!access_.search && !seeds.uses_proxies) {
+    if (!access_.search && !seeds.etcd_options.uses_proxies) {
         access_.nodes = std::make_shared<StoreNodes>(seeds.endpoints);
     }
 }

@@ -198,7 +198,7 @@ namespace {
 /// The entries can be in etcd, in Consul's keys, or in Consul's catalog.
 std::unique_ptr<dcs::ReadDialogue> reader_of(const Seeds& seeds, const std::string& path) {
     const dcs::consul::Access access = dcs::consul::access_of(seeds);
-    switch (seeds.registry) {
+    switch (seeds.registrator_options.registry) {
         case Seeds::Registry::consul_kv:
             return std::make_unique<dcs::consul::ReadPrefix>(path + "/", access);
         case Seeds::Registry::consul_catalog:
@@ -238,7 +238,7 @@ public:
         : http_(http), request_(std::move(request)), done_(std::move(done)) {}
 
     void start() {
-        call_ = read(request_.seeds.directory,
+        call_ = read(request_.seeds.registrator_options.directory,
                      [self = shared_from_this()](Result<dcs::Snapshot> result) {
                          self->on_directory(std::move(result));
                      });
@@ -257,10 +257,10 @@ private:
             return done_(std::move(result).error());
         }
         snapshot_ = std::move(*result);
-        if (auto error = wrong_directory(request_.seeds.directory, snapshot_)) {
+        if (auto error = wrong_directory(request_.seeds.registrator_options.directory, snapshot_)) {
             return done_(*std::move(error));
         }
-        const auto sibling = postgres_sibling(request_.seeds.directory);
+        const auto sibling = postgres_sibling(request_.seeds.registrator_options.directory);
         if (!sibling || snapshot_.entries.empty()) {
             return finish({});
         }
@@ -273,9 +273,10 @@ private:
     }
 
     Discovery members(const dcs::Snapshot& postgres) const {
-        Discovery discovery = members_of_registrator(request_.seeds.directory, snapshot_, postgres);
+        Discovery discovery = members_of_registrator(request_.seeds.registrator_options.directory,
+                                                     snapshot_, postgres);
         for (DiscoveredMember& member : discovery.members) {
-            member.api->tls = request_.seeds.members_use_tls;
+            member.api->tls = request_.seeds.registrator_options.members_use_tls;
         }
         return discovery;
     }
@@ -287,7 +288,7 @@ private:
         Discovery discovery = members({});
         if (error.kind != ErrorKind::not_found && error.kind != ErrorKind::unauthorized) {
             discovery.problems.push_back(
-                {"postgres_unread", *postgres_sibling(request_.seeds.directory),
+                {"postgres_unread", *postgres_sibling(request_.seeds.registrator_options.directory),
                  "the addresses of PostgreSQL could not be read: " + error.message +
                      ". Try again"});
         }

@@ -22,7 +22,7 @@ std::string_view scheme_of(const Seeds& source) {
     if (source.kind != Kind::registrator) {
         return to_string(source.kind);
     }
-    switch (source.registry) {
+    switch (source.registrator_options.registry) {
         case Seeds::Registry::consul_kv:
             return "registrator+consulkv";
         case Seeds::Registry::consul_catalog:
@@ -48,7 +48,8 @@ std::string url_at(const Seeds& source, const Origin& origin) {
     if (peer_of(source) == Peer::member) {
         return origin.text();
     }
-    const std::string path = is_store(source.kind) ? namespace_path(source) : source.directory;
+    const std::string path =
+        is_store(source.kind) ? namespace_path(source) : source.registrator_options.directory;
     return std::string(scheme_of(source)) + (origin.tls ? "-tls://" : "://") +
            origin.address.text() + escape_untrusted(path);
 }
@@ -191,8 +192,9 @@ std::vector<Seeds> similar_sources(const Seeds& source) {
     if ((is_etcd || source.kind == Kind::consul) && !has_default_namespace(source)) {
         Seeds& registrator = similar.emplace_back(source);
         registrator.kind = Kind::registrator;
-        registrator.registry = is_etcd ? Seeds::Registry::etcd2 : Seeds::Registry::consul_catalog;
-        registrator.directory = namespace_path(source);
+        registrator.registrator_options.registry =
+            is_etcd ? Seeds::Registry::etcd2 : Seeds::Registry::consul_catalog;
+        registrator.registrator_options.directory = namespace_path(source);
     }
     return similar;
 }
@@ -201,7 +203,8 @@ Advice advice_for_similar(const Seeds& similar, const Discovery& found) {
     const std::string url = url_at(similar, similar.endpoints.front());
     if (similar.kind == Kind::registrator) {
         // Above the directory of a service, Patroni can have its namespace too.
-        const bool is_of_service = postgres_sibling(similar.directory).has_value();
+        const bool is_of_service =
+            postgres_sibling(similar.registrator_options.directory).has_value();
         return {.cure = is_of_service ? Cure::change : Cure::time,
                 .remedy = "Use " + url,
                 .cause = "this directory has the entries of registrator"};

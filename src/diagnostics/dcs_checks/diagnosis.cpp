@@ -172,7 +172,8 @@ Result<std::vector<Origin>> endpoints_of(boost::asio::io_context& loop, transpor
 
 bool is_consul(const Seeds& seeds) noexcept {
     return seeds.kind == Seeds::Kind::consul ||
-           (seeds.kind == Seeds::Kind::registrator && seeds.registry != Seeds::Registry::etcd2);
+           (seeds.kind == Seeds::Kind::registrator &&
+            seeds.registrator_options.registry != Seeds::Registry::etcd2);
 }
 
 /// Checks all endpoints at the same time, so that a dead one does not use up the time.
@@ -197,8 +198,8 @@ Result<std::vector<EndpointDiagnosis>> diagnose_endpoints(const Seeds& seeds,
         // Without the search for endpoints, which would add others.
         Seeds one = seeds;
         one.endpoints = {(*endpoints)[i]};
-        one.srv_domain.clear();
-        one.exhibitors.clear();
+        one.etcd_options.srv_domain.clear();
+        one.zookeeper_options.exhibitors.clear();
         std::make_shared<EndpointCheck>(http, std::move(one), deadline, diagnoses[i], [&] {
             if (--open == 0) {
                 loop.stop();  // Idle connections would keep the loop running for seconds.

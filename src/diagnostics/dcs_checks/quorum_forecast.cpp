@@ -55,7 +55,7 @@ public:
                     "the quorum of etcd is unknown, because its nodes were not listed: " + error_};
         }
         resolve(host_names);
-        if (!seeds_.uses_proxies) {
+        if (!seeds_.etcd_options.uses_proxies) {
             check_health();
         }
         return quorum_without_host(nodes_, host_names, addresses_);

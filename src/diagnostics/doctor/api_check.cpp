@@ -47,7 +47,7 @@ void check_credentials(const Origin& api, const MemberOptions& options, const st
 
 bool accepts_anyone(const Origin& api, const Request& request, std::chrono::milliseconds timeout) {
     MemberOptions options{.tls = request.options.client.member_tls,
-                          .trace = request.options.client.trace};
+                          .log = request.options.client.log};
     options.tls.certificate_file.clear();
     options.tls.key_file.clear();
     try {
@@ -92,7 +92,7 @@ std::vector<DoctorFinding> check_api(const Request& request, const StatusReport&
                               {.user = auth->user,
                                .password = auth->password,
                                .tls = request.options.client.member_tls,
-                               .trace = request.options.client.trace},
+                               .log = request.options.client.log},
                               auth->place, request.options.timeout / 2, member);
         }
         return member.ok && is_one_cluster && left().count() > 0 &&

@@ -33,8 +33,9 @@ std::string consul_rule(const Seeds& seeds) {
         return "key_prefix \"" + discovery::dcs_prefix(seeds.name_space, "").substr(1) +
                "\" with policy read";
     }
-    const std::string name = seeds.directory.substr(seeds.directory.find_first_not_of('/'));
-    return seeds.registry == Seeds::Registry::consul_kv
+    const std::string name = seeds.registrator_options.directory.substr(
+        seeds.registrator_options.directory.find_first_not_of('/'));
+    return seeds.registrator_options.registry == Seeds::Registry::consul_kv
                ? "key_prefix \"" + name + "/\" with policy read"
                : "service \"" + name + "\" and node_prefix \"\" with policy read";
 }

@@ -398,11 +398,11 @@ DoctorReport empty_report(const Request& request) {
 }
 
 /// The parts run at the same time, but a user's function may not expect that.
-Request with_locked_trace(Request request) {
-    if (auto& trace = request.options.client.trace) {
-        trace = [unlocked = trace, mutex = std::make_shared<std::mutex>()](std::string_view line) {
+Request with_locked_log(Request request) {
+    if (auto& write = request.options.client.log.write) {
+        write = [unlocked = write, mutex = std::make_shared<std::mutex>()](const LogEvent& event) {
             const std::scoped_lock lock(*mutex);
-            unlocked(line);
+            unlocked(event);
         };
     }
     return request;
@@ -468,7 +468,7 @@ Request request_for(const Seeds& seeds, const DoctorOptions& options) {
 }
 
 DoctorReport run(const Request& request) {
-    return with_sudo(with_locked_trace(request), &examine);
+    return with_sudo(with_locked_log(request), &examine);
 }
 
 }  // namespace patroni::doctor

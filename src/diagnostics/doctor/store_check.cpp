@@ -56,13 +56,13 @@ std::string expired_client_certificate(const Seeds& seeds) {
 /// A client uses the first endpoint that responds, so each one is checked separately.
 void check_endpoints(const Request& request, DoctorReport& report) {
     auto endpoints = diagnose_endpoints(
-        request.seeds, {.timeout = request.options.timeout, .trace = request.options.client.trace});
+        request.seeds, {.timeout = request.options.timeout, .log = request.options.client.log});
     if (!endpoints) {
         report.store_message = to_line(endpoints.error());
-        report.store_advice =
-            request.seeds.srv_domain.empty()
-                ? "Exhibitor must list the servers at /exhibitor/v1/cluster/list."
-                : "Check the DNS records: dig SRV _etcd-client._tcp." + request.seeds.srv_domain;
+        report.store_advice = request.seeds.etcd_options.srv_domain.empty()
+                                  ? "Exhibitor must list the servers at /exhibitor/v1/cluster/list."
+                                  : "Check the DNS records: dig SRV _etcd-client._tcp." +
+                                        request.seeds.etcd_options.srv_domain;
         return;
     }
     std::set<std::string> stores;
@@ -157,7 +157,7 @@ void add_store_risks(const Request& request, DoctorReport& report) {
         return;
     }
     const auto nodes = read_etcd_nodes(
-        request.seeds, {.timeout = request.options.timeout, .trace = request.options.client.trace});
+        request.seeds, {.timeout = request.options.timeout, .log = request.options.client.log});
     add_node_count(nodes.size(), "", report.findings);
     for (const EtcdNode& node : nodes) {
         // During an election, every node calls itself unhealthy.

@@ -82,7 +82,7 @@ const Secret& Access::current_token() const {
 }
 
 Access access_of(const Seeds& seeds) {
-    return {seeds.token, seeds.datacenter, CredentialFile::of(seeds)};
+    return {seeds.token, seeds.consul_options.datacenter, CredentialFile::of(seeds)};
 }
 
 http_protocol::Request api_request(std::string method, std::string path, std::string_view query,

@@ -308,7 +308,7 @@ Result<std::vector<Permission>> permissions_of(const Seeds& seeds) {
         return Error{.kind = ErrorKind::config, .message = std::move(message)};
     };
     std::vector<Permission> permissions;
-    for (const auto& [user, letters] : seeds.acl) {
+    for (const auto& [user, letters] : seeds.zookeeper_options.acl) {
         const auto colon = user.find(':');
         if (colon == std::string::npos) {
             return config_error("zookeeper: '" + user + "' is not SCHEME:ID");
@@ -335,7 +335,7 @@ SessionSetup complete(SessionSetup setup, const Seeds& seeds) {
             setup.endpoints.push_back(origin.address.text());
         }
     }
-    setup.chroot = seeds.chroot;
+    setup.chroot = seeds.zookeeper_options.chroot;
     if (!setup.random) {
         setup.random = [generator = std::mt19937_64(std::random_device()())]() mutable {
             return generator();
@@ -348,7 +348,7 @@ SessionSetup complete(SessionSetup setup, const Seeds& seeds) {
 
 Result<std::shared_ptr<Backend>> make_backend(transport::HttpClient& http, const Seeds& seeds,
                                               SessionSetup setup) {
-    for (const auto& [scheme, credential] : seeds.auth_data) {
+    for (const auto& [scheme, credential] : seeds.zookeeper_options.auth_data) {
         if (equals_ignoring_case(scheme, "sasl")) {
             return Error{.kind = ErrorKind::unsupported,
                          .message =
