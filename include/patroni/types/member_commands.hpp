@@ -100,7 +100,7 @@ struct Reinitialize {
 /// while the leader is running. Any member accepts it, and responds when the switchover is
 /// complete. Never repeat an unknown outcome before you have checked the leader with `GetCluster`.
 /// @ingroup raw_requests
-struct Switchover {
+struct PostSwitchover {
     using Data = Outcome;
     std::string leader = {};                              ///< The current leader.
     std::optional<std::string> candidate = std::nullopt;  ///< nullopt: the healthiest member.
@@ -120,7 +120,7 @@ struct CancelSwitchover {
 /// `POST /failover`: promotes a member, even without a healthy leader. Transactions that the
 /// candidate has not received are lost. Never repeat an unknown outcome.
 /// @ingroup raw_requests
-struct Failover {
+struct PostFailover {
     using Data = Outcome;
     std::string candidate = {};  ///< The member to promote.
 };

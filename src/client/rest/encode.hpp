@@ -57,9 +57,9 @@ Result<Encoded> encode(const Reload&, const KnownVersion&);
 Result<Encoded> encode(const Restart&, const KnownVersion&);
 Result<Encoded> encode(const CancelRestart&, const KnownVersion&);
 Result<Encoded> encode(const Reinitialize&, const KnownVersion&);
-Result<Encoded> encode(const Switchover&, const KnownVersion&);
+Result<Encoded> encode(const PostSwitchover&, const KnownVersion&);
 Result<Encoded> encode(const CancelSwitchover&, const KnownVersion&);
-Result<Encoded> encode(const Failover&, const KnownVersion&);
+Result<Encoded> encode(const PostFailover&, const KnownVersion&);
 Result<Encoded> encode(const AnnounceFailsafe&, const KnownVersion&);
 Result<Encoded> encode(const NotifyCoordinator&, const KnownVersion&);
 Result<Encoded> encode(const RequestSigterm&, const KnownVersion&);
@@ -74,6 +74,6 @@ bool needs_version(const CheckHealth& request);
 bool needs_version(const CheckReadiness& request);
 bool needs_version(const Restart& request);
 bool needs_version(const Reinitialize& request);
-bool needs_version(const Switchover& request);
+bool needs_version(const PostSwitchover& request);
 
 }  // namespace patroni::rest

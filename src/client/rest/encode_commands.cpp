@@ -89,7 +89,7 @@ std::optional<Error> refuse_restart(const Restart& request, const KnownVersion& 
     return std::nullopt;
 }
 
-Value switchover_body(const Switchover& request) {
+Value switchover_body(const PostSwitchover& request) {
     Value body = Value::object();
     body.set("leader", request.leader);
     if (request.candidate) {
@@ -172,7 +172,7 @@ Result<Encoded> encode(const Reinitialize& request, const KnownVersion& version)
     return with_body(encode_plain("POST", "/reinitialize", version), body);
 }
 
-Result<Encoded> encode(const Switchover& request, const KnownVersion& version) {
+Result<Encoded> encode(const PostSwitchover& request, const KnownVersion& version) {
     if (request.leader.empty()) {
         return Error{.kind = ErrorKind::config,
                      .message = "a switchover needs the name of the leader"};
@@ -197,7 +197,7 @@ Result<Encoded> encode(const CancelSwitchover&, const KnownVersion& version) {
     return encode_plain("DELETE", "/switchover", version);
 }
 
-Result<Encoded> encode(const Failover& request, const KnownVersion& version) {
+Result<Encoded> encode(const PostFailover& request, const KnownVersion& version) {
     if (request.candidate.empty()) {
         return Error{.kind = ErrorKind::config,
                      .message = "a failover needs the name of the candidate"};
@@ -252,7 +252,7 @@ bool needs_version(const Reinitialize& request) {
 }
 
 /// Before 1.4 it has another path.
-bool needs_version(const Switchover&) {
+bool needs_version(const PostSwitchover&) {
     return true;
 }
 

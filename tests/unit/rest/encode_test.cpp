@@ -117,19 +117,19 @@ TEST(Encode, Reinitialize) {
 }
 
 TEST(Encode, SwitchoverAndFailover) {
-    EXPECT_EQ(text(Switchover{.leader = "a", .candidate = "b"}),
+    EXPECT_EQ(text(PostSwitchover{.leader = "a", .candidate = "b"}),
               R"(POST /switchover {"leader":"a","candidate":"b"})");
-    EXPECT_EQ(text(Switchover{.leader = "a"}, k_1_3), R"(POST /failover {"leader":"a"})");
-    EXPECT_EQ(text(Switchover{.leader = "a", .schedule = k_time}),
+    EXPECT_EQ(text(PostSwitchover{.leader = "a"}, k_1_3), R"(POST /failover {"leader":"a"})");
+    EXPECT_EQ(text(PostSwitchover{.leader = "a", .schedule = k_time}),
               R"(POST /switchover {"leader":"a","scheduled_at":"2026-11-24T08:30:00.000+00:00"})");
-    EXPECT_EQ(text(Failover{.candidate = "b"}, k_1_6), R"(POST /failover {"candidate":"b"})");
+    EXPECT_EQ(text(PostFailover{.candidate = "b"}, k_1_6), R"(POST /failover {"candidate":"b"})");
     EXPECT_EQ(text(CancelSwitchover{}), "DELETE /switchover");
     EXPECT_EQ(text(CancelRestart{}), "DELETE /restart");
-    EXPECT_THAT(text(Switchover{.leader = ""}), HasSubstr("config"));
-    EXPECT_THAT(text(Switchover{.leader = "a", .candidate = ""}), HasSubstr("config"));
-    EXPECT_THAT(text(Failover{}), HasSubstr("config"));
+    EXPECT_THAT(text(PostSwitchover{.leader = ""}), HasSubstr("config"));
+    EXPECT_THAT(text(PostSwitchover{.leader = "a", .candidate = ""}), HasSubstr("config"));
+    EXPECT_THAT(text(PostFailover{}), HasSubstr("config"));
     // If it is scheduled, Patroni crashes.
-    EXPECT_THAT(text(Switchover{.leader = "a", .candidate = "a"}), HasSubstr("same"));
+    EXPECT_THAT(text(PostSwitchover{.leader = "a", .candidate = "a"}), HasSubstr("same"));
 }
 
 TEST(Encode, BetweenMembers) {
@@ -151,7 +151,7 @@ TEST(Encode, NeedsTheVersionForSomeRequests) {
     EXPECT_FALSE(rest::needs_version(Reload{}));
     EXPECT_TRUE(rest::needs_version(Restart{.only_if_pending = true}));
     EXPECT_TRUE(rest::needs_version(Reinitialize{.force = true}));
-    EXPECT_TRUE(rest::needs_version(Switchover{.leader = "a"}));
+    EXPECT_TRUE(rest::needs_version(PostSwitchover{.leader = "a"}));
     EXPECT_TRUE(rest::needs_version(CheckHealth{.check = HealthCheck::standby_leader}));
     EXPECT_TRUE(rest::needs_version(CheckHealth{.max_lag_bytes = 1}));
     EXPECT_FALSE(rest::needs_version(RawRequest{.target = "/replica?lag=1"}));

@@ -147,14 +147,14 @@ constexpr std::array k_calls = {
          }},
     Call{"switchover",
          [](Arguments& with) {
-             return perform(Switchover{.leader = with.text_or("leader", ""),
+             return perform(PostSwitchover{.leader = with.text_or("leader", ""),
                                        .candidate = with.text("candidate"),
                                        .schedule = with.time("schedule")});
          }},
     Call{"cancel_switchover", [](Arguments&) { return perform(CancelSwitchover{}); }},
     Call{"failover",
          [](Arguments& with) {
-             return perform(Failover{.candidate = with.text_or("candidate", "")});
+             return perform(PostFailover{.candidate = with.text_or("candidate", "")});
          }},
     Call{"announce_failsafe",
          [](Arguments& with) {
