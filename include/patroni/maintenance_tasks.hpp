@@ -69,7 +69,7 @@ namespace detail {
 
 /// Returns a switchover. The compiler can warn where a `Change` is made without an action.
 #ifdef LIBPATRONI_EXTRA_WARNINGS
-[[gnu::warning("a Change without an action is a switchover: write Change{SwitchLeader{}}")]]
+[[gnu::warning("a Change without an action is a switchover: write Change{Switchover{}}")]]
 #endif
 Action default_action();
 

@@ -22,7 +22,7 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// Switches over to another member while the leader is running. No committed transaction is lost if
 /// the candidate receives WAL until the leader has shut down.
-struct SwitchLeader {
+struct Switchover {
     std::optional<std::string> leader = std::nullopt;     ///< The expected leader; nullopt: any.
     std::optional<std::string> candidate = std::nullopt;  ///< nullopt: Patroni chooses.
     std::optional<WallTime> at = std::nullopt;            ///< nullopt: now.
@@ -33,7 +33,7 @@ struct SwitchLeader {
 };
 
 /// Promotes a member, with or without a leader. Transactions that it has not received are lost.
-struct FailOver {
+struct Failover {
     std::string candidate = {};  ///< The member to promote.
     /// Also allows an asynchronous member in synchronous mode.
     bool accept_asynchronous = false;
@@ -133,7 +133,7 @@ struct RemoveCluster {
 };
 
 /// Any change of a cluster.
-using Action = std::variant<SwitchLeader, FailOver, CancelScheduledSwitchover, RestartMembers,
+using Action = std::variant<Switchover, Failover, CancelScheduledSwitchover, RestartMembers,
                             CancelRestarts, ReinitializeMembers, ReloadMembers, SetPause,
                             ChangeConfig, DemoteCluster, PromoteCluster, RemoveCluster>;
 
@@ -148,7 +148,7 @@ struct PlannedRequest {
 /// `warnings` to the user, and check `refusal`. A plan is carried out only while the cluster
 /// matches it.
 struct OperationPlan {
-    Action action = SwitchLeader{};
+    Action action = Switchover{};
     std::string scope;
     std::optional<int> group;
     Cluster seen;  ///< The cluster when the plan was made.
@@ -156,7 +156,7 @@ struct OperationPlan {
     std::vector<PlannedRequest> requests;
     /// True if one response is enough. The other members are then not queried.
     bool one_is_enough = false;
-    /// Only for SwitchLeader and FailOver.
+    /// Only for Switchover and Failover.
     std::optional<LeaderRequest> leader_request;
     /// Costs and risks, for people. Names in them are escaped.
     std::vector<std::string> warnings;

@@ -233,7 +233,7 @@ private:
         return std::ranges::any_of(report_.plan.findings, &patroni::Finding::loses_data) ||
                std::holds_alternative<patroni::ReinitializeMembers>(action) ||
                std::holds_alternative<patroni::RemoveCluster>(action) ||
-               std::holds_alternative<patroni::FailOver>(action);
+               std::holds_alternative<patroni::Failover>(action);
     }
 
     int fail(const Error& error) {

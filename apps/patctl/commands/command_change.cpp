@@ -23,13 +23,13 @@ int run_switchover(const Options& options, Terminal& terminal) {
     if (options.announced && options.switchover.at) {
         return report_failure(misuse("use either --scheduled or --announce"), terminal);
     }
-    patroni::SwitchLeader action = options.switchover;
+    patroni::Switchover action = options.switchover;
     action.accept_data_loss = names_data_loss(options);
     return run_change("switchover", action, options, terminal);
 }
 
 int run_failover(const Options& options, Terminal& terminal) {
-    patroni::FailOver action = options.failover;
+    patroni::Failover action = options.failover;
     action.accept_asynchronous = true;
     action.accept_data_loss = accepts_data_loss(options);
     action.requires_catch_up = !options.anyway;

@@ -66,7 +66,7 @@ private:
     }
 
     void print_step(const patroni::Progress& progress) {
-        const auto* switchover = std::get_if<patroni::SwitchLeader>(&progress.step->plan.action);
+        const auto* switchover = std::get_if<patroni::Switchover>(&progress.step->plan.action);
         if (switchover == nullptr) {
             return dialog_.print_step(progress.member, "restart", progress);
         }

@@ -94,7 +94,7 @@ struct Reinitialize {
     bool from_leader = false;  ///< Copies only from the leader (Patroni >= 4.1.0).
 };
 
-/// Unchecked: prefer the action SwitchLeader, which Maintenance checks first.
+/// Unchecked: prefer the action Switchover, which Maintenance checks first.
 ///
 /// `POST /switchover` (Patroni >= 1.4, earlier `/failover` with a leader): promotes another member
 /// while the leader is running. Any member accepts it, and responds when the switchover is
@@ -115,7 +115,7 @@ struct CancelSwitchover {
     using Data = Outcome;
 };
 
-/// Unchecked: prefer the action FailOver (with a capital O), which Maintenance checks first.
+/// Unchecked: prefer the action Failover, which Maintenance checks first.
 ///
 /// `POST /failover`: promotes a member, even without a healthy leader. Transactions that the
 /// candidate has not received are lost. Never repeat an unknown outcome.

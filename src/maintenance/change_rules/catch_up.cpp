@@ -7,7 +7,7 @@
 namespace patroni::change_rules {
 
 bool accepts_candidate_behind(const OperationPlan& plan) {
-    const auto* failover = std::get_if<FailOver>(&plan.action);
+    const auto* failover = std::get_if<Failover>(&plan.action);
     return failover != nullptr && failover->accept_data_loss && !failover->requires_catch_up;
 }
 

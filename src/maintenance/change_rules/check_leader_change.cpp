@@ -71,7 +71,7 @@ void check_running_leader(CheckedChange& change) {
         return;
     }
     const std::string& holder = *change.now.lock_holder;
-    if (!std::get<SwitchLeader>(change.plan.action).accept_data_loss) {
+    if (!std::get<Switchover>(change.plan.action).accept_data_loss) {
         change.refuse(Finding::Kind::no_leader, holder,
                       leader.error().message +
                           ". If only this host cannot reach it, an override can send the "
@@ -113,7 +113,7 @@ void check_candidate_stream(CheckedChange& change) {
 }
 
 bool patroni_accepts(const CheckedChange& change, const MemberHealth* candidate) {
-    if (std::holds_alternative<FailOver>(change.plan.action)) {
+    if (std::holds_alternative<Failover>(change.plan.action)) {
         return candidate == nullptr || !candidate->has_reason(problem_kind::lagging);
     }
     return candidate != nullptr ? candidate->takes_switchover : change.now.takes_switchover;

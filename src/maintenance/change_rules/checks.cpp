@@ -212,8 +212,8 @@ using Check = void (*)(CheckedChange&);
 struct CheckFor {
     const OperationPlan& plan;
 
-    Check operator()(const SwitchLeader&) const { return check_switchover; }
-    Check operator()(const FailOver&) const { return check_failover; }
+    Check operator()(const Switchover&) const { return check_switchover; }
+    Check operator()(const Failover&) const { return check_failover; }
     Check operator()(const RestartMembers&) const { return check_restart; }
     Check operator()(const ReinitializeMembers&) const { return check_reinit; }
     Check operator()(const ReloadMembers&) const { return check_members; }

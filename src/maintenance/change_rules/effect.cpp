@@ -31,7 +31,7 @@ public:
             seen.message = "confirmed in the cluster";
             // A hung member handles the request when it recovers. It then refuses a switchover,
             // because that names the former leader.
-            if (std::holds_alternative<FailOver>(plan_.action) && outcome_.http_status == 0 &&
+            if (std::holds_alternative<Failover>(plan_.action) && outcome_.http_status == 0 &&
                 !plan_.requests.empty()) {
                 seen.message += ", but " + in_quotes(plan_.requests.front().member) +
                                 " has not responded and may still carry out the request";
@@ -51,10 +51,10 @@ public:
         return seen;
     }
 
-    bool operator()(const SwitchLeader& action) const {
+    bool operator()(const Switchover& action) const {
         return action.at ? is_scheduled_for(*action.at) : leader_changed();
     }
-    bool operator()(const FailOver&) const { return leader_changed(); }
+    bool operator()(const Failover&) const { return leader_changed(); }
     bool operator()(const CancelScheduledSwitchover&) const {
         return !now_.scheduled_switchover && !now_.waiting_switchover;
     }

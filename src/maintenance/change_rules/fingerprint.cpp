@@ -72,7 +72,7 @@ class ActionFacts {
 public:
     explicit ActionFacts(const OperationPlan& plan) : plan_(plan) {}
 
-    Value::Array operator()(SwitchLeader action) const {
+    Value::Array operator()(Switchover action) const {
         action.leader.reset();  // It is only a condition. The real leader is a fact of the cluster.
         return {"switchover", facts_of(action)};
     }
@@ -80,7 +80,7 @@ public:
         action.patch = changed_settings(action);
         return {"configure", facts_of(action)};
     }
-    Value::Array operator()(const FailOver& action) const { return {"failover", facts_of(action)}; }
+    Value::Array operator()(const Failover& action) const { return {"failover", facts_of(action)}; }
     Value::Array operator()(const CancelScheduledSwitchover& action) const {
         return {"cancel switchover", facts_of(action),
                 schedule_facts(plan_.seen.waiting_switchover)};

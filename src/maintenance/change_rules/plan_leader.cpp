@@ -93,7 +93,7 @@ void set_request(OperationPlan& plan, LeaderRequest request, std::string summary
 
 /// Patroni checks a scheduled switchover only when it is due. So the leader and the candidate are
 /// always checked here.
-void check_switchover(OperationPlan& plan, const SwitchLeader& action) {
+void check_switchover(OperationPlan& plan, const Switchover& action) {
     if (!plan.seen.leader) {
         return refuse(plan, Reason::no_leader, "the cluster has no leader to switch from");
     }
@@ -146,7 +146,7 @@ void warn_of_leader_restart(PlanDraft& plan) {
 
 }  // namespace
 
-void plan_action(PlanDraft& plan, const SwitchLeader& action) {
+void plan_action(PlanDraft& plan, const Switchover& action) {
     check_switchover(plan, action);
     if (plan.refusal) {
         return;
@@ -170,7 +170,7 @@ void plan_action(PlanDraft& plan, const SwitchLeader& action) {
                     when);
 }
 
-void plan_action(PlanDraft& plan, const FailOver& action) {
+void plan_action(PlanDraft& plan, const Failover& action) {
     if (action.candidate.empty()) {
         const auto possible = candidates(plan.seen);
         return refuse(plan, Reason::candidate_required,

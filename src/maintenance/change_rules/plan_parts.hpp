@@ -18,8 +18,8 @@ struct PlanDraft : OperationPlan {
 
 /// Completes a plan that has `seen` and `action`; the second argument is that action. Refuses what
 /// Patroni would refuse, and what Patroni would accept although it cannot succeed.
-void plan_action(PlanDraft& plan, const SwitchLeader& action);
-void plan_action(PlanDraft& plan, const FailOver& action);
+void plan_action(PlanDraft& plan, const Switchover& action);
+void plan_action(PlanDraft& plan, const Failover& action);
 void plan_action(PlanDraft& plan, const CancelScheduledSwitchover& action);
 void plan_action(PlanDraft& plan, const RestartMembers& action);
 void plan_action(PlanDraft& plan, const CancelRestarts& action);

@@ -33,7 +33,7 @@ class AnnouncedChange {
 public:
     explicit AnnouncedChange(const OperationPlan& plan) : plan_(plan) {}
 
-    const SwitchLeader* switchover() const { return std::get_if<SwitchLeader>(&plan_.action); }
+    const Switchover* switchover() const { return std::get_if<Switchover>(&plan_.action); }
     const RestartMembers* restart() const { return std::get_if<RestartMembers>(&plan_.action); }
 
     WallTime at() const {
@@ -138,7 +138,7 @@ void set_dropped(const AnnouncedChange& change, const OperationPlan& plan, bool 
                                                     : plan.requests.front().member);
 }
 
-void set_new_leader(const SwitchLeader& switchover, const std::string& leader, Outcome& outcome) {
+void set_new_leader(const Switchover& switchover, const std::string& leader, Outcome& outcome) {
     outcome.new_leader = leader;
     if (switchover.candidate && leader != switchover.candidate) {
         outcome.reason = Reason::other_member_won;
@@ -237,7 +237,7 @@ bool can_be_announced(const Action& action) {
     if (const auto* restart = std::get_if<RestartMembers>(&action)) {
         return !restart->how.schedule;
     }
-    const auto* switchover = std::get_if<SwitchLeader>(&action);
+    const auto* switchover = std::get_if<Switchover>(&action);
     return switchover != nullptr && !switchover->at;
 }
 
@@ -266,7 +266,7 @@ Announcement::Announcement(Session& session, ChangeReport& report)
     const WallTime at = wall_now() + notice;
     if (auto* restart = std::get_if<RestartMembers>(&plan.action)) {
         restart->how.schedule = at;
-    } else if (auto* switchover = std::get_if<SwitchLeader>(&plan.action)) {
+    } else if (auto* switchover = std::get_if<Switchover>(&plan.action)) {
         switchover->at = at;
         plan.leader_request->scheduled_at = to_iso(at);
         checked_.seen.scheduled_switchover.reset();  // The announcement replaces it.

@@ -60,7 +60,7 @@ private:
     bool is_scheduled() const { return plan_.leader_request->scheduled_at.has_value(); }
 
     bool accepts_unseen_primary() const {
-        const auto* switchover = std::get_if<SwitchLeader>(&plan_.action);
+        const auto* switchover = std::get_if<Switchover>(&plan_.action);
         return switchover != nullptr && switchover->accept_data_loss && requests_.has_dcs() &&
                plan_.seen.paused != true;
     }

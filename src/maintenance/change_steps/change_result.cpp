@@ -82,7 +82,7 @@ void Changer::report_loss(ChangeReport& report, LossCheck& check) {
     if (loss.kind != DataLoss::Kind::lost) {
         return;
     }
-    if (std::holds_alternative<FailOver>(report.plan.action)) {
+    if (std::holds_alternative<Failover>(report.plan.action)) {
         report.warnings.push_back({.kind = Finding::Kind::candidate_behind,
                                    .member = *outcome.new_leader,
                                    .message = loss.message,
@@ -170,7 +170,7 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
         return;
     }
     const MemberHealth* member = former ? now->find(*former) : nullptr;
-    const bool is_switchover = std::holds_alternative<SwitchLeader>(report.plan.action);
+    const bool is_switchover = std::holds_alternative<Switchover>(report.plan.action);
     // Only the shutdown of the former leader proves that nothing was lost.
     const bool has_shut_down = report.has_lost_data == false;
     if (former && is_switchover && is_unfenced(*now, *former)) {

@@ -87,7 +87,7 @@ std::vector<Finding> check_coordinator(Session& session, const OperationPlan& pl
                      "writes to this worker fail until the Patroni of the Citus coordinator tells "
                      "Citus its new primary. Repair " +
                          in_quotes(coordinator->scope) + " first: " + leader.error().message);
-    const bool is_failover = std::holds_alternative<FailOver>(plan.action);
+    const bool is_failover = std::holds_alternative<Failover>(plan.action);
     if (is_failover || session.loop().options().anyway || may_be_running(*coordinator)) {
         finding.severity = Finding::Severity::doubt;
     }

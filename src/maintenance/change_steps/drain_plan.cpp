@@ -295,7 +295,7 @@ void Drainer::check_limits(DrainedMember& local, const ClusterStatus& now) {
 
 /// An approval does not fix the candidate, which is chosen again when the switchover begins.
 void Drainer::check_switchover(DrainedMember& local, const ClusterStatus& now) {
-    const SwitchLeader switchover{.leader = local.member, .candidate = local.candidate};
+    const Switchover switchover{.leader = local.member, .candidate = local.candidate};
     OperationPlan plan = changer_.plan(local.cluster, switchover).value();
     changer_.check_approval(plan, Value::Array{"drain", task_.host});
     append(local.findings, changer_.preview_step(local.cluster, now, plan).value());

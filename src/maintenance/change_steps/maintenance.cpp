@@ -188,7 +188,7 @@ std::string_view to_string(Progress::Kind kind) noexcept {
 }
 
 Action detail::default_action() {
-    return SwitchLeader{};
+    return Switchover{};
 }
 
 std::vector<std::string> StepsReport::fingerprints() const {

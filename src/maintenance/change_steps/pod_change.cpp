@@ -41,7 +41,7 @@ struct PatronictlArguments {
     /// Without the namespace, which patctl adds to the names of several.
     std::string scope() const { return plan.scope.substr(0, plan.scope.find('@')); }
 
-    std::optional<Words> operator()(const SwitchLeader& action) const {
+    std::optional<Words> operator()(const Switchover& action) const {
         Words words{"switchover", scope()};
         if (plan.seen.leader) {
             words.insert(words.end(), {leader_option(), *plan.seen.leader});
@@ -54,7 +54,7 @@ struct PatronictlArguments {
         }
         return words;
     }
-    std::optional<Words> operator()(const FailOver& action) const {
+    std::optional<Words> operator()(const Failover& action) const {
         return Words{"failover", scope(), "--candidate", action.candidate};
     }
     std::optional<Words> operator()(const RestartMembers& action) const {
@@ -106,7 +106,7 @@ const PublishedMember* running_pod(const Cluster& cluster) {
 }
 
 bool is_for_later(const Action& action) {
-    const auto* switchover = std::get_if<SwitchLeader>(&action);
+    const auto* switchover = std::get_if<Switchover>(&action);
     const auto* restart = std::get_if<RestartMembers>(&action);
     return (switchover != nullptr && switchover->at) ||
            (restart != nullptr && restart->how.schedule);

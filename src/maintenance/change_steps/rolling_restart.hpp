@@ -63,7 +63,7 @@ private:
     bool needs_switchover(const std::string& name) const {
         return name == report_.old_leader && !report_.candidate.empty();
     }
-    SwitchLeader switchover_to(const std::string& candidate) const {
+    Switchover switchover_to(const std::string& candidate) const {
         return {.leader = report_.old_leader, .candidate = candidate};
     }
     RestartMembers restart_of(const std::string& name) const {

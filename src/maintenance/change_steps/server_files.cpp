@@ -130,7 +130,7 @@ std::vector<Finding> check_files_before(const OperationPlan& plan, const Cluster
         members.promoted = candidate ? now.find(*candidate) : now.heir();
     }
     return check_servers(members, now, plan.seen.config, login,
-                         anyway || std::holds_alternative<FailOver>(plan.action));
+                         anyway || std::holds_alternative<Failover>(plan.action));
 }
 
 void check_files_after(const ClusterStatus& now, const ServerLogin& login, ChangeReport& report) {

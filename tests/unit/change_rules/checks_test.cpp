@@ -33,7 +33,7 @@ ClusterStatus with_late_replay() {
 
 OperationPlan switchover_plan(std::optional<std::string> candidate) {
     OperationPlan plan;
-    plan.action = SwitchLeader{.candidate = candidate};
+    plan.action = Switchover{.candidate = candidate};
     plan.leader_request.emplace().candidate = std::move(candidate);
     return plan;
 }

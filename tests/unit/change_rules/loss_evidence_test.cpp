@@ -27,7 +27,7 @@ Cluster promoted_at(int position) {
 }
 
 LossEvidence evidence_of(const std::string& version = "4.1.5") {
-    return {make_plan(cluster_at("pg1", 1000, version), SwitchLeader{}), WalPosition{Lsn(1000), 1}};
+    return {make_plan(cluster_at("pg1", 1000, version), Switchover{}), WalPosition{Lsn(1000), 1}};
 }
 
 TEST(LossEvidence, ComparesTheShutdownPositionWithTheSwitchPoint) {

@@ -100,7 +100,7 @@ TEST(PlanOfARestart, NamesTheScheduleThatItCancels) {
                          R"("role":"primary","scheduled_restart":{"schedule":"2099-01-01"}})"}});
     const auto cancels = HasSubstr(R"(cancels the restart of "pg1" that is scheduled at 2099)");
     EXPECT_THAT(warnings_of(RestartMembers{}, seen), cancels);
-    EXPECT_THAT(warnings_of(SwitchLeader{}, seen), cancels);
+    EXPECT_THAT(warnings_of(Switchover{}, seen), cancels);
     EXPECT_THAT(warnings_of(RestartMembers{.which = {.names = {"pg2"}}}, seen), Not(cancels));
 }
 
@@ -114,10 +114,10 @@ TEST(EffectOfASlowLeaderChange, IsPendingOnlyForAFailoverWithoutAResponse) {
             .value()
             .message;
     };
-    EXPECT_EQ(message(SwitchLeader{}, 503), "confirmed in the cluster");
-    EXPECT_EQ(message(SwitchLeader{}, 0), "confirmed in the cluster");
-    EXPECT_EQ(message(FailOver{"pg2"}, 503), "confirmed in the cluster");
-    EXPECT_THAT(message(FailOver{"pg2"}, 0), HasSubstr("may still carry out"));
+    EXPECT_EQ(message(Switchover{}, 503), "confirmed in the cluster");
+    EXPECT_EQ(message(Switchover{}, 0), "confirmed in the cluster");
+    EXPECT_EQ(message(Failover{"pg2"}, 503), "confirmed in the cluster");
+    EXPECT_THAT(message(Failover{"pg2"}, 0), HasSubstr("may still carry out"));
 }
 
 }  // namespace

@@ -38,7 +38,7 @@ const Cluster k_sync = demo_cluster({{"config", R"({"synchronous_mode":true})"},
                                      {"sync", R"({"leader":"pg1","sync_standby":"pg3"})"}});
 
 TEST(PlanOfASwitchover, SendsTheRequestToTheLeader) {
-    const auto plan = make_plan(demo_cluster(), SwitchLeader{.candidate = "pg2"});
+    const auto plan = make_plan(demo_cluster(), Switchover{.candidate = "pg2"});
     EXPECT_FALSE(plan.refusal);
     EXPECT_THAT(told(plan), ElementsAre("POST /switchover pg1"));
     ASSERT_TRUE(plan.leader_request);
@@ -51,17 +51,17 @@ TEST(PlanOfASwitchover, SendsTheRequestToTheLeader) {
 
 TEST(PlanOfASwitchover, IsRefusedIfPatroniWouldRefuseIt) {
     const Cluster demo = demo_cluster();
-    EXPECT_EQ(refusal(demo_cluster({{"leader", ""}}), SwitchLeader{}), Reason::no_leader);
-    EXPECT_EQ(refusal(demo, SwitchLeader{.leader = "pg2"}), Reason::leader_mismatch);
-    EXPECT_EQ(refusal(demo, SwitchLeader{.candidate = "pg1"}), Reason::same_member);
-    EXPECT_EQ(refusal(demo, SwitchLeader{.candidate = "pg9"}), Reason::candidate_unknown);
-    EXPECT_EQ(refusal(demo_cluster({{"members/pg2", ""}, {"members/pg3", ""}}), SwitchLeader{}),
+    EXPECT_EQ(refusal(demo_cluster({{"leader", ""}}), Switchover{}), Reason::no_leader);
+    EXPECT_EQ(refusal(demo, Switchover{.leader = "pg2"}), Reason::leader_mismatch);
+    EXPECT_EQ(refusal(demo, Switchover{.candidate = "pg1"}), Reason::same_member);
+    EXPECT_EQ(refusal(demo, Switchover{.candidate = "pg9"}), Reason::candidate_unknown);
+    EXPECT_EQ(refusal(demo_cluster({{"members/pg2", ""}, {"members/pg3", ""}}), Switchover{}),
               Reason::no_candidate);
-    EXPECT_EQ(refusal(k_paused, SwitchLeader{}), Reason::candidate_required);
-    EXPECT_EQ(refusal(k_paused, SwitchLeader{.candidate = "pg2", .at = WallTime()}),
+    EXPECT_EQ(refusal(k_paused, Switchover{}), Reason::candidate_required);
+    EXPECT_EQ(refusal(k_paused, Switchover{.candidate = "pg2", .at = WallTime()}),
               Reason::paused);
-    EXPECT_EQ(refusal(k_sync, SwitchLeader{.candidate = "pg2"}), Reason::candidate_not_sync);
-    EXPECT_FALSE(make_plan(k_sync, SwitchLeader{.candidate = "pg3"}).refusal);
+    EXPECT_EQ(refusal(k_sync, Switchover{.candidate = "pg2"}), Reason::candidate_not_sync);
+    EXPECT_FALSE(make_plan(k_sync, Switchover{.candidate = "pg3"}).refusal);
 }
 
 TEST(PlanOfASwitchover, NeedsAnEligibleCandidate) {
@@ -71,13 +71,13 @@ TEST(PlanOfASwitchover, NeedsAnEligibleCandidate) {
     };
     for (const char* tags : {R"({"nofailover":true})", R"({"failover_priority":0})",
                              R"({"nofailover":"on"})", R"({"failover_priority":-1})"}) {
-        EXPECT_EQ(refusal(with_tags(tags), SwitchLeader{.candidate = "pg2"}),
+        EXPECT_EQ(refusal(with_tags(tags), Switchover{.candidate = "pg2"}),
                   Reason::candidate_unknown)
             << tags;
     }
     for (const char* tags : {R"({"nofailover":false,"failover_priority":0})",
                              R"({"failover_priority":1})", "{}", R"({"nofailover":null})"}) {
-        EXPECT_FALSE(make_plan(with_tags(tags), SwitchLeader{.candidate = "pg2"}).refusal) << tags;
+        EXPECT_FALSE(make_plan(with_tags(tags), Switchover{.candidate = "pg2"}).refusal) << tags;
     }
 }
 
@@ -91,27 +91,27 @@ TEST(PlanOfASwitchover, RefusesACandidateForPatroni405InQuorumMode) {
              {"members/pg1",
               R"({"api_url":"http://127.0.0.1:8008/patroni","version":")" + version + "\"}"}});
     };
-    const SwitchLeader to_pg2{.candidate = "pg2"};
+    const Switchover to_pg2{.candidate = "pg2"};
     const auto refused = make_plan(seen("4.0.5", 1), to_pg2);
     ASSERT_TRUE(refused.refusal);
     EXPECT_EQ(refused.refusal->kind, OutcomeKind::unsupported);
     EXPECT_THAT(refused.refusal->message, HasSubstr("Let Patroni choose the candidate"));
-    EXPECT_FALSE(make_plan(seen("4.0.5", 1), SwitchLeader{}).refusal);
+    EXPECT_FALSE(make_plan(seen("4.0.5", 1), Switchover{}).refusal);
     EXPECT_FALSE(make_plan(seen("4.0.5", 0), to_pg2).refusal);
     EXPECT_FALSE(make_plan(seen("4.0.4", 1), to_pg2).refusal);
     EXPECT_FALSE(make_plan(seen("4.0.6", 1), to_pg2).refusal);
-    EXPECT_THAT(make_plan(seen("4.0.5", 1), FailOver{"pg2"}).warnings,
+    EXPECT_THAT(make_plan(seen("4.0.5", 1), Failover{"pg2"}).warnings,
                 Contains(HasSubstr("ignores the failover")));
 }
 
 TEST(PlanOfAFailover, NeedsACandidateAndConsent) {
-    EXPECT_EQ(refusal(demo_cluster(), FailOver{}), Reason::candidate_required);
-    EXPECT_EQ(refusal(k_sync, FailOver{"pg2"}), Reason::candidate_not_sync);
-    const auto plan = make_plan(k_sync, FailOver{"pg2", true});
+    EXPECT_EQ(refusal(demo_cluster(), Failover{}), Reason::candidate_required);
+    EXPECT_EQ(refusal(k_sync, Failover{"pg2"}), Reason::candidate_not_sync);
+    const auto plan = make_plan(k_sync, Failover{"pg2", true});
     EXPECT_THAT(told(plan), ElementsAre("POST /failover pg2"));
     EXPECT_EQ(plan.warnings.size(), 2U);
     EXPECT_THAT(plan.warnings.back(), HasSubstr("10 B"));
-    const auto headless = make_plan(demo_cluster({{"leader", ""}}), FailOver{"pg2"});
+    const auto headless = make_plan(demo_cluster({{"leader", ""}}), Failover{"pg2"});
     EXPECT_THAT(told(headless), ElementsAre("POST /failover pg2"));
     EXPECT_FALSE(headless.leader_request->leader);
 }

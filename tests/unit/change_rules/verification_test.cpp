@@ -32,10 +32,10 @@ Cluster led_by(const std::string& leader, const std::string& role = "primary",
 }
 
 TEST(Effect, OfASwitchoverIsAnotherPrimary) {
-    const SwitchLeader to_pg2{.candidate = "pg2"};
+    const Switchover to_pg2{.candidate = "pg2"};
     EXPECT_FALSE(observe(to_pg2, OutcomeKind::done, demo_cluster()));
     EXPECT_FALSE(observe(to_pg2, OutcomeKind::unknown, demo_cluster({{"leader", ""}})));
-    for (const Action& action : {Action(to_pg2), Action(FailOver{"pg2"})}) {
+    for (const Action& action : {Action(to_pg2), Action(Failover{"pg2"})}) {
         for (const OutcomeKind kind : {OutcomeKind::done, OutcomeKind::unknown}) {
             EXPECT_FALSE(observe(action, kind, led_by("pg2", "replica"))) << "the lock alone";
             EXPECT_FALSE(observe(action, kind, led_by("pg2", "promoted")));
@@ -57,13 +57,13 @@ TEST(Effect, OfASwitchoverIsAnotherPrimary) {
 
 TEST(Effect, OfARejectionIsTheRejection) {
     const auto verdict =
-        observe(SwitchLeader{}, OutcomeKind::rejected, demo_cluster({{"leader", "pg2"}}));
+        observe(Switchover{}, OutcomeKind::rejected, demo_cluster({{"leader", "pg2"}}));
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->kind, OutcomeKind::rejected);
 }
 
 TEST(Effect, OfAScheduleIsTheScheduleInTheStore) {
-    const SwitchLeader later{.candidate = "pg2",
+    const Switchover later{.candidate = "pg2",
                              .at = Timestamp::parse("2030-01-01T00:00:00.25Z")->time};
     EXPECT_FALSE(observe(later, OutcomeKind::scheduled, demo_cluster()));
     const Cluster scheduled =

@@ -60,13 +60,13 @@ protected:
 TEST_F(LongNotice, EndsWithTheChangeIfNothingHasHappened) {
     const auto restarted = run(restart_of({"pg2"}), [] {});
     EXPECT_TRUE(restarted.succeeded()) << to_line(*restarted.outcome);
-    const auto switched = run(Change{SwitchLeader{.candidate = "pg3"}}, [] {});
+    const auto switched = run(Change{Switchover{.candidate = "pg3"}}, [] {});
     EXPECT_TRUE(switched.succeeded()) << to_line(*switched.outcome);
     EXPECT_EQ(sim_.leader(), "pg3");
 }
 
 TEST_F(LongNotice, EndsIfTheCandidateFallsBehind) {
-    expect_withdrawn(run(Change{SwitchLeader{.candidate = "pg3"}}, [&] { stall_replicas(); }),
+    expect_withdrawn(run(Change{Switchover{.candidate = "pg3"}}, [&] { stall_replicas(); }),
                      "could lose commits");
     EXPECT_EQ(sim_.leader(), "pg1");
 }
@@ -79,7 +79,7 @@ TEST_F(LongNotice, OfADrainEndsIfTheCandidateFallsBehind) {
 
 TEST_F(LongNotice, EndsIfTheCandidateIsRestarted) {
     expect_withdrawn(
-        run(Change{SwitchLeader{.candidate = "pg3"}}, [&] { sim_.crash_postgres("pg3"); }),
+        run(Change{Switchover{.candidate = "pg3"}}, [&] { sim_.crash_postgres("pg3"); }),
         "has been restarted");
 }
 

@@ -75,14 +75,14 @@ TEST_F(EffectOfAChange, BlockedCommitsFailASwitchover) {
 TEST_F(EffectOfAChange, AShortWaitForTheStandbyIsNoFailure) {
     start(10s);
     use_strict_mode();
-    const auto report = run(Change{SwitchLeader{}});
+    const auto report = run(Change{Switchover{}});
     EXPECT_TRUE(report.succeeded());
     EXPECT_THAT(report.warnings, IsEmpty());
 }
 
 TEST_F(EffectOfAChange, AMissingFollowerIsAWarning) {
     start(k_endless_connect);
-    const auto report = run(Change{SwitchLeader{}});
+    const auto report = run(Change{Switchover{}});
     EXPECT_TRUE(report.succeeded());
     EXPECT_THAT(report.warnings, Contains(has_text("no replica is streaming")));
 }

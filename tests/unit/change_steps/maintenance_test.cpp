@@ -134,7 +134,7 @@ TEST_F(MaintainedCluster, ShowsEachPlanAndChangesNothingWithoutAConfirmation) {
         EXPECT_EQ(failure_of([&] { maintenance_.run(task); }).kind, ErrorKind::cancelled);
         EXPECT_THAT(calls, ElementsAre("plan", "plan", "confirm"));
     };
-    expect_cancelled(Change{SwitchLeader{}});
+    expect_cancelled(Change{Switchover{}});
     expect_cancelled(RollingRestart{});
     expect_cancelled(Drain{.host = "pg1"});
     EXPECT_EQ(sim_.leader(), "pg1");
@@ -148,7 +148,7 @@ TEST_F(MaintainedCluster, ChecksTheCandidateAgainAfterTheConfirmation) {
         return true;
     };
     const auto report = maintenance_.run(
-        Change{.action = SwitchLeader{.candidate = "pg2"}, .dialog = {.confirm = cut_replication}},
+        Change{.action = Switchover{.candidate = "pg2"}, .dialog = {.confirm = cut_replication}},
         {.timeout = 8s});
     EXPECT_EQ(report.outcome.value().reason, Reason::candidate_behind);
     EXPECT_THAT(report.steps, IsEmpty());
@@ -181,7 +181,7 @@ TEST_F(MaintainedCluster, MakesOnlyTheConfirmedChange) {
         return true;
     };
     const auto report = maintenance_.run(
-        Change{.action = SwitchLeader{.candidate = "pg2"}, .dialog = {.confirm = change_leader}});
+        Change{.action = Switchover{.candidate = "pg2"}, .dialog = {.confirm = change_leader}});
     EXPECT_EQ(report.outcome.value().kind, OutcomeKind::rejected);
     EXPECT_EQ(sim_.leader(), "pg3");
 }
@@ -234,13 +234,13 @@ TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
     const WhichMembers pg2{.names = {"pg2"}};
     const WallTime later = std::chrono::sys_days(std::chrono::year(2100) / 1 / 1);
     const std::vector<Action> actions{
-        SwitchLeader{},
-        SwitchLeader{.candidate = "pg2"},
-        SwitchLeader{.candidate = "pg3"},
-        SwitchLeader{.candidate = "pg2", .at = later},
-        FailOver{.candidate = "pg2"},
-        FailOver{.candidate = "pg3"},
-        FailOver{.candidate = "pg3", .accept_asynchronous = true},
+        Switchover{},
+        Switchover{.candidate = "pg2"},
+        Switchover{.candidate = "pg3"},
+        Switchover{.candidate = "pg2", .at = later},
+        Failover{.candidate = "pg2"},
+        Failover{.candidate = "pg3"},
+        Failover{.candidate = "pg3", .accept_asynchronous = true},
         RestartMembers{},
         RestartMembers{.which = pg2},
         RestartMembers{.which = pg2, .how = {.postgres_version = "17.1"}},
@@ -261,9 +261,9 @@ TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
     all.push_back(maintenance_.run(RollingRestart{pg2}, dry_run).steps.at(0).fingerprint);
     all.push_back(maintenance_.run(Drain{.host = "pg1"}, dry_run).steps.at(0).fingerprint);
     all.push_back(
-        maintenance_.run(Change{SwitchLeader{}}, {.dry_run = true, .announce = 3s}).fingerprint);
+        maintenance_.run(Change{Switchover{}}, {.dry_run = true, .announce = 3s}).fingerprint);
     all.push_back(
-        maintenance_.run(Change{SwitchLeader{}}, {.dry_run = true, .anyway = true}).fingerprint);
+        maintenance_.run(Change{Switchover{}}, {.dry_run = true, .anyway = true}).fingerprint);
     for (std::size_t index = 0; index < all.size(); ++index) {
         EXPECT_THAT(all[index], Not(IsEmpty())) << index;
         EXPECT_EQ(std::ranges::count(all, all[index]), 1) << index;
@@ -271,10 +271,10 @@ TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
 }
 
 TEST_F(MaintainedCluster, IsNotSwitchedToAnotherCandidateThanTheApprovedOne) {
-    const Change shown{SwitchLeader{.candidate = "pg2"}};
+    const Change shown{Switchover{.candidate = "pg2"}};
     const RunOptions approved{
         .approved_plans = {maintenance_.run(shown, {.dry_run = true}).fingerprint}};
-    EXPECT_FALSE(maintenance_.run(Change{SwitchLeader{.candidate = "pg3"}}, approved).succeeded());
+    EXPECT_FALSE(maintenance_.run(Change{Switchover{.candidate = "pg3"}}, approved).succeeded());
     EXPECT_FALSE(maintenance_.run(Drain{.host = "pg1"}, approved).succeeded());
     EXPECT_EQ(sim_.leader(), "pg1");
     EXPECT_TRUE(maintenance_.run(shown, approved).succeeded());
@@ -286,7 +286,7 @@ TEST_F(MaintainedCluster, GetsNoStepWithTheApprovalOfAnEmptyPlan) {
     ASSERT_THAT(preview.steps, IsEmpty());
     const RunOptions approved{.approved_plans = preview.fingerprints()};
     EXPECT_TRUE(maintenance_.run(drain, approved).succeeded());
-    ASSERT_TRUE(maintenance_.run(Change{SwitchLeader{.candidate = "pg2"}}).succeeded());
+    ASSERT_TRUE(maintenance_.run(Change{Switchover{.candidate = "pg2"}}).succeeded());
     EXPECT_FALSE(maintenance_.run(drain, approved).succeeded());
     EXPECT_EQ(sim_.leader(), "pg2");
 }
@@ -299,7 +299,7 @@ protected:
 
 TEST_F(ClusterInRealTime, SwitchesOverAtAnAnnouncedTime) {
     const auto report =
-        maintenance_.run(Change{SwitchLeader{.candidate = "pg3"}}, {.announce = 3s});
+        maintenance_.run(Change{Switchover{.candidate = "pg3"}}, {.announce = 3s});
     EXPECT_TRUE(report.succeeded()) << to_line(*report.outcome);
     EXPECT_EQ(report.outcome->new_leader, "pg3");
     EXPECT_THROW(maintenance_.run(Change{SetPause{}}, {.announce = 3s}), Failure);
@@ -335,7 +335,7 @@ protected:
 };
 
 TEST_F(StoppedAnnouncement, OfASwitchoverIsWithdrawn) {
-    expect_withdrawn(run(Change{SwitchLeader{}}));
+    expect_withdrawn(run(Change{Switchover{}}));
 }
 
 TEST_F(StoppedAnnouncement, OfARestartIsWithdrawn) {
@@ -427,7 +427,7 @@ std::optional<ErrorKind> error_after_early_stop(const Seeds& seeds, const std::s
 TEST_F(MaintainedCluster, TakesAnInterruptedCheckForNoRefusal) {
     sim_.fault("pg3", Fault::silent());
     const std::string pg1 = sim_.api("pg1").text();
-    EXPECT_EQ(error_after_early_stop(dcs(), pg1, Change{SwitchLeader{}}), ErrorKind::cancelled);
+    EXPECT_EQ(error_after_early_stop(dcs(), pg1, Change{Switchover{}}), ErrorKind::cancelled);
     EXPECT_EQ(error_after_early_stop(dcs(), pg1, RollingRestart{}), ErrorKind::cancelled);
     EXPECT_EQ(error_after_early_stop(dcs(), pg1, Drain{.host = "pg1"}), ErrorKind::cancelled);
     EXPECT_EQ(error_after_early_stop(dcs(), pg1, ChooseCandidate{}), ErrorKind::cancelled);
@@ -452,7 +452,7 @@ TEST_F(MaintainedCluster, BeginsNoStepAfterAStop) {
 TEST_F(MaintainedCluster, GetsNoChangeAfterAStop) {
     std::stop_source stop;
     stop.request_stop();
-    EXPECT_THROW(maintenance_.run(Change{SwitchLeader{}}, {.stop = stop.get_token()}), Failure);
+    EXPECT_THROW(maintenance_.run(Change{Switchover{}}, {.stop = stop.get_token()}), Failure);
     EXPECT_EQ(sim_.leader(), "pg1");
 }
 
@@ -490,7 +490,7 @@ TEST_F(MaintainedCluster, IsChangedWithAsio) {
     const AsioLoop loop;
     AsioMaintenance maintenance(io.get_executor(), loop, dcs());
     Result<ChangeReport> result;
-    maintenance.async_run(Change{SwitchLeader{.candidate = "pg2"}}, {},
+    maintenance.async_run(Change{Switchover{.candidate = "pg2"}}, {},
                           [&](Result<ChangeReport> report) { result = std::move(report); });
     io.run();
     EXPECT_TRUE(result.value().succeeded());
@@ -529,7 +529,7 @@ TEST_F(MaintainedCluster, LosesDataOnlyIfTheActionAcceptsIt) {
     sim_.advance(30s);
     sim_.kill("pg1");
     Operations operations(dcs());
-    FailOver failover{.candidate = "pg3"};
+    Failover failover{.candidate = "pg3"};
     const auto plan = operations.prepare("", failover);
     EXPECT_EQ(refusal_in(plan.findings), Finding::Kind::candidate_behind);
     EXPECT_THAT(plan.findings, Contains(Field(&Finding::loses_data, true)));
@@ -540,7 +540,7 @@ TEST_F(MaintainedCluster, LosesDataOnlyIfTheActionAcceptsIt) {
 TEST_F(MaintainedCluster, ChecksTheCandidateAgainBeforeASwitchover) {
     sim_.stop_time();
     Operations operations(dcs());
-    const auto plan = operations.prepare("", SwitchLeader{.candidate = "pg2"});
+    const auto plan = operations.prepare("", Switchover{.candidate = "pg2"});
     ASSERT_FALSE(plan.refusal);
     sim_.stall_replication("pg2");
     sim_.write(4096);

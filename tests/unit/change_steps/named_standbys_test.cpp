@@ -62,8 +62,8 @@ TEST_F(NamedStandbys, BlockCommitsWhileTheyAreNotConnected) {
 
 TEST_F(NamedStandbys, MustRemainAfterASwitchover) {
     set_names("pg2");
-    EXPECT_THAT(objections_to(Change{SwitchLeader{.candidate = "pg2"}}), blocks_commits());
-    EXPECT_THAT(objections_to(Change{SwitchLeader{.candidate = "pg3"}}), Not(blocks_commits()));
+    EXPECT_THAT(objections_to(Change{Switchover{.candidate = "pg2"}}), blocks_commits());
+    EXPECT_THAT(objections_to(Change{Switchover{.candidate = "pg3"}}), Not(blocks_commits()));
 }
 
 TEST_F(NamedStandbys, MustRemainAfterTheSwitchoverOfARollingRestart) {

@@ -205,19 +205,19 @@ TEST_F(FrozenCluster, DoesNotRemoveCitusGroups) {
 }
 
 TEST_F(FrozenCluster, RejectsAMissingCluster) {
-    for (const Action& action : std::vector<Action>{SwitchLeader{}, RestartMembers{}, SetPause{},
-                                                    FailOver{"pg2"}, RemoveCluster{}}) {
+    for (const Action& action : std::vector<Action>{Switchover{}, RestartMembers{}, SetPause{},
+                                                    Failover{"pg2"}, RemoveCluster{}}) {
         const auto plan = operations().prepare("nosuch", action);
         ASSERT_TRUE(plan.refusal);
         EXPECT_EQ(plan.refusal->reason, Reason::no_cluster) << to_line(*plan.refusal);
     }
-    const auto group = operations().prepare("demo", SwitchLeader{}, 7);
+    const auto group = operations().prepare("demo", Switchover{}, 7);
     ASSERT_TRUE(group.refusal);
     EXPECT_EQ(group.refusal->reason, Reason::no_cluster);
     EXPECT_THAT(group.refusal->message, HasSubstr("the group 7"));
-    const auto plan = operations().prepare("nosuch", SwitchLeader{});
+    const auto plan = operations().prepare("nosuch", Switchover{});
     EXPECT_EQ(operations().execute(plan).outcome.kind, OutcomeKind::rejected);
-    EXPECT_EQ(failure_of([&] { operations().prepare("a/../b", SwitchLeader{}); }).kind,
+    EXPECT_EQ(failure_of([&] { operations().prepare("a/../b", Switchover{}); }).kind,
               ErrorKind::config);
 }
 
@@ -401,7 +401,7 @@ TEST_F(FrozenCluster, RefusesAPlanForAnotherLeader) {
         Operations operations{seeds};
         std::vector<OperationPlan> plans;
         for (const Action& action : std::vector<Action>{
-                 SwitchLeader{.candidate = "pg3"}, FailOver{"pg3"}, RestartMembers{},
+                 Switchover{.candidate = "pg3"}, Failover{"pg3"}, RestartMembers{},
                  ReinitializeMembers{{{"pg3"}, {}}, {}}, ReloadMembers{}, SetPause{}}) {
             plans.push_back(operations.prepare("demo", action));
         }
@@ -417,9 +417,9 @@ TEST_F(FrozenCluster, RefusesAPlanForAnotherLeader) {
 
 TEST_F(FrozenCluster, KeepsAFailoverWhenTheLockExpires) {
     Operations operations = this->operations();
-    const auto switchover = operations.prepare("demo", SwitchLeader{});
+    const auto switchover = operations.prepare("demo", Switchover{});
     sim.kill("pg1");
-    const auto failover = operations.prepare("demo", FailOver{"pg2"});
+    const auto failover = operations.prepare("demo", Failover{"pg2"});
     sim.expire();
     EXPECT_EQ(operations.execute(switchover).outcome.reason, Reason::no_leader);
     sim.run_real_time(20);
@@ -451,7 +451,7 @@ TEST_F(FrozenCluster, DestroyedDuringAVerification) {
     std::optional<Operations> operations;
     operations.emplace(runtime, seeds_of(sim));
     auto plan = Operations::plan(Store{seeds_of(sim)}.clusters("demo").at(0),
-                                 SwitchLeader{.candidate = "pg2"});
+                                 Switchover{.candidate = "pg2"});
     plan.scope = "demo";
     OperationResult sent;
     sent.outcome.kind = OutcomeKind::done;
@@ -481,7 +481,7 @@ protected:
 
 TEST_F(RunningCluster, SwitchesOver) {
     Operations operations = this->operations();
-    const auto plan = operations.prepare("demo", SwitchLeader{.candidate = "pg2"});
+    const auto plan = operations.prepare("demo", Switchover{.candidate = "pg2"});
     ASSERT_FALSE(plan.refusal);
     const auto result = operations.execute(plan);
     EXPECT_EQ(result.outcome.kind, OutcomeKind::done) << to_line(result.outcome);
@@ -494,7 +494,7 @@ TEST_F(RunningCluster, SwitchesOver) {
 TEST_F(RunningCluster, SwitchesOverWithALostResponse) {
     sim.fault("pg1", Fault::reset_after_request().on("POST /switchover").once());
     Operations operations = this->operations();
-    const auto plan = operations.prepare("demo", SwitchLeader{.candidate = "pg2"});
+    const auto plan = operations.prepare("demo", Switchover{.candidate = "pg2"});
     const auto result = operations.execute(plan);
     ASSERT_EQ(result.steps.size(), 1U);
     ASSERT_TRUE(result.steps[0].outcome);  // It was sent.

@@ -44,7 +44,7 @@ protected:
 };
 
 TEST_F(PodChange, IsMadeByPatronictl) {
-    EXPECT_EQ(command(SwitchLeader{.candidate = "pg2"}),
+    EXPECT_EQ(command(Switchover{.candidate = "pg2"}),
               "patronictl switchover hippo-ha --leader pg1 --candidate pg2 --force");
     EXPECT_EQ(command(RestartMembers{.how = {.only_if_pending = true}}),
               "patronictl restart hippo-ha pg3 --pending --force");
@@ -83,7 +83,7 @@ TEST_F(PodChange, TheOutputHasTheResult) {
     EXPECT_FALSE(
         change_steps::patronictl_outcome(plan, "Error from server (Forbidden): pods is forbidden"))
         << "nothing was started";
-    plan.action = SwitchLeader{.at = WallTime()};
+    plan.action = Switchover{.at = WallTime()};
     EXPECT_EQ(kind("2026-12-23 10:00:00 Switchover scheduled\n"), OutcomeKind::scheduled);
 }
 

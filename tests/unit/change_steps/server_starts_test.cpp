@@ -44,13 +44,13 @@ protected:
 TEST_F(FailedChange, IsRejectedIfTheLeaderWasNotDemoted) {
     sim_.lag("pg2", 16U << 20U);
     sim_.advance(20s);
-    const FailOver failover{.candidate = "pg2", .accept_data_loss = true};
+    const Failover failover{.candidate = "pg2", .accept_data_loss = true};
     expect(maintenance_.run(Change{failover}), OutcomeKind::rejected, Reason::switchover_failed);
 }
 
 TEST_F(FailedChange, IsUnknownIfTheLeaderWasRestarted) {
     const std::jthread failure = lose_replicas();
-    expect(maintenance_.run(Change{SwitchLeader{}}), OutcomeKind::unknown,
+    expect(maintenance_.run(Change{Switchover{}}), OutcomeKind::unknown,
            Reason::switchover_failed);
     EXPECT_EQ(sim_.leader(), "pg1");
 }

@@ -21,7 +21,7 @@ protected:
     ChangeReport switch_over(bool accepts_loss, const Seeds& seeds) {
         sim_.fault("pg1", Fault::refuse());
         return Maintenance(seeds).run(
-            Change{SwitchLeader{.candidate = "pg2", .accept_data_loss = accepts_loss}});
+            Change{Switchover{.candidate = "pg2", .accept_data_loss = accepts_loss}});
     }
     Seeds dcs() const { return Seeds::etcd3(sim_.etcd().text(), "demo").value(); }
 

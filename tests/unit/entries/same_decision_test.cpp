@@ -116,8 +116,8 @@ protected:
         const WhichMembers which{.names = member.empty() ? Words() : Words{member}};
         const std::map<std::string, Action> actions{
             {"switchover",
-             SwitchLeader{.candidate = member.empty() ? std::nullopt : std::optional(member)}},
-            {"failover", FailOver{member, true, true, true}},
+             Switchover{.candidate = member.empty() ? std::nullopt : std::optional(member)}},
+            {"failover", Failover{member, true, true, true}},
             {"restart", RestartMembers{which}},
             {"reinit", ReinitializeMembers{.which = which}},
             {"pause", SetPause{}},

@@ -192,7 +192,7 @@ TEST(Politeness, AMonitorWithoutPrimaryAsksTwiceASecond) {
 TEST(Politeness, AVerificationHearsOfChangesAndAsksNoMember) {
     FaultLab lab;
     Operations operations(lab.seeds(Kind::etcd3));
-    const auto plan = operations.prepare("batman", SwitchLeader{.candidate = "pg2"});
+    const auto plan = operations.prepare("batman", Switchover{.candidate = "pg2"});
     ASSERT_FALSE(plan.refusal);
     OperationResult sent;
     sent.outcome.kind = OutcomeKind::done;  // Nothing was sent, so the change never appears.

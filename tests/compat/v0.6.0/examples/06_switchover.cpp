@@ -29,7 +29,7 @@ int main(int argc, char** argv) {
         }
         patroni::Maintenance maintenance{argv[1], options};
         const auto report =
-            maintenance.run(patroni::Change{.action = patroni::SwitchLeader{.candidate = argv[3]},
+            maintenance.run(patroni::Change{.action = patroni::Switchover{.candidate = argv[3]},
                                             .cluster = argv[2],
                                             .dialog = {.on_plan = show_plan}});
         std::cout << to_line(*report.outcome) << '\n';  // This can be a refusal.

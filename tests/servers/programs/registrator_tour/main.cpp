@@ -41,7 +41,7 @@ void tour(const patroni::Seeds& seeds, const patroni::MemberOptions& login) {
     std::cout << "withdrawals " << withdrawals << '\n';
 
     patroni::Operations operations{seeds, {.member = login}};
-    const auto plan = operations.prepare("", patroni::SwitchLeader{.candidate = candidate});
+    const auto plan = operations.prepare("", patroni::Switchover{.candidate = candidate});
     const patroni::Outcome outcome = operations.verify(plan, operations.execute(plan), 60s);
     std::cout << "switchover " << to_string(outcome.kind) << '\n';
     std::cerr << to_line(outcome) << '\n';
