@@ -7,7 +7,6 @@
 #include <patroni/maintenance.hpp>
 #include <patroni/member.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/store.hpp>
 
 #include <boost/asio/io_context.hpp>

@@ -114,6 +114,14 @@ struct Outcome {
         return (kind == OutcomeKind::done || kind == OutcomeKind::scheduled) &&
                reason != Reason::other_member_won && reason != Reason::data_lost;
     }
+    /// True if it is known to have changed the cluster, completely or in part. A schedule is such a
+    /// change. False for `unknown`, and if there was nothing to do.
+    bool has_had_effect() const noexcept {
+        const bool is_accepted = kind == OutcomeKind::done || kind == OutcomeKind::scheduled;
+        const bool was_needed =
+            reason != Reason::nothing_to_do && reason != Reason::conditions_not_met;
+        return (is_accepted && was_needed) || kind == OutcomeKind::incomplete;
+    }
 };
 
 /// One line for people: kind, reason, message, server text. Untrusted text is escaped.

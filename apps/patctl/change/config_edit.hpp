@@ -5,7 +5,7 @@
 #include "patctl/terminal.hpp"
 #include "postgres/server_login.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/types/result.hpp>
 
 namespace patctl {

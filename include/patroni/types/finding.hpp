@@ -60,14 +60,14 @@ struct Finding {
     Severity severity = Severity::warning;
     std::string member = {};   ///< The affected member; empty: the whole cluster.
     std::string message = {};  ///< For people. Text from servers is escaped.
-    /// Internal: the `patctl` command that the message recommends, without the source and the
-    /// cluster: "switchover --candidate pg2". It is empty if there is none.
+    /// The `patctl` command that you can show as the next step. Add the source and the cluster to
+    /// it: "switchover --candidate pg2". It is empty if there is none.
     std::string command = {};
-    /// True if the change would discard commits. Such a finding is a refusal, unless the action
-    /// has `accept_data_loss`.
+    /// Tells the findings of Kind::risk apart, usually by `DoctorFinding::kind`: "update_pending".
+    std::string risk = {};
+    /// True if the change would discard commits. It then needs `AcceptedRisks::data_loss`.
     bool loses_data = false;
-    /// True if all of several members would be down at once. Such a finding is a refusal, unless
-    /// the action has `accept_downtime`.
+    /// True if the whole cluster would be down. The change then needs `AcceptedRisks::downtime`.
     bool stops_cluster = false;
 };
 

@@ -1,5 +1,4 @@
 // These names are part of JSON documents, columns and options. Never change them.
-#include <patroni/leader_change.hpp>
 #include <patroni/maintenance_tasks.hpp>
 #include <patroni/outcome.hpp>
 #include <patroni/seeds.hpp>
@@ -83,10 +82,6 @@ std::string_view to_string(StoreEvent::Kind kind) noexcept {
 
 std::string_view to_string(DiagnosisStep::State state) noexcept {
     return name_of<DiagnosisStep::State::skipped>(state, {"ok", "failed", "skipped"});
-}
-
-std::string_view to_string(LeaderRequest::Kind kind) noexcept {
-    return name_of<LeaderRequest::Kind::failover>(kind, {"switchover", "failover"});
 }
 
 std::string_view to_string(Seeds::Kind kind) noexcept {

@@ -44,7 +44,7 @@ Value operation_document(const OperationReport& report) {
          {"candidates", candidates_of(is_leader_change(plan) ? plan.status : std::nullopt)},
          {"steps",
           array_of(report.steps,
-                   [](const OperationResult::Step& step) {
+                   [](const RequestResult& step) {
                        const bool sent = step.outcome.has_value();
                        return Value::object(
                            {{"member", server_text(step.member)},

@@ -1,7 +1,7 @@
 // A loss of commits and a stop of all members need an action that names that risk.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/types/finding.hpp>
 
 namespace patroni::change_rules {

@@ -2,7 +2,7 @@
 
 #include "observe/wal_position.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 
 #include <chrono>
 #include <optional>

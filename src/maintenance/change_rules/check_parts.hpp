@@ -1,7 +1,7 @@
 // The checks of each action. They append to the findings; those after a refusal are ignored.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/status.hpp>
 #include <patroni/types/finding.hpp>
 

@@ -1,7 +1,7 @@
 // Checks of a plan against the members' own reports. Nothing here does I/O.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/status.hpp>
 #include <patroni/types/finding.hpp>
 

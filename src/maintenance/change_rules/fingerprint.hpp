@@ -1,7 +1,7 @@
 // What identifies a plan. The facts have no display text, and do not change with WAL positions.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/types/value.hpp>
 
 #include <string>

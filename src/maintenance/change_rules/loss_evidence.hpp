@@ -2,7 +2,7 @@
 
 #include "change_rules/catch_up.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/types/history.hpp>
 
 #include <cstdint>

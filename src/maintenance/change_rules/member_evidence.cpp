@@ -23,7 +23,7 @@ MemberEvidence::MemberEvidence(const OperationPlan& plan, const OperationResult&
     : plan_(plan) {
     const bool is_start_a_proof = result.outcome.kind == OutcomeKind::done ||
                                   std::holds_alternative<RestartMembers>(plan.action);
-    for (const OperationResult::Step& step : result.steps) {
+    for (const RequestResult& step : result.steps) {
         if (!step.status_before) {
             continue;
         }

@@ -2,7 +2,7 @@
 
 #include "change_rules/member_statuses.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 
 #include <cstdint>
 #include <map>

@@ -1,7 +1,7 @@
 // Plans are made from a cluster that was read before. Nothing here does I/O.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 
 #include <optional>
 #include <string>

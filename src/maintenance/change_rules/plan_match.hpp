@@ -1,7 +1,7 @@
 // A plan is valid only for the cluster that it was made for. Nothing here does I/O.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 
 #include <optional>
 #include <string>

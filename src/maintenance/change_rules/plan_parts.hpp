@@ -4,7 +4,7 @@
 #include "change_rules/plan.hpp"
 #include "change_rules/warning_kinds.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 
 #include <string>
 #include <vector>

@@ -49,7 +49,7 @@ std::optional<Value> config_patch(const OperationPlan& plan) {
     return change != nullptr ? std::optional(change->patch) : std::nullopt;
 }
 
-Outcome worst_outcome(const std::vector<OperationResult::Step>& steps) {
+Outcome worst_outcome(const std::vector<RequestResult>& steps) {
     Outcome worst;
     worst.kind = OutcomeKind::done;
     for (const auto& step : steps) {
@@ -61,7 +61,7 @@ Outcome worst_outcome(const std::vector<OperationResult::Step>& steps) {
             }
         }
     }
-    const auto has_changed = [](const OperationResult::Step& step) {
+    const auto has_changed = [](const RequestResult& step) {
         return step.outcome && has_had_effect(*step.outcome);
     };
     if (has_failed(worst) && std::ranges::any_of(steps, has_changed)) {

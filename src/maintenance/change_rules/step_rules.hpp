@@ -1,7 +1,7 @@
 // What an action sends to members, and what their responses mean together. Nothing here does I/O.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 
 #include <optional>
 #include <vector>
@@ -19,7 +19,7 @@ inline bool replaces_config(const OperationPlan& plan) {
 
 /// The result for several members: the worst of theirs, in the order done, scheduled, unsupported,
 /// rejected, unknown. There must be at least one step.
-Outcome worst_outcome(const std::vector<OperationResult::Step>& steps);
+Outcome worst_outcome(const std::vector<RequestResult>& steps);
 
 /// True if the change is known to have altered the cluster, completely or in part.
 bool has_had_effect(const Outcome& outcome);

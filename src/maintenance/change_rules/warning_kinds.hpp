@@ -1,7 +1,7 @@
 // The warnings of a plan itself are only texts in the public OperationPlan. These are their kinds.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 
 #include <map>
 #include <string>

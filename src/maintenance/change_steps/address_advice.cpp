@@ -13,7 +13,7 @@ bool has_unreached_member(const Result<OperationResult>& sent) {
         return observe::is_unreached(sent.error());
     }
     return !sent->outcome.as_asked() &&
-           std::ranges::any_of(sent->steps, [](const OperationResult::Step& step) {
+           std::ranges::any_of(sent->steps, [](const RequestResult& step) {
                return !step.outcome && observe::is_unreached(step.outcome.error());
            });
 }

@@ -22,7 +22,7 @@ bool is_unfenced(const ClusterStatus& cluster, const std::string& member) {
 /// The members that have restarted, but do not report now that PostgreSQL is running.
 std::vector<std::string> not_running(Requests& requests, const ChangeReport& report) {
     std::vector<const PublishedMember*> members;
-    for (const OperationResult::Step& step : report.steps) {
+    for (const RequestResult& step : report.steps) {
         const PublishedMember* member = report.plan.seen.find(step.member);
         if (member != nullptr && step.outcome && step.outcome->kind == OutcomeKind::done) {
             members.push_back(member);

@@ -40,7 +40,7 @@ void set_not_demoted(OperationResult& result, const std::string& leader) {
     result.outcome.kind = OutcomeKind::rejected;
     result.outcome.message = "it failed, and the leader " + in_quotes(leader) +
                              " was not demoted. The reason is in its Patroni log";
-    for (OperationResult::Step& step : result.steps) {
+    for (RequestResult& step : result.steps) {
         if (step.outcome && step.outcome->reason == Reason::switchover_failed) {
             step.outcome = result.outcome;
         }
@@ -49,7 +49,7 @@ void set_not_demoted(OperationResult& result, const std::string& leader) {
 
 void set_aliases(OperationResult& result, const Cluster& seen) {
     change_rules::set_new_leader_alias(result.outcome, seen);
-    for (OperationResult::Step& step : result.steps) {
+    for (RequestResult& step : result.steps) {
         if (step.outcome) {
             change_rules::set_new_leader_alias(*step.outcome, seen);
         }

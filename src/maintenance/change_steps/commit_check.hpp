@@ -4,7 +4,7 @@
 #include "change_steps/requests.hpp"
 #include "report/commit_path.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/status.hpp>
 #include <patroni/types/finding.hpp>
 

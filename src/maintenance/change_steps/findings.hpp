@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/types/finding.hpp>
 
 #include <algorithm>

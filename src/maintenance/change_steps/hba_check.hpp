@@ -3,7 +3,7 @@
 
 #include "change_steps/session.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/types/result.hpp>
 
 namespace patroni::change_steps {

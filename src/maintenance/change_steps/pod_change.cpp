@@ -279,10 +279,10 @@ Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult
     bool has_run = false;
     for (const PlannedRequest& request : plan.requests) {
         const auto before =
-            std::ranges::find(refused.steps, request.member, &OperationResult::Step::member);
+            std::ranges::find(refused.steps, request.member, &RequestResult::member);
         auto& step = result.steps.emplace_back(
             before != refused.steps.end() ? std::move(*before)
-                                          : OperationResult::Step{request.member, Error()});
+                                          : RequestResult{request.member, Error()});
         if (step.outcome && step.outcome->as_asked()) {
             continue;
         }

@@ -3,7 +3,7 @@
 // allow pods/exec, but not pods/proxy. So patronictl makes the change in a pod.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/outcome.hpp>
 #include <patroni/seeds.hpp>
 #include <patroni/types/result.hpp>

@@ -2,7 +2,7 @@
 
 #include "change_steps/requests.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 
 #include <optional>
 #include <string>

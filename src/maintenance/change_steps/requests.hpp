@@ -8,7 +8,7 @@
 #include "rest/member_access.hpp"
 #include "rest/member_caller.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/store.hpp>
 #include <patroni/types/discovery.hpp>
 #include <patroni/types/history.hpp>

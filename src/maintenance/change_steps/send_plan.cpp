@@ -18,7 +18,7 @@ namespace patroni::change_steps {
 namespace {
 
 using std::chrono::milliseconds;
-using Step = OperationResult::Step;
+using Step = RequestResult;
 
 /// Returns the request for an action; nullopt: it is not sent to single members.
 struct RequestOf {

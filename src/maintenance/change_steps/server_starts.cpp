@@ -12,7 +12,7 @@ ServerStarts::ServerStarts(const OperationPlan& plan, const OperationResult& sen
         starts_[*plan.seen.leader] = primary_started;
     }
     if (std::holds_alternative<RestartMembers>(plan.action)) {
-        for (const OperationResult::Step& step : sent.steps) {
+        for (const RequestResult& step : sent.steps) {
             starts_[step.member] =
                 step.status_before ? step.status_before->postmaster_start_time : std::nullopt;
         }

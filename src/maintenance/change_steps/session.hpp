@@ -7,7 +7,6 @@
 #include "entry_points/cluster_reader.hpp"
 
 #include <patroni/maintenance.hpp>
-#include <patroni/operation_plan.hpp>
 #include <patroni/types/result.hpp>
 
 #include <chrono>

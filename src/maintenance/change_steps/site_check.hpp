@@ -4,7 +4,7 @@
 
 #include "change_steps/session.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/types/finding.hpp>
 
 #include <optional>

@@ -3,7 +3,7 @@
 #include "change_steps/plan_watch.hpp"
 #include "change_steps/requests.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 
 #include <chrono>
 

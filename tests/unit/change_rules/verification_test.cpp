@@ -159,7 +159,7 @@ TEST(Effect, OfADemotionIsAStandbyLeader) {
 }
 
 TEST(WorstOutcome, IsTheWorstOfAllMembers) {
-    std::vector<OperationResult::Step> steps;
+    std::vector<RequestResult> steps;
     steps.push_back({"pg1", outcome(OutcomeKind::done)});
     EXPECT_EQ(worst_outcome(steps).kind, OutcomeKind::done);
     steps.push_back({"pg2", outcome(OutcomeKind::scheduled)});

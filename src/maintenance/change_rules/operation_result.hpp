@@ -1,0 +1,21 @@
+#pragma once
+
+#include <patroni/maintenance_tasks.hpp>
+#include <patroni/types/store_write.hpp>
+
+#include <optional>
+#include <vector>
+
+namespace patroni::change_rules {
+
+/// The responses to the requests of a plan, before their effect is verified.
+struct OperationResult {
+    /// For several members, the worst of their outcomes, in this order: unknown, rejected,
+    /// unsupported, scheduled, done. A refusal beside a success is `incomplete`.
+    Outcome outcome;
+    std::vector<RequestResult> steps;  ///< In the order of the requests.
+    /// The write to the DCS, if there was one.
+    std::optional<StoreOutcome> store;
+};
+
+}  // namespace patroni::change_rules
