@@ -13,13 +13,13 @@ func KnownFile(path string) WatchOption {
 	return watchOption(func(settings *watchSettings) { settings.knownFile = path })
 }
 
-// Forget stops reporting a member that you have removed for good, until it responds again. The
-// member is any of its names, or host:port of its REST API. The options are Scope and Group.
+// ForgetMember stops reporting a member that you have removed for good, until it responds again.
+// The member is any of its names, or host:port of its REST API. The options are Scope and Group.
 //
-// Forget queries the members first, and returns false if this one is unknown or responds. A name
+// It queries the members first, and returns false if this one is unknown or responds. A name
 // that fits two unreachable members is ErrConfig. The call does not change the cluster, and is safe
 // to repeat. It can still take effect after its context has ended.
-func (w *Watcher) Forget(ctx context.Context, member string, options ...SelectOption) (bool, error) {
+func (w *Watcher) ForgetMember(ctx context.Context, member string, options ...SelectOption) (bool, error) {
 	type response struct {
 		Forgotten bool `json:"forgotten"`
 	}

@@ -17,13 +17,13 @@ func (s *simulator) register() string {
 	return "registrator+etcd://" + s.address + "/postgres-8008"
 }
 
-func TestForget(t *testing.T) {
+func TestForgetMember(t *testing.T) {
 	newCache(t)
 	s := startSimulator(t)
 	w := watch(t, s.register())
 	expect := func(expected bool, name string, options ...SelectOption) {
 		t.Helper()
-		if isForgotten, err := w.Forget(within(t, time.Minute), name, options...); isForgotten != expected || err != nil {
+		if isForgotten, err := w.ForgetMember(within(t, time.Minute), name, options...); isForgotten != expected || err != nil {
 			t.Error(isForgotten, err)
 		}
 	}
@@ -90,7 +90,7 @@ func TestKnownMembersOfASharedProcess(t *testing.T) {
 	if err := w.SaveKnown(ctx, path); err != nil {
 		t.Error(err)
 	}
-	if _, err := w.Forget(ctx, "pg3"); !errors.Is(err, ErrUnsupported) {
+	if _, err := w.ForgetMember(ctx, "pg3"); !errors.Is(err, ErrUnsupported) {
 		t.Error(err)
 	}
 	if _, err := Watch(ctx, "unix:"+socket, KnownFile(path)); !errors.Is(err, ErrConfig) {

@@ -125,7 +125,7 @@ func (s Scope) choose(r *request)             { r.Scope = string(s) }
 // file, or "" for the file that patctl finds by default.
 //
 // The source "unix:/PATH" connects to a shared `patctl follow SOURCE --listen unix:/PATH` instead of starting patctl. Program, Arguments,
-// KnownFile and credentials are then an error. Changes, Forget and ForgetCluster return ErrUnsupported. A lost connection counts as a restart of patctl.
+// KnownFile and credentials are then an error. Changes, ForgetMember and ForgetCluster return ErrUnsupported. A lost connection counts as a restart of patctl.
 //
 // The source "postgres://HOST:PORT" is one server without Patroni, for development. It needs no patctl. Every selection returns that server, and its
 // status is "unknown". Program, Arguments, KnownFile and credentials are ignored.

@@ -87,9 +87,9 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
         """Like `Monitor.config`."""
         return await self._wait(self._record("config", Config.from_fields, scope, group), QUERY_LIMIT)
 
-    async def forget(self, member: str, *, scope: str | None = None, group: int | None = None) -> bool:
-        """Like `Monitor.forget`."""
-        return await self._wait(self._forget(member, scope, group), QUERY_LIMIT)
+    async def forget_member(self, member: str, *, scope: str | None = None, group: int | None = None) -> bool:
+        """Like `Monitor.forget_member`."""
+        return await self._wait(self._forget_member(member, scope, group), QUERY_LIMIT)
 
     async def forget_cluster(self, scope: str) -> None:
         """Like `Monitor.forget_cluster`."""

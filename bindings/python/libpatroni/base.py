@@ -53,7 +53,7 @@ class BaseMonitor:
     transaction that changes no data. They stand for the options `--sql` and `--test-write`; see docs/operations/write-checks.md.
 
     The source `unix:/PATH` is the socket of a shared `patctl follow --listen unix:/PATH`. The Monitor then starts no process, and refuses
-    `options`, `program`, `known_file` and credentials. It connects again if the socket is missing or closed. Changes, `forget` and
+    `options`, `program`, `known_file` and credentials. It connects again if the socket is missing or closed. Changes, `forget_member` and
     `forget_cluster` are not supported there.
 
     The source `postgres://HOST:PORT` is one server without Patroni, for development. It needs no patctl. Every selection returns that server,
@@ -170,7 +170,7 @@ class BaseMonitor:
     def _record[T](self, ask: str, read: Callable[[Mapping[str, Any]], T], scope: str | None, group: int | None) -> Request[T]:
         return Request(ask, read, scope=scope or self._follower.scope, group=group)
 
-    def _forget(self, member: str, scope: str | None, group: int | None) -> Request[bool]:
+    def _forget_member(self, member: str, scope: str | None, group: int | None) -> Request[bool]:
         return Request("forget", lambda answer: answer["forgotten"], member=member, scope=scope, group=group)
 
     def _forget_cluster(self, scope: str) -> Request[None]:

@@ -93,14 +93,14 @@ class Monitor(BaseMonitor, Changes[Outcome]):
         """Returns the dynamic configuration of a cluster."""
         return self._wait(self._record("config", Config.from_fields, scope, group), QUERY_LIMIT)
 
-    def forget(self, member: str, *, scope: str | None = None, group: int | None = None) -> bool:
+    def forget_member(self, member: str, *, scope: str | None = None, group: int | None = None) -> bool:
         """Stops reporting a member that you have removed for good, until it responds again. `member` is any of its names, or `host:port` of its
         REST API.
 
         Queries the members first, and returns False if this one is unknown or responds. Raises ConfigurationError if the name fits two unreachable
         members. The call does not change the cluster, and is safe to repeat. An interrupted call can still take effect.
         """
-        return self._wait(self._forget(member, scope, group), QUERY_LIMIT)
+        return self._wait(self._forget_member(member, scope, group), QUERY_LIMIT)
 
     def forget_cluster(self, scope: str) -> None:
         """Forgets a cluster that you have deleted, so that new pools can use a cluster that is created with this scope. Its existing pools

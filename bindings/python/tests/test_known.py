@@ -33,13 +33,13 @@ def names(report):
 
 def test_only_an_unreachable_member_of_the_given_cluster_is_forgotten(simulator, source):
     with Monitor(source) as monitor:
-        assert not monitor.forget("pg3")
+        assert not monitor.forget_member("pg3")
         simulator.run("kill pg3")
-        assert not monitor.forget("pg4")
-        assert not monitor.forget("pg3", scope="other")
-        assert not monitor.forget("pg3", scope="demo", group=1)
-        assert monitor.forget("pg3", scope="demo")
-        assert monitor.forget("container-pg3")
+        assert not monitor.forget_member("pg4")
+        assert not monitor.forget_member("pg3", scope="other")
+        assert not monitor.forget_member("pg3", scope="demo", group=1)
+        assert monitor.forget_member("pg3", scope="demo")
+        assert monitor.forget_member("container-pg3")
         assert names(monitor.status_report()) == ["pg1", "pg2"]
 
 
@@ -47,7 +47,7 @@ def test_a_member_of_the_dcs_can_be_forgotten_before_its_key_expires(simulator):
     with Monitor(simulator.source, "demo") as monitor:
         monitor.status_report()
         simulator.run("kill pg3")
-        assert monitor.forget("pg3")
+        assert monitor.forget_member("pg3")
         simulator.run("advance 40000")
         assert names(monitor.status_report()) == ["pg1", "pg2"]
 
@@ -71,10 +71,10 @@ def test_the_file_replaces_a_lost_cache(simulator, source, new_cache, tmp_path):
 def test_an_async_monitor_saves_that_it_has_forgotten_a_member(simulator, source, new_cache, tmp_path):
     async def main():
         async with AsyncMonitor(source) as monitor:
-            assert not await monitor.forget("pg3")
+            assert not await monitor.forget_member("pg3")
             await monitor.save_known(tmp_path / "known")
             simulator.run("kill pg3")
-            assert await monitor.forget("pg3")
+            assert await monitor.forget_member("pg3")
             await monitor.save_known(tmp_path / "known")
         new_cache()
         async with AsyncMonitor(source, known_file=tmp_path / "known") as monitor:

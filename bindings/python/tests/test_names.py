@@ -91,8 +91,8 @@ def test_a_name_of_several_containers_selects_none(simulator: Any, patctl: str) 
             monitor.select("any", names=["patroni"])
         simulator.run("kill pg2", "kill pg3")
         with pytest.raises(ConfigurationError):
-            monitor.forget("patroni")
-        assert monitor.forget("patroni@host3")
+            monitor.forget_member("patroni")
+        assert monitor.forget_member("patroni@host3")
 
 
 def test_the_source_can_have_a_system_identifier(simulator: Any, patctl: str) -> None:

@@ -134,7 +134,7 @@ def test_a_worker_can_save_the_members_but_not_change_them(server, tmp_path):
         monitor.save_known(tmp_path / "known")
         assert "pg3" in (tmp_path / "known").read_text()
         with pytest.raises(PatroniError) as caught:
-            monitor.forget("pg3")
+            monitor.forget_member("pg3")
         assert caught.value.kind == "unsupported"
     with pytest.raises(ConfigurationError):
         Monitor(server.source, known_file=tmp_path / "known")
