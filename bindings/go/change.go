@@ -19,9 +19,8 @@ type ChangeResult struct {
 	NewLeaderAlias string `json:"new_leader_alias"` // The name of NewLeader in registrator. Empty with any other source.
 }
 
-// changeAnswer is the answer to "prepare" and "execute".
+// changeAnswer is the answer to "execute".
 type changeAnswer struct {
-	Outcome
 	Result  *ChangeResult `json:"result"`
 	Failure *Error        `json:"failure"`
 }

@@ -114,7 +114,7 @@ func TestPoolFollows(t *testing.T) {
 		failed <- err
 	}()
 	time.Sleep(100 * time.Millisecond)
-	if _, err = plan.Execute(within(t, time.Minute)); err != nil {
+	if _, err = plan.Apply(within(t, time.Minute)); err != nil {
 		t.Fatal(err)
 	}
 	var failure *Error

@@ -36,11 +36,11 @@ func TestBothNamesWithRegistrator(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcome, err := plan.Execute(ctx)
-	if err != nil || outcome.ExitCode != 0 {
-		t.Fatal(outcome, err)
+	result, err = plan.Apply(ctx)
+	if err != nil {
+		t.Fatal(err)
 	}
-	if result := outcome.Steps[0].Result; result.NewLeaderAlias != "container-"+result.NewLeader {
+	if result.NewLeaderAlias != "container-"+result.NewLeader {
 		t.Error(result)
 	}
 }

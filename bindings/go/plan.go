@@ -44,9 +44,9 @@ type Plan struct {
 	change  request
 }
 
-// Outcome is the result of a Plan.
-type Outcome struct {
-	ExitCode int    `json:"exit_code"` // Of patctl (docs/operations/cli.md): 0 is success.
+// planAnswer is the answer to "prepare".
+type planAnswer struct {
+	ExitCode int    `json:"exit_code"`
 	Steps    []Step `json:"steps"`
 	Message  string `json:"message"` // Other output of patctl.
 }
@@ -78,14 +78,17 @@ func (w *Watcher) PrepareFor(ctx context.Context, scope Scope, command ...string
 
 func (w *Watcher) prepare(ctx context.Context, change request) (*Plan, error) {
 	change.Ask = "prepare"
-	outcome, err := w.change(ctx, change)
+	answer, _, err := query[planAnswer](ctx, w, change, true)
 	if err != nil {
 		return nil, err
 	}
-	change.Command = slices.Insert(slices.Clone(change.Command), 1, conditionsOf(outcome)...)
-	plan := &Plan{Steps: outcome.Steps, watcher: w, change: change}
-	if outcome.ExitCode != 0 {
-		for _, step := range outcome.Steps {
+	if answer.ExitCode != 0 && len(answer.Steps) == 0 {
+		return nil, errorOf(answer.Message)
+	}
+	change.Command = slices.Insert(slices.Clone(change.Command), 1, conditionsOf(answer)...)
+	plan := &Plan{Steps: answer.Steps, watcher: w, change: change}
+	if answer.ExitCode != 0 {
+		for _, step := range answer.Steps {
 			if step.Result != nil {
 				plan.Refusal = step.Result.Message
 			} else if step.Error != nil {
@@ -93,13 +96,13 @@ func (w *Watcher) prepare(ctx context.Context, change request) (*Plan, error) {
 			}
 		}
 		if plan.Refusal == "" {
-			plan.Refusal, plan.IsDoubtful = doubtsOf(outcome), true
+			plan.Refusal, plan.IsDoubtful = doubtsOf(answer), true
 		}
 	}
 	return plan, nil
 }
 
-func doubtsOf(plan *Outcome) string {
+func doubtsOf(plan *planAnswer) string {
 	doubts := []string{"the change may fail or do harm"}
 	for _, step := range plan.Steps {
 		doubts = append(doubts, step.Notices...)
@@ -109,7 +112,7 @@ func doubtsOf(plan *Outcome) string {
 }
 
 // conditionsOf returns the options with which patctl refuses every other plan.
-func conditionsOf(plan *Outcome) []string {
+func conditionsOf(plan *planAnswer) []string {
 	var options []string
 	for _, step := range plan.Steps {
 		if step.Fingerprint != "" {
@@ -125,26 +128,4 @@ func conditionsOf(plan *Outcome) []string {
 // Apply carries out the change, unless the cluster no longer matches the plan. Its results and errors are those of Watcher.Switchover.
 func (p *Plan) Apply(ctx context.Context) (*ChangeResult, error) {
 	return p.watcher.apply(ctx, p.change)
-}
-
-// Execute is like Apply, but a rejected change is not an error: check the ExitCode of the Outcome.
-//
-// Deprecated: Use Apply.
-func (p *Plan) Execute(ctx context.Context) (*Outcome, error) {
-	change := p.change
-	change.Ask = "execute"
-	return p.watcher.change(ctx, change)
-}
-
-func (w *Watcher) change(ctx context.Context, change request) (*Outcome, error) {
-	answer, _, err := query[changeAnswer](ctx, w, change, change.Ask == "prepare")
-	switch {
-	case err != nil:
-		return nil, err
-	case answer.ExitCode == 0 && answer.Failure != nil: // An older patctl has lost the process of the change.
-		return nil, answer.Failure
-	case answer.ExitCode != 0 && len(answer.Steps) == 0:
-		return nil, errorOf(answer.Message)
-	}
-	return &answer.Outcome, nil
 }

@@ -1,6 +1,7 @@
 package patroni
 
 import (
+	"errors"
 	"testing"
 	"time"
 )
@@ -16,13 +17,13 @@ func TestOutdatedPlanIsRefused(t *testing.T) {
 		}
 		plans = append(plans, plan)
 	}
-	if outcome, err := plans[0].Execute(ctx); err != nil || outcome.ExitCode != 0 {
-		t.Fatal(outcome, err)
+	if _, err := plans[0].Apply(ctx); err != nil {
+		t.Fatal(err)
 	}
 	for _, plan := range plans[1:] {
-		outcome, err := plan.Execute(ctx)
-		if err != nil || outcome.ExitCode != 1 || outcome.Steps[0].Result.Reason != "conflict" {
-			t.Error(outcome, err)
+		_, err := plan.Apply(ctx)
+		if failure, ok := errors.AsType[*Error](err); !ok || failure.Kind != ErrRejected || failure.Reason != "conflict" {
+			t.Error(err)
 		}
 	}
 }

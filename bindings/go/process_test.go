@@ -112,7 +112,7 @@ func TestRestart(t *testing.T) {
 			if _, err := w.Select(within(t, time.Second), Primary); !errors.Is(err, ErrTimeout) {
 				t.Error(err)
 			}
-			if _, err := (&Plan{watcher: w}).Execute(within(t, 10*time.Second)); !errors.Is(err, ErrReset) || err.(*Error).Delivery != MayHaveBeenSent {
+			if _, err := (&Plan{watcher: w}).Apply(within(t, 10*time.Second)); !errors.Is(err, ErrReset) || err.(*Error).Delivery != MayHaveBeenSent {
 				t.Error("a change is never repeated: ", err)
 			}
 		})

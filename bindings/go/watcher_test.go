@@ -197,9 +197,9 @@ func TestChange(t *testing.T) {
 	if err != nil || plan.Refusal != "" || len(plan.Steps) != 1 || plan.Steps[0].Summary == "" {
 		t.Fatal(plan, err)
 	}
-	outcome, err := plan.Execute(ctx)
-	if err != nil || outcome.ExitCode != 0 || outcome.Steps[0].Result.NewLeader != "pg2" {
-		t.Errorf("%+v %v", outcome, err)
+	result, err := plan.Apply(ctx)
+	if err != nil || result.NewLeader != "pg2" {
+		t.Errorf("%+v %v", result, err)
 	}
 	if _, err := w.Prepare(ctx, "status"); !errors.Is(err, ErrConfig) {
 		t.Error("status changes nothing: ", err)
