@@ -8,13 +8,13 @@ import (
 
 // ChangeResult describes a change that has succeeded.
 type ChangeResult struct {
-	Kind       string   `json:"kind"`    // "done" or "scheduled".
-	Reason     string   `json:"reason"`  // "none", or why there was nothing to do, such as "nothing_to_do".
-	Message    string   `json:"message"` // For display.
-	ServerText string   `json:"server_text"`
-	NewLeader  string   `json:"new_leader"` // After a leader change.
-	Verified   bool     `json:"verified"`   // The cluster shows the result. Otherwise only a member has reported it.
-	Warnings   []string `json:"warnings"`   // Side effects and risks. Read them after Drain, before you stop the host.
+	Kind       OutcomeKind `json:"kind"`    // OutcomeDone or OutcomeScheduled.
+	Reason     Reason      `json:"reason"`  // ReasonNone, or why there was nothing to do.
+	Message    string      `json:"message"` // For display.
+	ServerText string      `json:"server_text"`
+	NewLeader  string      `json:"new_leader"` // After a leader change.
+	Verified   bool        `json:"verified"`   // The cluster shows the result. Otherwise only a member has reported it.
+	Warnings   []string    `json:"warnings"`   // Side effects and risks. Read them after Drain, before you stop the host.
 
 	NewLeaderAlias string `json:"new_leader_alias"` // The name of NewLeader in registrator. Empty with any other source.
 }

@@ -106,7 +106,7 @@ func TestRejectedChangeIsAnError(t *testing.T) {
 		return func(result *ChangeResult, err error) {
 			t.Helper()
 			var failure *Error
-			if result != nil || !errors.As(err, &failure) || failure.Kind != kind || failure.Reason != reason || ErrorIsRetryable(err) {
+			if result != nil || !errors.As(err, &failure) || failure.Kind != kind || failure.Reason != Reason(reason) || ErrorIsRetryable(err) {
 				t.Error(result, err)
 			}
 		}
@@ -167,17 +167,17 @@ func TestCancelScheduledSwitchover(t *testing.T) {
 	if _, err := w.Switchover(ctx, Switchover{Candidate: "pg2", At: at}); err != nil {
 		t.Fatal(err)
 	}
-	if scheduled, _ := onlyCluster(t, w).ScheduledSwitchover.TypedAt(); !scheduled.Equal(at) {
+	if scheduled := onlyCluster(t, w).ScheduledSwitchover.At.Time; !scheduled.Equal(at) {
 		t.Error(scheduled)
 	}
 	result, err := w.CancelSwitchover(ctx, Scope("demo"))
-	if err != nil || result.TypedKind() != OutcomeDone || result.TypedReason() != ReasonNone {
+	if err != nil || result.Kind != OutcomeDone || result.Reason != ReasonNone {
 		t.Fatal(result, err)
 	}
 	if scheduled := onlyCluster(t, w).ScheduledSwitchover; scheduled != nil {
 		t.Error(scheduled)
 	}
-	if result, err := w.CancelSwitchover(ctx); err != nil || result.TypedReason() != ReasonNothingToDo {
+	if result, err := w.CancelSwitchover(ctx); err != nil || result.Reason != ReasonNothingToDo {
 		t.Error(result, err)
 	}
 }
@@ -189,7 +189,7 @@ func TestCancelScheduledRestart(t *testing.T) {
 		t.Helper()
 		var names []string
 		for _, member := range onlyCluster(t, w).Members {
-			if _, isScheduled := member.TypedScheduledRestart(); isScheduled {
+			if member.ScheduledRestart != nil && !member.ScheduledRestart.At.Time.IsZero() {
 				names = append(names, member.Name)
 			}
 		}
@@ -224,7 +224,7 @@ func TestCancelScheduledRestart(t *testing.T) {
 	}
 	expectScheduled()
 
-	if result, err := w.CancelRestart(ctx, CancelRestart{}); err != nil || result.TypedReason() != ReasonNothingToDo {
+	if result, err := w.CancelRestart(ctx, CancelRestart{}); err != nil || result.Reason != ReasonNothingToDo {
 		t.Error(result, err)
 	}
 }

@@ -11,8 +11,8 @@ type Address struct {
 // Member is a member of a Cluster. Unknown values are nil.
 type Member struct {
 	Name       string         `json:"name"`
-	Role       string         `json:"role"`  // Last published. The lock holder is the leader even before its promotion is complete.
-	State      string         `json:"state"` // Last published: "running", "streaming", "stopped", ...
+	Role       MemberRole     `json:"role"`  // Last published. The lock holder is the leader even before its promotion is complete.
+	State      State          `json:"state"` // Last published.
 	Postgres   *Address       `json:"postgres"`
 	Pooler     *Address       `json:"pooler"`  // Of the pooler in front of PostgreSQL.
 	APIURL     string         `json:"api_url"` // Of Patroni.
@@ -38,16 +38,16 @@ type Member struct {
 
 // Cluster is the state of a cluster at one moment. It never changes, so any goroutine can keep it.
 type Cluster struct {
-	Scope          string `json:"-"`
-	Group          *int   `json:"-"`    // Of a Citus cluster.
-	Kind           string `json:"kind"` // "unknown", "no_leader", "with_leader", "with_standby_leader".
-	StandbyCluster bool   `json:"standby_cluster"`
-	Paused         bool   `json:"paused"`
-	Failsafe       bool   `json:"failsafe"`
-	StoreLost      bool   `json:"store_lost"`       // The DCS does not respond; the members are queried instead.
-	Split          bool   `json:"split"`            // Two members run as primary, and the lock does not settle it.
-	Writable       string `json:"writable"`         // The primary, or empty if there is none.
-	WhyNotWritable string `json:"why_not_writable"` // For display.
+	Scope          string      `json:"-"`
+	Group          *int        `json:"-"` // Of a Citus cluster.
+	Kind           ClusterKind `json:"kind"`
+	StandbyCluster bool        `json:"standby_cluster"`
+	Paused         bool        `json:"paused"`
+	Failsafe       bool        `json:"failsafe"`
+	StoreLost      bool        `json:"store_lost"`       // The DCS does not respond; the members are queried instead.
+	Split          bool        `json:"split"`            // Two members run as primary, and the lock does not settle it.
+	Writable       string      `json:"writable"`         // The primary, or empty if there is none.
+	WhyNotWritable string      `json:"why_not_writable"` // For display.
 
 	ScheduledSwitchover *ScheduledSwitchover `json:"scheduled_switchover"`
 	Members             []Member             `json:"members"` // Sorted by name.
@@ -55,15 +55,14 @@ type Cluster struct {
 
 // ScheduledSwitchover is a switchover that Patroni will perform later.
 type ScheduledSwitchover struct {
-	At   string `json:"at"`
-	From string `json:"from"`
-	To   string `json:"to"` // Empty if Patroni chooses.
+	At   Timestamp `json:"at"`
+	From string    `json:"from"`
+	To   string    `json:"to"` // Empty if Patroni chooses.
 }
 
-// Event is a change of a cluster. Kind is "current" (the first event of each cluster, and again after a restart of patctl), "writable", "cut" and
-// so on: see EventKind.
+// Event is a change of a cluster. EventCurrent is the first event of each cluster, and comes again after a restart of patctl.
 type Event struct {
-	Kind    string
+	Kind    EventKind
 	At      time.Time
 	Member  string   // Empty for the whole cluster.
 	Why     string   // For display.

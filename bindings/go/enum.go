@@ -1,19 +1,5 @@
 package patroni
 
-// Enum is a value of the enumeration T. For each field X with such a value, the method TypedX
-// returns it as an Enum. The compiler accepts a comparison with the constants of T, and rejects one
-// with text or with the constants of another type:
-//
-//	member.TypedRole() == patroni.MemberRolePrimary
-//	member.TypedRole() == "leader" // Does not compile.
-//
-// A later patctl can send a value that has no constant yet. That value keeps its text, and equals
-// none of the constants. A TypedX method never returns nil.
-type Enum[T ~string] interface {
-	// Value returns the value as its string type.
-	Value() T
-}
-
 // MemberRole is the role of a member. docs/reference/status.md explains the roles.
 type MemberRole string
 
@@ -29,8 +15,6 @@ const (
 	MemberRoleGone          MemberRole = "gone"
 	MemberRoleUnknown       MemberRole = "unknown"
 )
-
-func (r MemberRole) Value() MemberRole { return r }
 
 // State is the state of a member's PostgreSQL or of its replication, as Patroni reports it. It is
 // empty if there is no report.
@@ -58,8 +42,6 @@ const (
 	StateUnknown                      State = "unknown"
 )
 
-func (s State) Value() State { return s }
-
 // Verdict is the overall health of a cluster. docs/reference/status.md explains the verdicts.
 type Verdict string
 
@@ -71,8 +53,6 @@ const (
 	VerdictUnknown  Verdict = "unknown"
 )
 
-func (v Verdict) Value() Verdict { return v }
-
 // ClusterKind shows whether a member holds the leader lock.
 type ClusterKind string
 
@@ -82,8 +62,6 @@ const (
 	ClusterWithLeader        ClusterKind = "with_leader"
 	ClusterWithStandbyLeader ClusterKind = "with_standby_leader"
 )
-
-func (k ClusterKind) Value() ClusterKind { return k }
 
 // EventKind is the kind of an Event. include/patroni/types/topology.hpp explains the events.
 type EventKind string
@@ -113,8 +91,6 @@ const (
 	EventForgotten           EventKind = "forgotten"
 )
 
-func (k EventKind) Value() EventKind { return k }
-
 // OutcomeKind is the result of a change or of one of its steps.
 type OutcomeKind string
 
@@ -126,8 +102,6 @@ const (
 	OutcomeUnknown     OutcomeKind = "unknown"
 	OutcomeIncomplete  OutcomeKind = "incomplete"
 )
-
-func (k OutcomeKind) Value() OutcomeKind { return k }
 
 // Reason is the reason for the result of a change. include/patroni/outcome.hpp explains the reasons.
 type Reason string
@@ -176,8 +150,6 @@ const (
 	ReasonDataLost            Reason = "data_lost"
 	ReasonCheckFailed         Reason = "check_failed"
 )
-
-func (r Reason) Value() Reason { return r }
 
 // ProblemKind is the kind of a problem. docs/reference/problems.md explains the kinds. If a source
 // cannot be read, the problem has the kind of that error, such as ProblemKind(ErrTimeout).
@@ -263,8 +235,6 @@ const (
 	ProblemPostgresUnread       ProblemKind = "postgres_unread"
 )
 
-func (k ProblemKind) Value() ProblemKind { return k }
-
 // Severity is the severity of a Problem. It is critical if writes are impossible or can be lost.
 type Severity string
 
@@ -272,8 +242,6 @@ const (
 	SeverityWarning  Severity = "warning"
 	SeverityCritical Severity = "critical"
 )
-
-func (s Severity) Value() Severity { return s }
 
 // SourceKind is the kind of source that a Status was read from.
 type SourceKind string
@@ -290,8 +258,6 @@ const (
 	SourcePostgres    SourceKind = "postgres"
 )
 
-func (k SourceKind) Value() SourceKind { return k }
-
 // FactSource shows where a fact about a member comes from: its own response, GET /cluster of
 // another member, or the DCS. It is empty if the fact is unknown.
 type FactSource string
@@ -302,8 +268,6 @@ const (
 	FactDCS     FactSource = "dcs"
 )
 
-func (s FactSource) Value() FactSource { return s }
-
 // SyncMode is the kind of synchronous replication that a cluster is using.
 type SyncMode string
 
@@ -311,8 +275,6 @@ const (
 	SyncModeSync   SyncMode = "sync"
 	SyncModeQuorum SyncMode = "quorum"
 )
-
-func (m SyncMode) Value() SyncMode { return m }
 
 // WriteEvidence is that on which AcceptsWrites rests.
 type WriteEvidence string
@@ -331,5 +293,3 @@ const (
 	SyncSettingOn     SyncSetting = "on"
 	SyncSettingQuorum SyncSetting = "quorum"
 )
-
-func (s SyncSetting) Value() SyncSetting { return s }

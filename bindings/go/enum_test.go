@@ -14,25 +14,22 @@ import (
 
 func TestCompilerRejectsWrongComparisons(t *testing.T) {
 	accepted := []string{
-		`member.TypedRole() == patroni.MemberRolePrimary`,
-		`member.TypedRole() == patroni.MemberRole("witness")`,
-		`failure.TypedKind() == patroni.ErrTimeout`,
-		`failure.TypedDelivery() == patroni.NotSent`,
-		// As in release 0.2.0.
-		`strings.ToUpper(member.Role) == "PRIMARY"`,
-		`failure.Kind == "limit"`,
+		`member.Role == patroni.MemberRolePrimary`,
+		`member.Role == patroni.MemberRole("witness")`,
+		`failure.Kind == patroni.ErrTimeout`,
+		`failure.Delivery == patroni.NotSent`,
 		`patroni.Result{} == patroni.Result{}`,
 		`patroni.HistoryEntry{} == patroni.HistoryEntry{}`,
 		`patroni.Event{} == patroni.Event{}`,
 	}
 	rejected := []string{
-		`member.TypedRole() == "leader"`,
-		`member.TypedRole() == patroni.RoleLeader`,
-		`member.TypedRole() == patroni.MemberRolePrimry`,
-		`member.TypedRole() == patroni.VerdictUnknown`,
-		`member.TypedRole() == member.TypedState()`,
-		`failure.TypedKind() == "timeuot"`,
-		`failure.TypedDelivery() == "sent"`,
+		`strings.ToUpper(member.Role) == "PRIMARY"`,
+		`member.Role == member.Name`,
+		`member.Role == patroni.MemberRolePrimry`,
+		`member.Role == patroni.VerdictUnknown`,
+		`member.Role == member.State`,
+		`failure.Reason == patroni.ErrConflict`,
+		`member.ReplayedAt == ""`,
 	}
 	program := `package main
 import "strings"
@@ -64,11 +61,11 @@ func TestUnknownValueKeepsItsText(t *testing.T) {
 	if err := json.Unmarshal([]byte(`{"role": "witness", "reasons": ["new"]}`), &member); err != nil {
 		t.Fatal(err)
 	}
-	role := member.TypedRole()
+	role := member.Role
 	if role == MemberRoleUnknown || role != MemberRole("witness") || fmt.Sprint(role) != "witness" {
 		t.Error(role)
 	}
-	if reasons := member.TypedReasons(); len(reasons) != 1 || reasons[0].Value() != "new" {
+	if reasons := member.Reasons; len(reasons) != 1 || reasons[0] != "new" {
 		t.Error(reasons)
 	}
 }
@@ -76,31 +73,31 @@ func TestUnknownValueKeepsItsText(t *testing.T) {
 func TestTypedValuesOfACluster(t *testing.T) {
 	w := startSimulator(t).watch()
 	ctx := within(t, defaultWait)
-	if event := <-w.Events(ctx); event.TypedKind() != EventCurrent {
+	if event := <-w.Events(ctx); event.Kind != EventCurrent {
 		t.Error(event)
 	}
 	primary, err := w.Select(ctx, Primary)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if primary.Member.TypedRole() != MemberRolePrimary || primary.Member.TypedState() != StateRunning {
+	if primary.Member.Role != MemberRolePrimary || primary.Member.State != StateRunning {
 		t.Error(primary.Member)
 	}
-	if cluster := w.Cluster("demo"); cluster.TypedKind() != ClusterWithLeader {
+	if cluster := w.Cluster("demo"); cluster.Kind != ClusterWithLeader {
 		t.Error(cluster)
 	}
 	status, err := w.Status(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if status.TypedSource() != SourceEtcd3 || status.Clusters[0].TypedVerdict() != VerdictOK {
+	if status.Source != SourceEtcd3 || status.Clusters[0].Verdict != VerdictOK {
 		t.Error(status)
 	}
 	replica := status.Clusters[0].Members[1]
-	if replica.TypedReplicationState() != StateStreaming || replica.TypedLagSource() != FactLive {
+	if replica.ReplicationState != StateStreaming || replica.LagSource != FactLive {
 		t.Error(replica)
 	}
-	if _, isKnown := replica.TypedPostmasterStartTime(); !isKnown {
+	if replica.PostmasterStartTime.Time.IsZero() {
 		t.Error(replica.PostmasterStartTime)
 	}
 }

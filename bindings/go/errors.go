@@ -38,8 +38,6 @@ const (
 	ErrInternal       Kind = "internal"        // A defect of patctl.
 )
 
-func (k Kind) Value() Kind { return k }
-
 func (k Kind) Error() string { return "patroni: " + string(k) }
 
 // Delivery says how far a request got. After MayHaveBeenSent, a change may have been carried out.
@@ -51,15 +49,13 @@ const (
 	Answered        Delivery = "answered"
 )
 
-func (d Delivery) Value() Delivery { return d }
-
 // Error is the error of all functions in this package. Code should compare Kind, Delivery and Reason only.
 type Error struct {
 	Kind       Kind     `json:"kind"`
 	Message    string   `json:"message"`
 	Delivery   Delivery `json:"delivery"`
 	HTTPStatus int      `json:"http_status"` // 0 without an HTTP response.
-	Reason     string   `json:"reason"`      // Of a change: a value from include/patroni/outcome.hpp, such as "candidate_unknown".
+	Reason     Reason   `json:"reason"`      // Only of a change.
 
 	isLasting bool  // patctl has found a mistake that waiting cannot cure, whatever its Kind.
 	cause     error // The failure of a change that the end of its context has stopped.

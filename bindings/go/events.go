@@ -91,7 +91,7 @@ func (w *Watcher) publish(event Event) {
 func (w *Watcher) current() []Event {
 	events := make([]Event, 0, len(w.clusters))
 	for _, cluster := range w.clusters {
-		events = append(events, Event{Kind: "current", At: time.Now(), Cluster: cluster})
+		events = append(events, Event{Kind: EventCurrent, At: time.Now(), Cluster: cluster})
 	}
 	return events
 }

@@ -44,7 +44,7 @@ func (w *Watcher) dropCluster(key clusterKey, wasOnlyCluster bool) {
 	delete(w.clusters, key)
 	// A cluster that was forgotten just before the source dropped it was found again, and is unknown now.
 	maps.DeleteFunc(w.clusters, func(name clusterKey, one *Cluster) bool {
-		return one.Kind == "unknown" && w.lifetimes[name.scope] == nil
+		return one.Kind == ClusterUnknown && w.lifetimes[name.scope] == nil
 	})
 	delete(w.permission.clusters, key)
 	maps.DeleteFunc(w.cleared, func(pool poolKey, _ cleared) bool { return pool.clusterKey == key })

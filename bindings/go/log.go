@@ -22,9 +22,9 @@ func (s *watchSettings) log() *slog.Logger {
 
 func (w *Watcher) logEvent(event Event) {
 	switch {
-	case (event.Kind == "writable" || event.Kind == "current") && event.Cluster.Writable != "":
+	case (event.Kind == EventWritable || event.Kind == EventCurrent) && event.Cluster.Writable != "":
 		w.logFor(event.Cluster.Scope, event.Cluster.Group).Info("patroni: new primary", "member", event.Cluster.Writable)
-	case event.Kind == "not_writable":
+	case event.Kind == EventNotWritable:
 		w.logFor(event.Cluster.Scope, event.Cluster.Group).Warn("patroni: no writable primary", "reason", event.Why)
 	}
 }

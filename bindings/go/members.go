@@ -11,7 +11,7 @@ const defaultMembersWait = 5 * time.Minute
 type Discovery struct {
 	Members  []DiscoveredMember `json:"members"` // Sorted by scope and name.
 	Problems []SourceProblem    `json:"problems"`
-	Source   string             `json:"source"` // Its kind, such as "registrator" or "etcd3".
+	Source   SourceKind         `json:"source"`
 }
 
 // DiscoveredMember is a member as the source lists it. Unknown values are nil or empty.

@@ -25,10 +25,10 @@ type Step struct {
 
 // Result is the result of a Step.
 type Result struct {
-	Kind      string `json:"kind"`       // "done", "scheduled", "rejected", "unsupported", "unknown", "incomplete".
-	Reason    string `json:"reason"`     // For programs.
-	Message   string `json:"message"`    // For display.
-	NewLeader string `json:"new_leader"` // After a switchover or failover.
+	Kind      OutcomeKind `json:"kind"`
+	Reason    Reason      `json:"reason"`
+	Message   string      `json:"message"`    // For display.
+	NewLeader string      `json:"new_leader"` // After a switchover or failover.
 
 	NewLeaderAlias string `json:"new_leader_alias"` // The name of NewLeader in registrator. Empty with any other source.
 }

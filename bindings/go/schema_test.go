@@ -51,6 +51,12 @@ func compare(t *testing.T, where string, actual reflect.Type, expected, root *sc
 	if expected.Ref != "" {
 		expected = root.Defs[strings.TrimPrefix(expected.Ref, "#/$defs/")]
 	}
+	switch actual { // These types read their own JSON.
+	case reflect.TypeFor[Timestamp]():
+		actual = reflect.TypeFor[string]()
+	case reflect.TypeFor[*ScheduledRestart]():
+		actual = reflect.TypeFor[map[string]any]()
+	}
 	// For a string or a map, the zero value stands for null.
 	isPointer := actual.Kind() == reflect.Pointer
 	if isPointer != expected.allows("null") && actual.Kind() != reflect.String && actual.Kind() != reflect.Map && !strings.HasSuffix(where, ".http_status") {

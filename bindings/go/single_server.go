@@ -32,8 +32,8 @@ func serverAddress(source string) (*Address, error) {
 // serveSingleServer answers instead of patctl, until the context ends. It sends nothing to the server.
 func (p *process) serveSingleServer(ctx context.Context, address Address, scope string, handle func(line)) error {
 	defer close(p.ended)
-	member := Member{Name: net.JoinHostPort(address.Host, strconv.Itoa(address.Port)), Role: "primary", Postgres: &address, Writable: true, Generation: 1}
-	handle(line{Event: "current", At: time.Now(), Scope: scope, Cluster: &Cluster{Kind: "with_leader", Writable: member.Name, Members: []Member{member}}})
+	member := Member{Name: net.JoinHostPort(address.Host, strconv.Itoa(address.Port)), Role: MemberRolePrimary, Postgres: &address, Writable: true, Generation: 1}
+	handle(line{Event: "current", At: time.Now(), Scope: scope, Cluster: &Cluster{Kind: ClusterWithLeader, Writable: member.Name, Members: []Member{member}}})
 	for {
 		select {
 		case <-ctx.Done():
@@ -59,9 +59,9 @@ func singleServerAnswer(r request, member Member, scope string) (any, *Error) {
 		return map[string]any{"scope": scope, "postgres": member.Postgres, "address": address, "generation": 1, "member": member}, nil
 	case "status":
 		return Status{
-			Source: "postgres", ObservedAt: time.Now().UTC(),
-			Clusters: []ClusterStatus{{Scope: scope, Verdict: "unknown", Members: []MemberStatus{{Name: member.Name, Role: "unknown", Postgres: member.Postgres}}}},
-			Problems: []SourceProblem{{Kind: "unsupported", Where: member.Name, Message: "a single server has no Patroni, so its health is unknown"}},
+			Source: SourcePostgres, ObservedAt: time.Now().UTC(),
+			Clusters: []ClusterStatus{{Scope: scope, Verdict: VerdictUnknown, Members: []MemberStatus{{Name: member.Name, Role: MemberRoleUnknown, Postgres: member.Postgres}}}},
+			Problems: []SourceProblem{{Kind: ProblemKind(ErrUnsupported), Where: member.Name, Message: "a single server has no Patroni, so its health is unknown"}},
 		}, nil
 	}
 	return nil, &Error{Kind: ErrUnsupported, Message: member.Name + " is a single server without Patroni. Use a cluster as the source", Delivery: NotSent}

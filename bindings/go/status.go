@@ -12,7 +12,7 @@ import (
 type Status struct {
 	Clusters   []ClusterStatus `json:"clusters"`
 	Problems   []SourceProblem `json:"problems"`
-	Source     string          `json:"source"` // Its kind, such as "registrator" or "etcd3".
+	Source     SourceKind      `json:"source"`
 	ObservedAt time.Time       `json:"observed_at"`
 	ElapsedMS  int64           `json:"elapsed_ms"`
 
@@ -22,15 +22,15 @@ type Status struct {
 
 // SourceProblem is a problem of the source, such as an invalid entry or a DCS that does not respond.
 type SourceProblem struct {
-	Kind    string `json:"kind"`
-	Where   string `json:"where"` // The key or endpoint.
-	Message string `json:"message"`
+	Kind    ProblemKind `json:"kind"`
+	Where   string      `json:"where"` // The key or endpoint.
+	Message string      `json:"message"`
 }
 
 // ClusterStatus is the state of one cluster.
 type ClusterStatus struct {
 	Scope    string         `json:"scope"`
-	Verdict  string         `json:"verdict"` // "ok", "degraded", "no_leader", "split", "unknown".
+	Verdict  Verdict        `json:"verdict"`
 	Primary  string         `json:"primary"` // Empty if there is none.
 	Problems []Problem      `json:"problems"`
 	Members  []MemberStatus `json:"members"` // Sorted by name.
@@ -65,17 +65,17 @@ type Partner struct {
 
 // Problem is a problem of a cluster or member.
 type Problem struct {
-	Kind     string `json:"kind"`     // See docs/reference/problems.md.
-	Member   string `json:"member"`   // Empty for the whole cluster.
-	Severity string `json:"severity"` // "warning", or "critical" if writes are impossible or can be lost.
-	Message  string `json:"message"`
-	Pending  bool   `json:"pending"` // It may still recover on its own.
-	Hold     int    `json:"hold"`    // The alert delay in seconds.
+	Kind     ProblemKind `json:"kind"`
+	Member   string      `json:"member"` // Empty for the whole cluster.
+	Severity Severity    `json:"severity"`
+	Message  string      `json:"message"`
+	Pending  bool        `json:"pending"` // It may still recover on its own.
+	Hold     int         `json:"hold"`    // The alert delay in seconds.
 }
 
 // Synchronous is the state of synchronous replication.
 type Synchronous struct {
-	Mode     string   `json:"mode"` // "sync" or "quorum".
+	Mode     SyncMode `json:"mode"`
 	Leader   string   `json:"leader"`
 	Standbys []string `json:"standbys"`
 	Quorum   *int     `json:"quorum"`
@@ -83,12 +83,12 @@ type Synchronous struct {
 
 // MemberStatus is the health of a member. docs/reference/status.md explains roles, reasons and lag.
 type MemberStatus struct {
-	Name    string   `json:"name"`  // With registrator, the name of its container. Equal names in a cluster become NAME@HOST.
-	Role    string   `json:"role"`  // "primary", "standby_leader", "sync_standby", "quorum_standby", "replica", "gone", "unknown", ...
-	State   string   `json:"state"` // Of its PostgreSQL: "running", "stopped", ...
-	Healthy bool     `json:"healthy"`
-	Reasons []string `json:"reasons"` // Why it is not healthy, such as "lagging".
-	Error   *Error   `json:"error"`   // Why it did not respond.
+	Name    string        `json:"name"` // With registrator, the name of its container. Equal names in a cluster become NAME@HOST.
+	Role    MemberRole    `json:"role"`
+	State   State         `json:"state"` // Of its PostgreSQL.
+	Healthy bool          `json:"healthy"`
+	Reasons []ProblemKind `json:"reasons"` // Why it is not healthy.
+	Error   *Error        `json:"error"`   // Why it did not respond.
 
 	// The age of its data: how long ago the primary wrote the oldest WAL that this standby has not replayed. It is 0 if the standby has everything,
 	// and nil if it is unknown. It is an upper bound, which can be far too high in the first status after the primary was idle.
@@ -96,12 +96,12 @@ type MemberStatus struct {
 	// The lower bound: for how long the Watcher has seen the standby without that WAL.
 	LagSecondsAtLeast float64 `json:"lag_seconds_at_least"`
 
-	LagBytes        *uint64 `json:"lag_bytes"` // Behind the primary.
-	ReceiveLagBytes *uint64 `json:"receive_lag_bytes"`
-	ReplayLagBytes  *uint64 `json:"replay_lag_bytes"`
-	LagSource       string  `json:"lag_source"`    // "live", "cluster" or "dcs". Only "live" is the member's own response.
-	RoleSource      string  `json:"role_source"`   // The same for role, state, timeline and tags.
-	RoleReported    string  `json:"role_reported"` // Patroni's word, such as "master".
+	LagBytes        *uint64    `json:"lag_bytes"` // Behind the primary.
+	ReceiveLagBytes *uint64    `json:"receive_lag_bytes"`
+	ReplayLagBytes  *uint64    `json:"replay_lag_bytes"`
+	LagSource       FactSource `json:"lag_source"`    // Only FactLive is the member's own response.
+	RoleSource      FactSource `json:"role_source"`   // The same for role, state, timeline and tags.
+	RoleReported    string     `json:"role_reported"` // Patroni's word, such as "master".
 
 	HoldsLock   *bool  `json:"holds_lock"`
 	CanTakeOver *bool  `json:"can_take_over"` // It is a failover candidate.
@@ -116,23 +116,23 @@ type MemberStatus struct {
 	Registrator     *Container `json:"registrator"`
 	NamedBy         string     `json:"named_by"` // For the role "gone": the key that names it.
 
-	Timeline         *int64 `json:"timeline"`
-	LSN              string `json:"lsn"` // Of a primary, such as "0/3000148".
-	ReceivedLSN      string `json:"received_lsn"`
-	ReplayedLSN      string `json:"replayed_lsn"`
-	ReplayedAt       string `json:"replayed_at"` // RFC 3339, or as written if its time zone is unknown.
-	ReplayPaused     *bool  `json:"replay_paused"`
-	ReplicationState string `json:"replication_state"`
+	Timeline         *int64    `json:"timeline"`
+	LSN              string    `json:"lsn"` // Of a primary, such as "0/3000148".
+	ReceivedLSN      string    `json:"received_lsn"`
+	ReplayedLSN      string    `json:"replayed_lsn"`
+	ReplayedAt       Timestamp `json:"replayed_at"`
+	ReplayPaused     *bool     `json:"replay_paused"`
+	ReplicationState State     `json:"replication_state"`
 
-	PendingRestart       *bool          `json:"pending_restart"`
-	PendingRestartReason map[string]any `json:"pending_restart_reason"`
-	ScheduledRestart     map[string]any `json:"scheduled_restart"`
-	Tags                 map[string]any `json:"tags"`
-	ServerVersion        *int           `json:"server_version"` // Such as 160004.
-	PatroniVersion       string         `json:"patroni_version"`
+	PendingRestart       *bool             `json:"pending_restart"`
+	PendingRestartReason map[string]any    `json:"pending_restart_reason"`
+	ScheduledRestart     *ScheduledRestart `json:"scheduled_restart"`
+	Tags                 map[string]any    `json:"tags"`
+	ServerVersion        *int              `json:"server_version"` // Such as 160004.
+	PatroniVersion       string            `json:"patroni_version"`
 
-	PostmasterStartTime string     `json:"postmaster_start_time"` // In the form of ReplayedAt.
-	StoreSeenAt         *time.Time `json:"store_seen_at"`         // When it last reached the DCS.
+	PostmasterStartTime Timestamp  `json:"postmaster_start_time"`
+	StoreSeenAt         *time.Time `json:"store_seen_at"` // When it last reached the DCS.
 	CertificateExpires  *time.Time `json:"certificate_expires"`
 	ObservedAt          *time.Time `json:"observed_at"` // nil if it did not respond.
 

@@ -1,9 +1,45 @@
 package patroni
 
 import (
+	"encoding/json"
 	"strings"
 	"time"
 )
+
+// Timestamp is a time that Patroni or PostgreSQL has written.
+type Timestamp struct {
+	Time time.Time // Zero if there is no Text, or if its time zone is unknown.
+	Text string    // As it was reported, or empty.
+}
+
+func (t Timestamp) String() string { return t.Text }
+
+// MarshalText returns the Text.
+func (t Timestamp) MarshalText() ([]byte, error) { return []byte(t.Text), nil }
+
+// UnmarshalText accepts any text.
+func (t *Timestamp) UnmarshalText(text []byte) error {
+	*t = timestampOf(string(text))
+	return nil
+}
+
+// ScheduledRestart is a restart that Patroni will perform later.
+type ScheduledRestart struct {
+	At     Timestamp
+	Fields map[string]any // All that Patroni has reported, including the conditions of the restart.
+}
+
+// MarshalJSON returns the Fields.
+func (r ScheduledRestart) MarshalJSON() ([]byte, error) { return json.Marshal(r.Fields) }
+
+// UnmarshalJSON accepts any object.
+func (r *ScheduledRestart) UnmarshalJSON(text []byte) error {
+	*r = ScheduledRestart{}
+	err := json.Unmarshal(text, &r.Fields)
+	schedule, _ := r.Fields["schedule"].(string)
+	r.At = timestampOf(schedule)
+	return err
+}
 
 // timeLayouts are the forms of ISO 8601 with a time zone. Go accepts fractions after the seconds.
 var timeLayouts = []string{
@@ -11,34 +47,13 @@ var timeLayouts = []string{
 	"2006-01-02T15:04Z07:00", "2006-01-02T15:04Z0700", "2006-01-02T15:04Z07",
 }
 
-// parseTime never guesses a time zone. An abbreviation such as IST can stand for several zones.
-func parseTime(text string) (time.Time, bool) {
-	text = strings.Replace(text, " ", "T", 1)
+// timestampOf never guesses a time zone. An abbreviation such as IST can stand for several zones.
+func timestampOf(text string) Timestamp {
+	iso := strings.Replace(text, " ", "T", 1)
 	for _, layout := range timeLayouts {
-		if parsed, err := time.Parse(layout, text); err == nil {
-			return parsed, true
+		if parsed, err := time.Parse(layout, iso); err == nil {
+			return Timestamp{parsed, text}
 		}
 	}
-	return time.Time{}, false
-}
-
-// TypedAt returns At, or false if its time zone is unknown.
-func (s ScheduledSwitchover) TypedAt() (time.Time, bool) { return parseTime(s.At) }
-
-// TypedTimestamp returns Timestamp, or false if it is empty or its time zone is unknown.
-func (e HistoryEntry) TypedTimestamp() (time.Time, bool) { return parseTime(e.Timestamp) }
-
-// TypedReplayedAt returns ReplayedAt, or false if it is empty or its time zone is unknown.
-func (m MemberStatus) TypedReplayedAt() (time.Time, bool) { return parseTime(m.ReplayedAt) }
-
-// TypedPostmasterStartTime returns PostmasterStartTime, or false if it is empty or its time zone is
-// unknown.
-func (m MemberStatus) TypedPostmasterStartTime() (time.Time, bool) {
-	return parseTime(m.PostmasterStartTime)
-}
-
-// TypedScheduledRestart returns the time in ScheduledRestart, or false if no restart is scheduled.
-func (m MemberStatus) TypedScheduledRestart() (time.Time, bool) {
-	text, _ := m.ScheduledRestart["schedule"].(string)
-	return parseTime(text)
+	return Timestamp{Text: text}
 }

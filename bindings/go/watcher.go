@@ -385,9 +385,9 @@ func (w *Watcher) update(from *process, received line) Event {
 	}
 	now := w.clusters[key]
 	if now == nil {
-		now = &Cluster{Scope: received.Scope, Group: received.Group, Kind: "unknown"}
+		now = &Cluster{Scope: received.Scope, Group: received.Group, Kind: ClusterUnknown}
 	}
-	event := Event{Kind: received.Event, At: received.At, Member: received.Member, Why: received.Why, Cluster: now}
+	event := Event{Kind: EventKind(received.Event), At: received.At, Member: received.Member, Why: received.Why, Cluster: now}
 	if received.Event == "forgotten" {
 		w.dropCluster(key, isOnlyCluster)
 	}

@@ -64,7 +64,7 @@ func TestCredentialsWithRegistrator(t *testing.T) {
 		t.Fatal(err)
 	}
 	for event := range events {
-		if event.TypedKind() == patroni.EventCurrent {
+		if event.Kind == patroni.EventCurrent {
 			break
 		}
 	}
@@ -84,7 +84,7 @@ func TestCredentialsWithRegistrator(t *testing.T) {
 func expectRefusedLogin(t *testing.T, err error) {
 	t.Helper()
 	var failure *patroni.Error
-	if !errors.As(err, &failure) || failure.TypedReason() != patroni.ReasonNotAuthenticated {
+	if !errors.As(err, &failure) || failure.Reason != patroni.ReasonNotAuthenticated {
 		t.Error("expected a refused login: ", err)
 	}
 }
