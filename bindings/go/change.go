@@ -154,8 +154,7 @@ func (w *Watcher) apply(ctx context.Context, r request) (*ChangeResult, error) {
 	case answer.Failure != nil:
 		return nil, answer.Failure
 	case answer.Result == nil:
-		message := "patctl is too old to report the result. Check the cluster, and install patctl from the release of this package"
-		return nil, &Error{Kind: ErrUnknown, Message: message, Delivery: MayHaveBeenSent}
+		return nil, olderPatctlError(MayHaveBeenSent)
 	}
 	return answer.Result, nil
 }

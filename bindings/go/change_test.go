@@ -102,11 +102,11 @@ func TestNoChangeAfterTheEndOfTheContext(t *testing.T) {
 func TestRejectedChangeIsAnError(t *testing.T) {
 	w := startSimulator(t).watch()
 	ctx := within(t, time.Minute)
-	expect := func(kind Kind, reason string) func(*ChangeResult, error) {
+	expect := func(kind Kind, reason Reason) func(*ChangeResult, error) {
 		return func(result *ChangeResult, err error) {
 			t.Helper()
 			var failure *Error
-			if result != nil || !errors.As(err, &failure) || failure.Kind != kind || failure.Reason != Reason(reason) || ErrorIsRetryable(err) {
+			if result != nil || !errors.As(err, &failure) || failure.Kind != kind || failure.Reason != reason || ErrorIsRetryable(err) {
 				t.Error(result, err)
 			}
 		}

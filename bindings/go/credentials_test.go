@@ -54,7 +54,6 @@ func TestEachStartGetsTheCredentialsFirst(t *testing.T) {
 	}
 }
 
-// An older patctl does not know the option.
 func TestNoOptionWithoutCredentials(t *testing.T) {
 	w := startSimulator(t).watch(APICredentials("", ""), ConsulToken(""))
 	if slices.Contains(w.command, "--credentials-on-stdin") {

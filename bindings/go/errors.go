@@ -20,7 +20,7 @@ const (
 	ErrConfig       Kind = "config"       // An option or the source is wrong, or patctl is missing.
 	ErrUnsupported  Kind = "unsupported"  // Waiting does not help, for example for the primary of a standby cluster.
 	ErrUnauthorized Kind = "unauthorized" // Credentials are missing or wrong.
-	ErrProtocol     Kind = "protocol"     // The program is not a patctl of this release.
+	ErrProtocol     Kind = "protocol"     // The program is not a patctl of this release or a later one.
 
 	ErrRejected   Kind = "rejected"   // A change was not carried out. Error.Reason says why.
 	ErrUnknown    Kind = "unknown"    // A change may have been carried out. Check the cluster before you repeat it.

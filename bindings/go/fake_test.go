@@ -31,9 +31,9 @@ func record(t *testing.T, w *patroni.Watcher, change func()) (writes, keys []str
 		}
 		switch event.Kind {
 		case "not_writable", "cut", "writable":
-			writes = append(writes, event.Kind+" "+name)
+			writes = append(writes, string(event.Kind)+" "+name)
 		case "lock_lost", "lock_moved", "role", "member_left":
-			keys = append(keys, event.Kind+" "+name)
+			keys = append(keys, string(event.Kind)+" "+name)
 		}
 		if slices.Contains(writes, "writable replica") && slices.Contains(keys, "member_left pg1") {
 			slices.Sort(keys)

@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// olderPatctl appends each observe to the file PATH.log and rejects it, like release 0.4.0. It exits at any other request.
-const olderPatctl = `#!/bin/sh
+// observingPatctl appends each observe to the file PATH.log and answers it. It exits at any other request.
+const observingPatctl = `#!/bin/sh
 echo '` + current + `'
 while read -r line && echo "$line" | grep observe >>"$0.log"; do
-	echo '{"format":"patroni.follow/1","event":"answer","id":0,"error":{"kind":"config"}}'
+	echo '{"format":"patroni.follow/1","event":"answer","id":0,"answer":{}}'
 done
 `
 
@@ -23,7 +23,7 @@ func TestTheFirstUseObservesTheReplicas(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			program := filepath.Join(t.TempDir(), "patctl")
-			if err := os.WriteFile(program, []byte(olderPatctl), 0o700); err != nil {
+			if err := os.WriteFile(program, []byte(observingPatctl), 0o700); err != nil {
 				t.Fatal(err)
 			}
 			w := watch(t, "", Program(program))

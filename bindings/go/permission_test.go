@@ -60,7 +60,7 @@ func TestLinesThatRenewThePermission(t *testing.T) {
 		{"it knows no primary", second, line{Event: "current", Scope: "demo", Cluster: &Cluster{}}, true},
 		{"it has found the primary", second, line{Event: "writable", Scope: "demo", Cluster: &Cluster{Writable: "pg1"}}, false},
 		{"its next line", second, alive(0), true},
-		{"an older patctl", second, line{Event: "alive"}, false},
+		{"a fake cluster", second, line{Event: "alive"}, false},
 	} {
 		w.handle(step.from, step.received)
 		if writer.permit.hasEnded(time.Now()) != step.hasEnded {

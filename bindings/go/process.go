@@ -33,6 +33,7 @@ type process struct {
 	maxSilence time.Duration // Without output for this time, the program counts as hung.
 	requests   chan request
 	ended      chan struct{} // Closed when there are no more responses.
+	refusal    *Error        // Why a patctl of another release was ended, or nil. Read it only after the end.
 	isSilent   atomic.Bool   // There was no output since this was set.
 	inbox      *socket.Inbox // Its output. It is set before the first line.
 
@@ -143,11 +144,10 @@ func (p *process) read(output io.Reader, handle func(line), end context.CancelCa
 	lines.Buffer(nil, longestLine)
 	for lines.Scan() {
 		p.isSilent.Store(false)
-		var received line
-		if err := json.Unmarshal(lines.Bytes(), &received); err != nil || received.Format != format {
-			wrong := &Error{Kind: ErrProtocol, Message: fmt.Sprintf("not a line of patctl follow: %.100q", lines.Text()), Delivery: Answered}
-			if received.Format != format && strings.HasPrefix(received.Format, "patroni.follow/") {
-				wrong.Message = fmt.Sprintf("patctl uses the format %.40q, but this package needs %q: install both from one release", received.Format, format)
+		received, wrong := parseLine(lines.Bytes())
+		if wrong != nil {
+			if wrong.isLasting {
+				p.refusal = wrong
 			}
 			end(wrong)
 			return wrong

@@ -38,8 +38,8 @@ func fake(how string) {
 	switch how {
 	case "nonsense":
 		fmt.Println("Hello, I am another program.")
-	case "older":
-		fmt.Println(`{"format":"patroni.follow/0","event":"alive"}`)
+	case "patroni.follow/0", "patroni.follow/2":
+		fmt.Println(`{"format":"` + how + `","event":"alive"}`)
 	case "fails":
 		fmt.Fprintln(os.Stderr, "patctl: config: the file is not there")
 		os.Exit(2)
@@ -82,10 +82,6 @@ func TestStartFails(t *testing.T) {
 		if !errors.Is(err, ErrConfig) || !strings.Contains(err.Error(), "Install patctl") {
 			t.Error(err)
 		}
-	}
-	t.Setenv("FAKE", "older")
-	if _, err := Watch(within(t, time.Second), "", Program(os.Args[0])); !errors.Is(err, ErrProtocol) || !strings.Contains(err.Error(), "one release") {
-		t.Error(err)
 	}
 }
 

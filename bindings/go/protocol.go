@@ -93,5 +93,5 @@ func requestAbout(ask string, selection Selection) request {
 	return r
 }
 
-// observeRequest has the ID 0, for which no caller waits. So the error of an older patctl is ignored.
+// observeRequest has the ID 0, for which no caller waits.
 func observeRequest(replicas bool) request { return request{Ask: "observe", Replicas: &replicas} }

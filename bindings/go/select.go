@@ -128,7 +128,7 @@ type Selection struct {
 	postgresIP     string // IP differs from it if the pooler has its own host.
 	hasBackendPort bool
 
-	checksIdentity bool // False with an older patctl, a fake cluster or a single server.
+	checksIdentity bool // False with a fake cluster or a single server.
 }
 
 // HasPooler reports whether Host and Port differ from the address of the member's PostgreSQL, because of Pooler or BackendPort.
@@ -223,11 +223,9 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 	if w.isOtherCluster(selected.Scope) {
 		return Selection{}, w.otherClusterError(selected.Scope)
 	}
-	address := selected.Postgres
-	if r.Pooler || r.BackendPort != nil {
-		if address = selected.Address; address.Host == "" {
-			return Selection{}, &Error{Kind: ErrProtocol, Message: "patctl does not support poolers: install both from one release", Delivery: Answered}
-		}
+	address := selected.Address
+	if address.Host == "" {
+		return Selection{}, olderPatctlError(NotSent)
 	}
 	return Selection{
 		Host: address.Host, Port: address.Port, IP: address.IP, Generation: selected.Generation, Member: selected.Member,

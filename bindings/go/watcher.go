@@ -167,7 +167,7 @@ func commandFor(source string, settings watchSettings) (command, variables []str
 		settings.program = "patctl"
 	}
 	command = []string{settings.program, "follow"}
-	if settings.credentials.areGiven() { // An older patctl does not know the option.
+	if settings.credentials.areGiven() {
 		if err := settings.credentials.checkEncoding(); err != nil {
 			return nil, nil, err
 		}
@@ -318,6 +318,12 @@ func (w *Watcher) ask(ctx context.Context, r request, canRepeat bool) (line, uin
 			return answer, process.number, err
 		case w.life.Err() != nil:
 			return line{}, 0, &Error{Kind: ErrClosed, Message: errClosed.Message, Delivery: MayHaveBeenSent}
+		case process.refusal != nil:
+			refusal := *process.refusal
+			if !canRepeat {
+				refusal.Delivery = MayHaveBeenSent
+			}
+			return line{}, 0, &refusal
 		case !canRepeat:
 			return line{}, 0, &Error{Kind: ErrReset, Message: "patctl follow exited before its response", Delivery: MayHaveBeenSent}
 		}

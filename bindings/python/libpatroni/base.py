@@ -104,7 +104,7 @@ class BaseMonitor:
             arguments, variables = _arguments(source, scope, options)
             if known_file:  # The working directory can change before a restart of patctl.
                 arguments.insert(0, f"--known-file={Path(known_file).absolute()}")
-            if credentials:  # An older patctl does not have this option.
+            if credentials:
                 credentials.check_types()
                 arguments.insert(0, "--credentials-on-stdin")
             path = find_program(program)
@@ -153,7 +153,7 @@ class BaseMonitor:
         own = self._follower.scope
         if own and scope and scope != own:  # Its connections would never become stale.
             raise ConfigurationError(f"this Monitor follows only {own}. Create a Monitor without a scope to select from {scope}", "config")
-        read = partial(self._follower.selection, is_for_writes=target == "primary", backend_port=backend_port, pooler=pooler)
+        read = partial(self._follower.selection, is_for_writes=target == "primary", backend_port=backend_port)
         age_limit = "off" if max_lag_seconds == math.inf else max_lag_seconds  # JSON has no infinity.
         return Request("select", read, wait=wait, target=target, max_lag_seconds=age_limit, max_lag_bytes=max_lag_bytes, tags=tags, names=names,
                        or_primary=or_primary, scope=scope or own, group=group, backend_port=backend_port, pooler=pooler or None)

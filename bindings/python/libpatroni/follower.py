@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import Future
 from typing import Any
 
-from .channel import FORMAT, SILENCE_LIMIT, Channel, Unresponsive
+from .channel import SILENCE_LIMIT, Channel, Unresponsive
 from .errors import ConfigurationError, PatroniError, error_from
 from .fork import notice_fork, register, registered
 from .greenlets import ProcessEvent, halt_if_inherited
@@ -23,6 +23,7 @@ from .kinds import EventKind
 from .lifetimes import Lifetimes
 from .log import log
 from .model import Cluster, Event, HostPort, Member, Selection, time_from
+from .release import check_line
 from .request import Request
 from .subscription import Subscription
 from .watched import LINK_CHECK_INTERVAL, Watched
@@ -34,7 +35,7 @@ FIRST_DELAY, LONGEST_DELAY, RESET_AFTER = 0.1, 10.0, 60.0
 LONGEST_SOCKET_DELAY = 0.5
 #: Seconds to wait for the first line of the process, which usually takes milliseconds.
 START_LIMIT = 5.0
-#: No Request has this id. Its answer is ignored, because an older patctl rejects `observe`.
+#: No Request has this id. No caller waits for the answer to `observe`.
 OBSERVE_ID = 0
 UNKNOWN_COMMIT = "Repeat the transaction, unless it was being committed: that commit may have succeeded"
 
@@ -202,13 +203,13 @@ class Follower:
 
     # ---- connections
 
-    def selection(self, response: Mapping[str, Any], is_for_writes: bool, backend_port: int | None = None, pooler: bool = False) -> Selection:
+    def selection(self, response: Mapping[str, Any], is_for_writes: bool, backend_port: int | None = None) -> Selection:
         """Reads a response to `select`."""
         self._begin_run()
         if is_for_writes:
             self._permission.on_selected((response["scope"], response["group"]))
         postgres = response["postgres"]
-        address = response["address"] if pooler or backend_port else postgres
+        address = response["address"]
         behind_pooler = HostPort(postgres["host"], postgres["port"]) if backend_port or address != postgres else None
         return Selection(address["host"], address["port"], response["generation"], Member.from_fields(response["member"]),
                          response["scope"], response["group"], is_for_writes, self.run, self.lifetimes.of(response["scope"]),
@@ -403,15 +404,12 @@ class Follower:
                 channel.stop()
 
     def _handle(self, line: Mapping[str, Any]) -> None:
-        if line["format"] != FORMAT:
-            raise ConfigurationError(
-                f"{self.name} uses the format {str(line['format'])[:40]!r}, but this package needs {FORMAT!r}: install both from one release",
-                "config")
+        check_line(self.name, line)
         self._rejection = ""
         self._has_started.set()
         kind = line["event"]
         if kind == "answer":
-            if line["id"] == OBSERVE_ID:
+            if line["id"] == OBSERVE_ID:  # It does not show that a restart has succeeded.
                 return
             self.last_error = ""
             request = self._requests.get(line["id"])

@@ -177,7 +177,7 @@ class Selection:
     #: The number of the patctl process. Each process starts with new generations.
     run: int = dataclasses.field(default=0, repr=False)
     _lifetime: Lifetime = dataclasses.field(default_factory=Lifetime, repr=False, compare=False)
-    #: False with an older patctl, a fake cluster or a single server.
+    #: False with a fake cluster or a single server.
     _checks_identity: bool = dataclasses.field(default=False, repr=False, compare=False)
     #: If it is set, connect to this IP address, and use `host` only to check the certificate. `host` is then the name of a pod, which other
     #: namespaces cannot resolve.

@@ -60,13 +60,13 @@ class Change:
             steps = _steps(response)
             results = [(step["outcome"]["kind"] == "done", step["outcome"]["message"]) for step in steps if step["outcome"]]
             refusals = [message for is_done, message in results if not is_done]
-            # A refused step has no fingerprint, and must match no later plan. An older patctl lacks the field.
-            fingerprints = tuple(step["fingerprint"] or "none" for step in steps if "fingerprint" in step)
+            # A refused step has no fingerprint, and must match no later plan.
+            fingerprints = tuple(step["fingerprint"] or "none" for step in steps)
             planned = replace(self, fingerprints=fingerprints if steps else ("none",))
             # A change without an effect has no summary, but a message.
             return make_plan(planned, "; ".join([step["summary"] for step in steps if step["summary"]] or [message for is_done, message in results if is_done]),
-                        tuple(warning for step in steps for warning in (*step.get("notices", ()), *step["warnings"])), "; ".join(refusals) or None,
-                        notes=tuple(note for step in steps for note in step.get("notes", ())),
+                        tuple(warning for step in steps for warning in (*step["notices"], *step["warnings"])), "; ".join(refusals) or None,
+                        notes=tuple(note for step in steps for note in step["notes"]),
                         is_doubtful=response["exit_code"] != 0 and not refusals)
 
         return Request("prepare", read, scope=self.scope, command=self.arguments)
@@ -143,7 +143,4 @@ def _result(response: Mapping[str, Any]) -> Outcome:
     """Returns the result of a whole command, or raises its failure."""
     if response.get("failure"):
         raise change_error_from(response["failure"])
-    if not response.get("result"):
-        raise change_error_from({"kind": "unknown", "delivery": "may_have_been_sent", "reason": None,
-                                 "message": "patctl is too old to report the result. Check the cluster, and install patctl from the release of this package"})
     return known_fields(Outcome, response["result"], warnings=tuple(response["result"]["warnings"]))

@@ -236,9 +236,9 @@ class ClusterStatus:
             cls, fields, members=tuple(map(MemberStatus.from_fields, fields["members"])), primaries_seen=tuple(fields["primaries_seen"]),
             problems=tuple(known_fields(Problem, one) for one in fields["problems"]),
             sync=sync and known_fields(Synchronous, sync, standbys=tuple(sync["standbys"])),
-            next_commands=tuple(fields.get("next_commands", ())),  # An older patctl has none.
-            unchecked=tuple(fields.get("unchecked", ())),
-            partners=tuple(known_fields(Partner, one) for one in fields.get("partners", ())),
+            next_commands=tuple(fields["next_commands"]),
+            unchecked=tuple(fields["unchecked"]),
+            partners=tuple(known_fields(Partner, one) for one in fields["partners"]),
             scheduled_switchover=ScheduledSwitchover.from_fields(fields["scheduled_switchover"]))
 
 

@@ -22,8 +22,8 @@ STARTS = len(pathlib.Path(os.environ["FAKE_LOG"]).read_text().split())
 if KIND == "rejects_arguments":
     print("patctl: config: no such scheme", file=sys.stderr)
     sys.exit(2)
-if KIND == "old_format":
-    EMPTY["format"] = "patroni.follow/0"
+if KIND.startswith("format_"):
+    EMPTY["format"] = "patroni.follow/" + KIND.removeprefix("format_")
 if KIND == "invalid_output":
     print("Hello!", flush=True)
     time.sleep(60)
@@ -33,16 +33,19 @@ if KIND == "hangs":
 postgres = {"host": "127.0.0.1", "port": int(os.environ.get("FAKE_PORT", "5432"))}
 if "FAKE_POD" in os.environ:
     postgres |= {"host": os.environ["FAKE_POD"], "ip": "127.0.0.1"}
-member = {"name": f"pg{STARTS}", "postgres": postgres, "writable": True, "new_field": 1}
+member = {"name": f"pg{STARTS}", "postgres": postgres, "writable": True, "lag_seconds_at_least": 0, "new_field": 1}
+if KIND == "older":
+    del member["lag_seconds_at_least"]
+    next(line for line in sys.stdin if "observe" not in line)  # The first member is found after a request has arrived.
 cluster = {"kind": "with_leader", "writable": member["name"], "members": [member], "new_field": [1]}
 send(event="current", scope="demo", cluster=cluster, new_field={})
 send(event="unknown_event", scope="demo")
 observed = []
 for line in sys.stdin:
     request = json.loads(line)
-    if request["ask"] == "observe":  # Release 0.4.0 rejects it.
+    if request["ask"] == "observe":
         observed.append(request["replicas"])
-        send(event="answer", id=request["id"], error={"kind": "config", "message": "ask: expected select", "delivery": "not_sent"})
+        send(event="answer", id=request["id"], answer={})
         if KIND == "always_crashes":
             os._exit(3)
         continue
@@ -57,6 +60,8 @@ for line in sys.stdin:
         send(event="answer", id=request["id"], answer=answer)
     if request["ask"] == "status":
         send(event="answer", id=request["id"], answer={"clusters": [], "observed": observed})
+    if request["ask"] == "execute" and KIND == "lacks_result":
+        send(event="answer", id=request["id"], answer={"exit_code": 0, "steps": []})
     if request["ask"] == "known":
         send(event="answer", id=request["id"], answer={"known": '"ü"\n' * 300_000})
     if request["ask"] == "report":

@@ -23,7 +23,8 @@ time.sleep(0.2)
 postgres = {"host": "127.0.0.1", "port": 1}
 for line in sys.stdin:
     send(event="answer", id=json.loads(line)["id"],
-         answer={"scope": "demo", "group": None, "postgres": postgres, "generation": 1, "member": {"name": "pg1", "postgres": postgres}})
+         answer={"scope": "demo", "group": None, "postgres": postgres, "address": postgres, "generation": 1,
+                 "member": {"name": "pg1", "postgres": postgres}})
 """
 PROGRAM = """
 import ctypes, socket, sys, time

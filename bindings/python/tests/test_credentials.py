@@ -76,7 +76,7 @@ def test_each_process_gets_the_credentials_first(recorder: str) -> None:
         assert start_of(recorder, 3)["line"] == credentials
 
 
-def test_without_credentials_an_older_patctl_gets_no_new_option(recorder: str) -> None:
+def test_without_credentials_patctl_expects_none(recorder: str) -> None:
     with Monitor("etcd3://127.0.0.1:1", program=recorder, api_password=None, consul_token=""):
         start = start_of(recorder, 1)
         assert OPTION not in start["arguments"]

@@ -83,9 +83,27 @@ def test_invalid_output(fake, tmp_path):
     assert len((tmp_path / "log").read_text().split()) < 8, "the delay increases"
 
 
-def test_another_release(fake):
-    with pytest.raises(ConfigurationError, match="install both from one release"):
-        fake("old_format")
+@pytest.mark.parametrize("number", [0, 2])
+def test_another_format(fake, number):
+    with pytest.raises(ConfigurationError, match=f"patroni.follow/{number}.*install both from one release"):
+        fake(f"format_{number}")
+
+
+def test_an_older_patctl_is_refused(fake):
+    with pytest.raises(ConfigurationError, match="^patctl is older than this package: install both from one release$"):
+        fake("older").select()
+
+
+@pytest.mark.parametrize("kind", ["older", "lacks_result"])
+def test_an_older_patctl_may_have_made_a_change(fake, kind):
+    with pytest.raises(ConfigurationError, match="patctl is older than this package") as caught:
+        fake(kind).pause()
+    assert caught.value.delivery == "may_have_been_sent"
+
+
+def test_a_newer_patctl_works(fake):
+    """The fake has unknown fields in its lines, its cluster, its member and its answer, and sends an unknown event."""
+    assert fake("works").select().member.name == "pg1"
 
 
 def test_killed(fake, tmp_path):

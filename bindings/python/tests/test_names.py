@@ -54,11 +54,6 @@ def test_other_sources_have_no_alias(simulator: Any, patctl: str) -> None:
             assert (member.name, member.patroni_name, member.alias) == ("localhost:5432", None, None)
 
 
-def test_an_older_patctl_reports_one_name(fake: Any) -> None:
-    member = fake("works").select().member
-    assert (member.name, member.patroni_name, member.alias) == ("pg1", None, None)
-
-
 def test_find_prefers_the_exact_name() -> None:
     for cluster_type, member_type in ((Cluster, Member), (ClusterStatus, MemberStatus)):
         first, second = member_type("a", patroni_name="b", alias="c"), member_type("b")

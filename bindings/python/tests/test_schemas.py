@@ -16,7 +16,7 @@ sys.path.insert(0, str(REPOSITORY / "tests" / "docs"))
 
 NAMES = {str: "string", typing.Literal: "string", datetime.datetime: "string",
          int: "integer", float: "number", bool: "boolean", tuple: "array", Mapping: "object", type(None): "null"}
-#: The released names of fields whose own name is a keyword.
+#: The names of fields whose own name is a keyword.
 RENAMED = {("ScheduledSwitchover", "leader"): "from", ("ScheduledSwitchover", "candidate"): "to"}
 
 
