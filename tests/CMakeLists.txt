@@ -240,11 +240,11 @@ set_target_properties(14_http_server PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJ
 # What the tests with real servers run.
 add_custom_target(test_programs)
 add_dependencies(test_programs patctl patroni-router console_day simulation simulated-etcd capability_table
-    broker_tour directory_tour member_tour monitor_tour pool_tour registrator_tour store_tour
+    broker_tour directory_tour member_tour monitor_tour pool_tour pool_hook_tour registrator_tour store_tour
     08_always_write 09_pool 10_near_replica 11_maintenance 13_failover 14_http_server failover_writer replica_reader)
 
 # The pool and its drivers, for tests/servers/one_host/test_broker.py and test_pool.py.
-foreach(tour IN ITEMS broker_tour pool_tour)
+foreach(tour IN ITEMS broker_tour pool_tour pool_hook_tour)
     add_executable(${tour} servers/programs/${tour}/main.cpp)
     target_link_libraries(${tour} PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)
     set_target_properties(${tour} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)
@@ -255,3 +255,5 @@ foreach(target IN ITEMS tests_change_steps tests_entries tests_entry_points test
     target_compile_options(${target} PRIVATE -Wno-deprecated-declarations)
 endforeach()
 target_compile_options(pool_tour PRIVATE -Wno-cpp) # libpqxx 6 includes <ciso646>.
+target_compile_options(pool_hook_tour PRIVATE -Wno-cpp)
+target_link_libraries(pool_hook_tour PRIVATE patroni_boost_headers)

@@ -9,6 +9,7 @@ import os
 import pathlib
 import shutil
 import signal
+import subprocess
 
 from lab import cluster, parts, processes
 from lab.etcd import Etcd
@@ -232,6 +233,16 @@ class Drivers(PoolTestCase):
             wait_until("its statements have ended", lambda: self.sessions("state = 'active'") == 0, 30)
         self.each(["own-libpqxx"], check)  # It cannot cancel.
         self.cluster.primary().sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
+
+    def test_on_connect(self) -> None:
+        def results(on_connect: str) -> list[str]:
+            command = [parts.built("pool_hook_tour"), self.source, "demo", LOGIN, on_connect, "EXECUTE checked"]
+            return subprocess.run(command, capture_output=True, text=True, check=True, timeout=120).stdout.splitlines()
+        prepare = "SET work_mem = '7MB'; PREPARE checked AS SELECT 1 / (current_setting('work_mem') = '7MB')::int"
+        self.assertEqual(results(prepare), ["ok ok hooks=1 idle=1 withdrawn=0"] * 4)
+        for sqlstate in ("42704", "57P01", "08006", "53300", "25006"):
+            self.assertEqual(results(f"SELECT fail('{sqlstate}')"), [f"{sqlstate} {sqlstate} hooks=2 idle=0 withdrawn=0"] * 4)
+        wait_until("no session remains", lambda: self.sessions() == 0, 30)
 
     def test_a_rejected_login(self):
         for login, sqlstate in (("password=wrong", "28P01"), ("password=''", "28P01"), ("dbname=none", "3D000"), ("user=limited", "53300")):

@@ -133,6 +133,23 @@ protected:
     std::latch release_{1};
 };
 
+TEST_F(AsioPoolTest, TheHandlerGetsTheExceptionOfOnConnect) {
+    std::atomic<int> calls = 0;
+    AsioPool pool(io_.get_executor(), *monitor_, FakeDriver{&database_}, {.max_connections = 1},
+                  [&](Transaction&) {
+                      if (++calls == 1) {
+                          throw SqlError("42704");
+                      }
+                  });
+    auto first = pool.async_transaction(never, asio::use_future);
+    auto second = pool.async_transaction(nothing, asio::use_future);
+    run();
+    EXPECT_THROW(first.get(), SqlError);
+    second.get();
+    EXPECT_EQ(calls, 2);
+    EXPECT_EQ(database_.open, 1);
+}
+
 TEST_F(AsioPoolTest, ACoroutineGetsEachKindOfResult) {
     struct WithoutDefault {
         explicit WithoutDefault(int number_in) : number(number_in) {}
