@@ -109,6 +109,9 @@ public:
     /// Runtime.
     Operation start_clusters(std::string_view scope, std::chrono::milliseconds timeout,
                              Callback<void(Result<std::vector<Cluster>>)> done);
+    /// Asynchronous version of `snapshot`; see `start_clusters`.
+    Operation start_snapshot(std::string_view prefix, std::chrono::milliseconds timeout,
+                             Callback<void(Result<std::map<std::string, StoredKey>>)> done);
     /// Asynchronous version of `fleet`; see `start_clusters`.
     Operation start_fleet(std::chrono::milliseconds timeout, Callback<void(Result<Fleet>)> done);
     /// Asynchronous version of `write`; see `start_clusters`.
