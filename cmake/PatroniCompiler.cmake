@@ -12,7 +12,6 @@ else()
     target_compile_options(patroni_compiler INTERFACE
         -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wnon-virtual-dtor -Wold-style-cast
         -Woverloaded-virtual)
-    target_compile_definitions(patroni_compiler INTERFACE LIBPATRONI_EXTRA_WARNINGS)
     # GCC warns falsely about variants and optionals that are moved at -O2.
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
         target_compile_options(patroni_compiler INTERFACE -Wno-maybe-uninitialized)
