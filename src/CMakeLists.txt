@@ -3,9 +3,7 @@ add_compile_options(${patroni_fuzzed_flags})
 patroni_library(patroni)
 add_library(patroni::patroni ALIAS patroni)
 set_target_properties(patroni PROPERTIES ${patroni_library_version})
-if(NOT APPLE)
-    target_link_options(patroni PRIVATE "LINKER:--version-script=${PROJECT_SOURCE_DIR}/cmake/public_api.map")
-endif()
+target_link_options(patroni PRIVATE "LINKER:--version-script=${PROJECT_SOURCE_DIR}/cmake/public_api.map")
 
 # A shared library shows its users only what include/patroni declares. The programs, the simulator and the
 # tests reach further, so they link this: the same objects as a static library.
@@ -36,7 +34,6 @@ patroni_folders(maintenance change_rules change_steps)
 
 target_sources(patroni_base PRIVATE "${PROJECT_BINARY_DIR}/build_version.cpp")
 add_dependencies(patroni_base patroni_version)
-set_source_files_properties(client/base/system.cpp PROPERTIES COMPILE_DEFINITIONS $<$<BOOL:${PATRONI_POSIX_ONLY}>:PATRONI_POSIX_ONLY>)
 set_source_files_properties(
     "${PROJECT_BINARY_DIR}/build_version.cpp" # It changes with each commit.
     client/base/system.cpp # <linux/tcp.h> conflicts with the header of the C library.

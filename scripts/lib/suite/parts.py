@@ -161,7 +161,7 @@ def tidy(_options: Options) -> list[Step]:
 
 
 def tsan(_options: Options) -> list[Step]:
-    """unit tests with the thread sanitizer, libc++, and the POSIX fallbacks for calls that only Linux has"""
+    """unit tests with the thread sanitizer and libc++"""
     # The sanitizer has its own operator new, and the libpqxx of the system needs libstdc++.
     built = needs.build("tsan", "tests", "test_unit test_faults test_descriptors patctl patroni-router")
     return [Step("tsan", "scripts/lib/unit_tests tsan -L unit", Load.TWO_LABS, (built,), UNIT_FILES, TSAN_SKIPS)]
@@ -173,7 +173,7 @@ def fuzz(_options: Options) -> list[Step]:
 
 
 def toolchains(_options: Options) -> list[Step]:
-    """the README's program as a subproject; the client for musl and macOS; needs micromamba"""
+    """the README's program as a subproject; the client for musl; needs micromamba"""
     return [Step("toolchains", "tests/scripts/toolchains/run", Load.COMPILES, reads=("README.md", "tests/scripts/toolchains/*"))]
 
 

@@ -2,52 +2,16 @@
 
 #include <algorithm>
 #include <array>
-#include <fcntl.h>
-#include <netinet/in.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
-#ifdef __APPLE__
-#include <crt_externs.h>
-#endif
-
-namespace patroni {
-
-char**& environment_of_process() noexcept {
-#ifdef __APPLE__
-    return *_NSGetEnviron();
-#else
-    return environ;
-#endif
-}
-
-void close_other_descriptors(posix_spawn_file_actions_t& actions) {
-#if defined(__GLIBC__) && __GLIBC_MINOR__ >= 34 && !defined(PATRONI_POSIX_ONLY)
-    // It fails in a packaged program that runs with an older glibc.
-    if (posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1) == 0) {
-        return;
-    }
-#endif
-    constexpr long k_max_checked = 65536;  // The limit can be a billion, or unknown.
-    const long limit = ::sysconf(_SC_OPEN_MAX);
-    const long end = limit < 0 ? k_max_checked : std::min(limit, k_max_checked);
-    for (int number = STDERR_FILENO + 1; number < end; ++number) {
-        if (::fcntl(number, F_GETFD) == 0) {
-            posix_spawn_file_actions_addclose(&actions, number);
-        }
-    }
-}
-
-}  // namespace patroni
-
-#if defined(__linux__) && !defined(PATRONI_POSIX_ONLY)
-
 #include <atomic>
 #include <cstring>
+#include <fcntl.h>
 #include <linux/tcp.h>
+#include <netinet/in.h>
 #include <new>
 #include <sys/auxv.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 namespace patroni {
 namespace {
@@ -69,6 +33,10 @@ std::atomic<pid_t>* map_wiped_on_fork() noexcept {
 }
 
 }  // namespace
+
+char**& environment_of_process() noexcept {
+    return environ;
+}
 
 pid_t process_id() noexcept {
     // Not a static with a guard, which another thread could hold during `fork`.
@@ -115,6 +83,23 @@ std::string path_of(const Descriptor& file) {
     return "/proc/self/fd/" + std::to_string(file.number());
 }
 
+void close_other_descriptors(posix_spawn_file_actions_t& actions) {
+#if defined(__GLIBC__) && __GLIBC_MINOR__ >= 34
+    // It fails in a packaged program that runs with an older glibc.
+    if (posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1) == 0) {
+        return;
+    }
+#endif
+    constexpr long k_max_checked = 65536;  // The limit can be a billion, or unknown.
+    const long limit = ::sysconf(_SC_OPEN_MAX);
+    const long end = limit < 0 ? k_max_checked : std::min(limit, k_max_checked);
+    for (int number = STDERR_FILENO + 1; number < end; ++number) {
+        if (::fcntl(number, F_GETFD) == 0) {
+            posix_spawn_file_actions_addclose(&actions, number);
+        }
+    }
+}
+
 void enable_keepalive(int socket, const Keepalive& times) {
     const auto set = [socket](int level, int option, auto number) {
         const int value = static_cast<int>(number);
@@ -155,85 +140,3 @@ bool is_static_program() {
 }
 
 }  // namespace patroni
-
-#else
-
-#include <cstdio>
-
-namespace patroni {
-namespace {
-
-Descriptor closed_on_exec(int number) {
-    if (number >= 0) {
-        ::fcntl(number, F_SETFD, FD_CLOEXEC);
-    }
-    return Descriptor(number);
-}
-
-}  // namespace
-
-Descriptor open_stream_socket(int family) {
-    return closed_on_exec(::socket(family, SOCK_STREAM, 0));
-}
-
-Pipe open_pipe() {
-    std::array<int, 2> ends{};
-    if (::pipe(ends.data()) != 0) {
-        return {};
-    }
-    return {closed_on_exec(ends[0]), closed_on_exec(ends[1])};
-}
-
-Pipe open_socket_pair() {
-    std::array<int, 2> ends{};
-    if (::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) != 0) {
-        return {};
-    }
-    return {closed_on_exec(ends[0]), closed_on_exec(ends[1])};
-}
-
-Descriptor open_private_file() {
-    std::FILE* file = std::tmpfile();
-    if (file == nullptr) {
-        return {};
-    }
-    Descriptor copy(::fcntl(::fileno(file), F_DUPFD_CLOEXEC, 0));
-    static_cast<void>(std::fclose(file));
-    return copy;
-}
-
-std::string path_of(const Descriptor& file) {
-    return "/dev/fd/" + std::to_string(file.number());
-}
-
-void enable_keepalive(int socket, const Keepalive& /*times*/) {
-    constexpr int k_on = 1;
-    static_cast<void>(::setsockopt(socket, SOL_SOCKET, SO_KEEPALIVE, &k_on, sizeof k_on));
-}
-
-void hold_until_shutdown(int /*socket*/) {}
-
-void acknowledge_at_once(int /*socket*/) {}
-
-std::optional<std::uint64_t> received_bytes(int /*socket*/) {
-    return std::nullopt;
-}
-
-void wipe_memory(void* memory, std::size_t size) noexcept {
-    volatile unsigned char* bytes = static_cast<unsigned char*>(memory);
-    for (std::size_t i = 0; i < size; ++i) {
-        bytes[i] = 0;
-    }
-}
-
-pid_t process_id() noexcept {
-    return ::getpid();
-}
-
-bool is_static_program() {
-    return false;
-}
-
-}  // namespace patroni
-
-#endif

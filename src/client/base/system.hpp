@@ -1,7 +1,6 @@
 #pragma once
 
-// All calls of the library that POSIX does not have. Each has a fallback for other systems. The
-// option PATRONI_POSIX_ONLY selects the fallbacks on Linux too, so that tests can run them.
+// All calls of the library that POSIX does not have.
 
 #include "base/descriptor.hpp"
 
@@ -14,8 +13,8 @@
 
 namespace patroni {
 
-// New descriptors are closed on `exec`. Without Linux, a program that another thread starts at the
-// same moment can inherit them. After an error the descriptor is empty, and `errno` has the cause.
+// New descriptors are closed on `exec`. After an error the descriptor is empty, and `errno` has the
+// cause.
 
 Descriptor open_stream_socket(int family);
 
@@ -27,7 +26,7 @@ Pipe open_pipe();
 /// Both ends can read and write.
 Pipe open_socket_pair();
 
-/// Opens a file without a name. On Linux it is never written to a disk.
+/// Opens a file without a name. It is never written to a disk.
 Descriptor open_private_file();
 /// Returns a path at which this process can open the same file.
 std::string path_of(const Descriptor& file);
@@ -42,14 +41,13 @@ struct Keepalive {
     /// Sent bytes may stay unacknowledged for this long. The default is many minutes.
     std::chrono::milliseconds unacknowledged;
 };
-/// Without Linux, the times are those of the system.
 void enable_keepalive(int socket, const Keepalive& times);
 
 /// Keeps the next few bytes until `shutdown`, so that one segment has them and the end of the
-/// stream. No effect without Linux.
+/// stream.
 void hold_until_shutdown(int socket);
 
-/// Acknowledges the next received data without a delay. No effect without Linux.
+/// Acknowledges the next received data without a delay.
 void acknowledge_at_once(int socket);
 
 /// Returns how much a TCP connection has received, or nullopt if that is unknown.
@@ -58,13 +56,13 @@ std::optional<std::uint64_t> received_bytes(int socket);
 /// Sets memory to zero, even if it is never read again.
 void wipe_memory(void* memory, std::size_t size) noexcept;
 
-/// The variable `environ`, which a library for macOS cannot name.
+/// The variable `environ`.
 char**& environment_of_process() noexcept;
 
-/// Like `getpid`, but on Linux without a system call.
+/// Like `getpid`, but without a system call.
 pid_t process_id() noexcept;
 
-/// True if the program is known to have no dynamic linker.
+/// True if the program has no dynamic linker.
 bool is_static_program();
 
 }  // namespace patroni

@@ -1,4 +1,3 @@
-// The preset `tsan` runs these tests with the POSIX fallbacks.
 #include "base/system.hpp"
 
 #include "base/run_program.hpp"
