@@ -25,8 +25,8 @@ TEST(Base64, KeepsEveryByte) {
 }
 
 TEST(Base64, RejectsInvalidCharactersAndPadding) {
-    for (const char* text :
-         {"Zg=", "Z===", "====", "Zg==Zm9v", "Zm=v", "!m9v", "Z\xff==", "Zm =", "Zm9\n"}) {
+    for (const char* text : {"Zg=", "Z===", "====", "Zg==Zm9v", "Zm=v", "!m9v",
+                             "Z\xff==", "Zm =", "Zm9\n", "    Zm9v", "Zm9v\n\n\n\n"}) {
         EXPECT_EQ(decode_base64(text), std::nullopt) << text;
     }
 }
