@@ -30,6 +30,7 @@ class Libpatroni(ConanFile):  # type: ignore[misc]
         self.requires("openssl/[>=3 <4]")
         self.requires("c-ares/[>=1.18 <2]")
         self.requires("libyaml/[>=0.2.5 <1]")
+        self.requires("zlib/[>=1.2.11 <2]")
 
     def validate(self) -> None:
         check_min_cppstd(self, 23)

@@ -1,4 +1,4 @@
-# Boost (Asio, Beast's parser, JSON), OpenSSL, c-ares, libyaml, threads.
+# Boost (Asio, Beast's parser, JSON), OpenSSL, c-ares, libyaml, zlib, threads.
 if(PATRONI_STATIC_DEPENDENCIES)
     set(OPENSSL_USE_STATIC_LIBS ON)
 endif()
@@ -55,9 +55,10 @@ endforeach()
 include(PatroniFindLibrary)
 patroni_find_library(cares ares.h cares)
 patroni_find_library(yaml yaml.h yaml)
-if(NOT TARGET patroni::cares OR NOT TARGET patroni::yaml)
+patroni_find_library(zlib zlib.h z)
+if(NOT TARGET patroni::cares OR NOT TARGET patroni::yaml OR NOT TARGET patroni::zlib)
     message(FATAL_ERROR
-        "libpatroni needs c-ares and libyaml: apt-get install libc-ares-dev libyaml-dev")
+        "libpatroni needs c-ares, libyaml and zlib: apt-get install libc-ares-dev libyaml-dev zlib1g-dev")
 endif()
 
 # All own code has a private copy of Boost: the macro `boost` renames its namespace. So a program that links the static

@@ -54,7 +54,7 @@ endif()
 set(PATRONI_PC_REQUIRES "")
 set(PATRONI_PC_LIBS "")
 if(NOT PATRONI_SHARED)
-    set(PATRONI_PC_REQUIRES " openssl libcares yaml-0.1")
+    set(PATRONI_PC_REQUIRES " openssl libcares yaml-0.1 zlib")
     set(PATRONI_PC_LIBS " -lpthread")
 endif()
 set(PATRONI_VERSION "@PATRONI_VERSION@") # remains for the build

@@ -11,7 +11,7 @@ function(patroni_library target)
         $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>
         $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
     target_link_libraries(${target} PRIVATE
-        $<BUILD_INTERFACE:patroni_compiler> OpenSSL::SSL OpenSSL::Crypto patroni::cares patroni::yaml Threads::Threads ${CMAKE_DL_LIBS})
+        $<BUILD_INTERFACE:patroni_compiler> OpenSSL::SSL OpenSSL::Crypto patroni::cares patroni::yaml patroni::zlib Threads::Threads ${CMAKE_DL_LIBS})
 endfunction()
 
 # patroni_part(NAME [USED_PART...]): adds the target patroni::NAME for src/NAME.
@@ -39,7 +39,7 @@ function(patroni_folders part first)
         target_sources(${objects} PRIVATE ${sources})
     endforeach()
     target_include_directories(${objects} PRIVATE "${PROJECT_SOURCE_DIR}/include" ${patroni_${part}_headers})
-    target_link_libraries(${objects} PRIVATE patroni_compiler patroni_boost OpenSSL::SSL patroni::cares patroni::yaml)
+    target_link_libraries(${objects} PRIVATE patroni_compiler patroni_boost OpenSSL::SSL patroni::cares patroni::yaml patroni::zlib)
 
     target_sources(patroni PRIVATE $<TARGET_OBJECTS:${objects}>)
     if(BUILD_SHARED_LIBS)

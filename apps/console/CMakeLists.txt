@@ -1,8 +1,7 @@
 # `patctl serve`: a web page, metrics and an API for every cluster of one or several stores.
-patroni_find_library(zlib zlib.h z)
 patroni_find_library(sqlite sqlite3.h sqlite3)
-if(NOT TARGET patroni::zlib OR NOT TARGET patroni::sqlite)
-    message(FATAL_ERROR "patctl serve needs zlib and SQLite: apt-get install zlib1g-dev libsqlite3-dev")
+if(NOT TARGET patroni::sqlite)
+    message(FATAL_ERROR "patctl serve needs SQLite: apt-get install libsqlite3-dev")
 endif()
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp")
 file(GLOB assets CONFIGURE_DEPENDS "assets/*")

@@ -9,5 +9,3 @@
 #include <boost/beast/http/impl/field.ipp>
 #include <boost/beast/http/impl/rfc7230.ipp>
 #include <boost/beast/http/impl/verb.ipp>
-#include <boost/beast/zlib/detail/inflate_stream.ipp>
-#include <boost/beast/zlib/impl/error.ipp>

@@ -9,3 +9,4 @@ boost/1.81.0
 openssl/3.0.0
 c-ares/1.18.1
 libyaml/0.2.5
+zlib/1.2.13

@@ -29,10 +29,11 @@ TEST(Gzip, HasASizeLimit) {
 }
 
 TEST(Gzip, DetectsDamage) {
+    EXPECT_EQ(gunzip(packed() + "more", 100).error().kind, ErrorKind::protocol);
     for (std::size_t size = 0; size < k_packed.size(); ++size) {
         EXPECT_EQ(gunzip(packed().substr(0, size), 100).error().kind, ErrorKind::protocol) << size;
     }
-    for (const std::size_t at : {0U, 2U, 12U, 18U, 22U}) {
+    for (const std::size_t at : {0U, 2U, 12U, 18U, 22U, 26U}) {
         std::string changed = packed();
         changed[at] = static_cast<char>(changed[at] ^ 1);
         EXPECT_FALSE(gunzip(changed, 100)) << at;
