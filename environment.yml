@@ -19,6 +19,7 @@ dependencies:
   - zlib
   - zstd
   - libsqlite
+  - libutf8proc
   # For the tests and the examples
   - gtest
   - gmock

@@ -49,6 +49,7 @@ missing_for_group() {
             need libyaml libyaml-dev has_header yaml.h
             need zlib zlib1g-dev has_header zlib.h
             need SQLite libsqlite3-dev has_header sqlite3.h
+            need utf8proc libutf8proc-dev has_header utf8proc.h
             ;;
         dev)
             need pkg-config pkg-config has_programs pkg-config
