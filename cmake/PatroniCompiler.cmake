@@ -42,7 +42,7 @@ function(patroni_program target)
         return()
     endif()
     if(PATRONI_STATIC_LIBC) # After -static-libstdc++, GCC would link libc dynamically.
-        target_link_options(${target} PRIVATE -static-pie -s LINKER:--wrap=dlopen)
+        target_link_options(${target} PRIVATE -static-pie -s LINKER:--wrap=dlopen,--wrap=iconv_open)
         target_sources(${target} PRIVATE "${PROJECT_SOURCE_DIR}/cmake/static_libc.cpp")
         set_source_files_properties("${PROJECT_SOURCE_DIR}/cmake/static_libc.cpp" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
         return()

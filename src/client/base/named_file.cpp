@@ -96,7 +96,7 @@ Result<std::string> to_text(Result<std::string> bytes, const std::string& name) 
     }
     auto text = without_byte_order_mark(*bytes);
     if (!text) {
-        return failed(name, "it ends in the middle of a UTF-16 character");
+        return failed(name, "its UTF-16 cannot be converted. Save the file as UTF-8");
     }
     const std::size_t size = valid_utf8_size(*text);
     if (size < text->size()) {

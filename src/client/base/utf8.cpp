@@ -3,7 +3,9 @@
 #include "base/text.hpp"
 
 #include <cstddef>
-#include <utility>
+#include <cstdint>
+#include <iconv.h>
+#include <memory>
 
 namespace patroni {
 
@@ -55,26 +57,22 @@ std::optional<std::string> without_byte_order_mark(std::string_view text) {
     if (!is_little && !text.starts_with("\xFE\xFF")) {
         return std::string(text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0));
     }
-    const auto unit = [&](std::size_t i) {
-        const auto low = static_cast<unsigned char>(text[is_little ? i : i + 1]);
-        const auto high = static_cast<unsigned char>(text[is_little ? i + 1 : i]);
-        return static_cast<char32_t>(high << 8 | low);
-    };
-    std::string out;
-    std::size_t i = 2;
-    for (; i + 1 < text.size(); i += 2) {
-        char32_t point = unit(i);
-        if (point >= 0xD800 && point < 0xE000) {  // A surrogate pair.
-            i += 2;
-            const char32_t second = i + 1 < text.size() ? unit(i) : 0;
-            if (point >= 0xDC00 || second < 0xDC00 || second >= 0xE000) {
-                return std::nullopt;
-            }
-            point = 0x10000 + ((point - 0xD800) << 10) + (second - 0xDC00);
-        }
-        append_utf8(out, point);
+    const iconv_t converter = ::iconv_open("UTF-8", is_little ? "UTF-16LE" : "UTF-16BE");
+    if (reinterpret_cast<std::intptr_t>(converter) == -1) {
+        return std::nullopt;
     }
-    return i == text.size() ? std::optional(std::move(out)) : std::nullopt;
+    const std::unique_ptr<void, int (*)(iconv_t)> owner(converter, &::iconv_close);
+    std::string wide(text.substr(2));
+    std::string narrow(wide.size() / 2 * 3, '\0');
+    char* from = wide.data();
+    char* to = narrow.data();
+    std::size_t unread = wide.size();
+    std::size_t unused = narrow.size();
+    if (::iconv(converter, &from, &unread, &to, &unused) != 0) {
+        return std::nullopt;
+    }
+    narrow.resize(narrow.size() - unused);
+    return narrow;
 }
 
 }  // namespace patroni

@@ -14,8 +14,8 @@ std::u32string decode_utf8(std::string_view text);
 
 std::size_t valid_utf8_size(std::string_view text);
 
-/// Converts UTF-16 to UTF-8 if it has a byte order mark, and removes the mark. nullopt for
-/// incomplete UTF-16. Other text is not checked.
+/// Converts UTF-16 to UTF-8 if it has a byte order mark, and removes the mark. nullopt if
+/// that conversion fails. Other text is not checked.
 std::optional<std::string> without_byte_order_mark(std::string_view text);
 
 }  // namespace patroni
