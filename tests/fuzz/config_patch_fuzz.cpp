@@ -3,6 +3,7 @@
 #include "parts.hpp"
 #include "patronictl/config_patch.hpp"
 #include "python/python_json.hpp"
+#include "python/python_text.hpp"
 #include "python/python_yaml.hpp"
 
 #include <string>
@@ -19,24 +20,21 @@ bool has_other_line_ends(const std::string& text) {
            text.find("\xe2\x80\xa9") != std::string::npos;
 }
 
-std::string dumped(const python::Value& value, const python::YamlStyle& style = {}) {
-    auto text = python::dump_yaml(value, style);
-    fuzz::check(text.has_value(), "what was read from YAML can be written as YAML");
-    return *text;
-}
-
 /// The output must parse to the same value, in every style.
 void check_round_trip(const python::Value& value) {
-    const std::string text = dumped(value);
-    for (const python::YamlStyle& style :
-         {python::YamlStyle{}, {.flow = true}, {.width = 20, .sort_keys = false}}) {
-        const std::string written = dumped(value, style);
-        if (has_other_line_ends(written)) {
+    const auto json = python::to_json_value(value);
+    if (!json || python::Value(*json) != value) {
+        static_cast<void>(python::dump_yaml(value));  // It may change or refuse other types.
+        return;
+    }
+    for (const bool flow : {false, true}) {
+        const auto written = python::dump_yaml(value, flow);
+        fuzz::check(written.has_value(), "what JSON can hold can be written as YAML");
+        if (has_other_line_ends(*written)) {
             return;
         }
-        const auto again = python::load_yaml(written, "again");
-        fuzz::check(again.has_value(), "what is written can be read");
-        fuzz::check(dumped(*again) == text, "what is written reads as the same");
+        const auto again = python::load_yaml(*written, "again");
+        fuzz::check(again && *again == value, "what is written reads as the same");
     }
 }
 
@@ -69,7 +67,7 @@ void check_patch(const python::Value& before, const python::Value& patch) {
     patronictl::patch_config(*twice.if_dict(), *patch.if_dict());
     python::Value thrice = twice.unshared_copy();
     patronictl::patch_config(*thrice.if_dict(), *patch.if_dict());
-    fuzz::check(dumped(twice.unshared_copy()) == dumped(thrice), "a patch has an end");
+    fuzz::check(python::repr(twice) == python::repr(thrice), "a patch has an end");
 }
 
 }  // namespace

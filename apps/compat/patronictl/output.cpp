@@ -93,7 +93,7 @@ void print_pretty(const Session& session, const Output& output) {
 }  // namespace
 
 std::string config_yaml(const python::Value& value, bool flow) {
-    auto text = python::dump_yaml(value, {.flow = flow});
+    auto text = python::dump_yaml(value, flow);
     if (!text) {
         throw Fail(text.error().message);
     }

@@ -17,8 +17,8 @@
 namespace python {
 
 /// A Python value. As in Python, a copy shares its lists, maps and sets with the original, so a
-/// change affects both. `deep_copy()` makes an independent value. YAML needs this, because it
-/// writes a shared object only once.
+/// change affects both. `deep_copy()` makes an independent value. An alias in YAML is such a
+/// copy.
 class Value {
 public:
     /// Python's integers have any size, so this holds decimal digits, with a minus if negative.
@@ -89,7 +89,7 @@ public:
     /// Python's `copy.deepcopy`: shares nothing with the original. Containers that are shared
     /// within the original are also shared within the copy.
     Value deep_copy() const;
-    /// A copy without shared containers, so that YAML needs no aliases.
+    /// A copy without shared containers.
     Value unshared_copy() const;
 
 private:

@@ -88,7 +88,7 @@ private:
         if (!use.node->is_anchored) {
             return made(use);
         }
-        // In Python an alias is the same object, so that dumping the document gives an alias again.
+        // In Python an alias is the same object, so a change affects each of its uses.
         const auto known = anchored_.find(use.node.get());
         return known != anchored_.end()
                    ? known->second

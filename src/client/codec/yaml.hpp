@@ -1,5 +1,5 @@
 // YAML as Patroni reads and writes it, for values that JSON supports. The drop-ins have their own
-// for dates and keys of any type.
+// reader for dates and keys of any type.
 #pragma once
 
 #include <patroni/types/result.hpp>
@@ -41,8 +41,14 @@ struct YamlDocument {
 /// `config` has line and column; its endpoint is `file`.
 Result<YamlDocument> parse_yaml(std::string_view text, std::string_view file);
 
-/// Writes YAML as PyYAML's safe_dump(default_flow_style=False, sort_keys=False, allow_unicode=True,
-/// width=1000000) does.
-std::string to_yaml(const Value& value);
+struct YamlStyle {
+    bool flow = false;  ///< `{a: [1, 2]}` instead of one line per key.
+    /// A text is folded at the first blank after this column. Commands and URLs on several lines
+    /// would be hard to copy.
+    int width = 1'000'000;
+};
+
+/// Writes YAML that PyYAML reads as the same value. Keys keep their order.
+std::string to_yaml(const Value& value, const YamlStyle& style = {});
 
 }  // namespace patroni::codec

@@ -10,9 +10,6 @@
 namespace patroni::codec {
 namespace {
 
-/// Commands and URLs on several lines would be hard to copy.
-constexpr int wide = 1'000'000;
-
 /// libyaml's output callback. Returns 1 on success.
 int append(void* target, unsigned char* bytes, std::size_t size) {
     static_cast<std::string*>(target)->append(reinterpret_cast<const char*>(bytes), size);
@@ -42,12 +39,12 @@ std::string valid_utf8(const std::string& text) {
 
 class YamlDumper {
 public:
-    explicit YamlDumper(std::string& out) {
+    YamlDumper(std::string& out, const YamlStyle& style) : is_flow_(style.flow) {
         ready_ = yaml_emitter_initialize(&emitter_) == 1;
         if (ready_) {
             yaml_emitter_set_output(&emitter_, &append, &out);
             yaml_emitter_set_unicode(&emitter_, 1);
-            yaml_emitter_set_width(&emitter_, wide);
+            yaml_emitter_set_width(&emitter_, style.width);
         }
     }
     YamlDumper(const YamlDumper&) = delete;
@@ -83,16 +80,18 @@ private:
     void write(const Value& value) {
         yaml_event_t event;
         if (const auto* object = value.if_object()) {
-            emit(event, yaml_mapping_start_event_initialize(&event, nullptr, nullptr, 1,
-                                                            YAML_BLOCK_MAPPING_STYLE));
+            emit(event, yaml_mapping_start_event_initialize(
+                            &event, nullptr, nullptr, 1,
+                            is_flow_ ? YAML_FLOW_MAPPING_STYLE : YAML_BLOCK_MAPPING_STYLE));
             for (const auto& [key, item] : *object) {
                 write_text(key);
                 write(item);
             }
             emit(event, yaml_mapping_end_event_initialize(&event));
         } else if (const auto* array = value.if_array()) {
-            emit(event, yaml_sequence_start_event_initialize(&event, nullptr, nullptr, 1,
-                                                             YAML_BLOCK_SEQUENCE_STYLE));
+            emit(event, yaml_sequence_start_event_initialize(
+                            &event, nullptr, nullptr, 1,
+                            is_flow_ ? YAML_FLOW_SEQUENCE_STYLE : YAML_BLOCK_SEQUENCE_STYLE));
             for (const Value& item : *array) {
                 write(item);
             }
@@ -136,6 +135,7 @@ private:
                                                  YAML_ANY_SCALAR_STYLE));
     }
 
+    bool is_flow_;
     yaml_emitter_t emitter_{};
     bool ready_ = false;
     bool ready_ok_ = true;
@@ -143,9 +143,9 @@ private:
 
 }  // namespace
 
-std::string to_yaml(const Value& value) {
+std::string to_yaml(const Value& value, const YamlStyle& style) {
     std::string out;
-    YamlDumper(out).dump(value);
+    YamlDumper(out, style).dump(value);
     return out;
 }
 

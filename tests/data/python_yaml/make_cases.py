@@ -63,8 +63,7 @@ def document(rng):
 
 def written(value):
     out = {}
-    for name, options in (('block', {'default_flow_style': False, 'width': 200}), ('flow', {'default_flow_style': True, 'width': 200}),
-                          ('narrow', {'default_flow_style': False, 'width': 20, 'sort_keys': False})):
+    for name, options in (('block', {'default_flow_style': False, 'width': 200}), ('flow', {'default_flow_style': True, 'width': 200})):
         out[name] = yaml.safe_dump(value, allow_unicode=True, **options)
     out['str'] = str(value)
     for name, separators in (('json', None), ('compact', (',', ':'))):
