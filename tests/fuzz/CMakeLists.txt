@@ -3,7 +3,7 @@
 # Each build with tests has one program that replays all corpora: ctest -L fuzz.
 file(GLOB fuzz_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/*_fuzz.cpp")
 
-set(needs_apps options report patronictl config_patch free_date postgres_value greeting)
+set(needs_apps options report patronictl config_patch given_time postgres_value greeting)
 
 if(PATRONI_BUILD_FUZZERS)
     add_custom_target(fuzzers)

@@ -133,7 +133,8 @@ write("dcs_cluster", different(dcs, lambda text: sorted(line.split("=")[0] for l
                                + ["standby_cluster" in text, "quorum" in text, '"pause":true' in text]))
 write("url", URLS)
 write("timestamp", TIMES)
-write("free_date", [row["text"] for row in lines("dates/dates.jsonl")][:48:2] + [row["text"] for row in lines("dates/dates.jsonl")][48:60])
+write("given_time", ["2030-01-31", "20300131T0300Z", "2030-01-31 03:00:00,5+01:00", "Thu Jan 31 03:00:00 PM UTC 2030",
+                     "Thu, 31 Jan 2030 03:00:00 +0100"])
 
 metrics = [row["body"] for row in lines("recordings/metrics.jsonl")] + [
     row["body"] for row in lines("metrics/rendered.jsonl")]

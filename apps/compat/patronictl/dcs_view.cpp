@@ -75,7 +75,7 @@ DcsCluster cluster_of(std::string path, std::optional<int> group, Keys keys) {
     if (const auto* key = find_key(cluster.keys, "failover")) {
         cluster.failover = patroni::codec::read_failover(key->value).value;
         if (auto& at = cluster.failover.scheduled_at) {
-            at = iso_of_stored(*at, std::chrono::system_clock::now());
+            at = iso_of_stored(*at);
         }
     }
     if (const auto* key = find_key(cluster.keys, "sync")) {

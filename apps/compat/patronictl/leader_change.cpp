@@ -163,7 +163,7 @@ private:
                 session_.streams(),
                 "When should the switchover take place (e.g. " + next_hour(now) + " ) ", "now");
         }
-        schedule_ = parse_schedule(wanted_.scheduled.value_or(""), now);
+        schedule_ = parse_schedule(wanted_.scheduled.value_or(""));
         if (schedule_ && cluster_.paused()) {
             throw Fail("Can't schedule switchover in the paused state");
         }

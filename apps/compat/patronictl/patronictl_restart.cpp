@@ -137,7 +137,7 @@ int run_restart(Session& session, const Parsed& parsed) {
             prompt(session.streams(),
                    "When should the restart take place (e.g. " + next_hour(now) + ") ", "now");
     }
-    const auto schedule = parse_schedule(restart.scheduled.value_or(""), now);
+    const auto schedule = parse_schedule(restart.scheduled.value_or(""));
     Value content = Value::object();
     if (restart.pending) {
         content.set("restart_pending", true);

@@ -63,8 +63,7 @@ DcsCluster dcs_cluster(const patroni::Cluster& seen, bool needs_config) {
         cluster.leader_lsn = member != nullptr ? member->position : std::nullopt;
     }
     if (const auto& planned = seen.scheduled_switchover) {
-        cluster.failover = {planned->from, planned->to,
-                            iso_of_stored(planned->at, std::chrono::system_clock::now())};
+        cluster.failover = {planned->from, planned->to, iso_of_stored(planned->at)};
     }
     if (seen.sync && !seen.sync->leader.empty()) {
         cluster.sync = seen.sync;

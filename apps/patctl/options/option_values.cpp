@@ -3,16 +3,19 @@
 #include "base/pem.hpp"
 #include "base/read_double.hpp"
 #include "base/text.hpp"
+#include "patctl/options/given_time.hpp"
 
 #include <patroni/seeds.hpp>
 
 #include <charconv>
-#include <ctime>
 
 namespace patctl {
 namespace {
 
-std::string expected_time(const std::string& value) {
+std::string time_refusal(const std::string& value, TimeFault fault) {
+    if (fault == TimeFault::skipped) {
+        return "daylight saving time skips the local time " + value + ". Choose another time";
+    }
     return "expected a time such as 2030-01-31T03:00+01:00 (without a zone: local time); got \"" +
            value + "\"";
 }
@@ -39,45 +42,26 @@ std::optional<milliseconds> parse_timeout(const std::string& value) {
     return milliseconds(static_cast<std::int64_t>(number * factor));
 }
 
-std::optional<patroni::WallTime> parse_time(std::string text) {
-    if (text.size() == 16 || (text.size() > 16 && text[16] != ':')) {
-        text.insert(16, ":00");
-    }
-    const auto stamp = patroni::Timestamp::parse(text);
-    if (!stamp || stamp->time) {
-        return stamp ? stamp->time : std::nullopt;
-    }
-    std::tm parts{};
-    const char* end = strptime(
-        text.c_str(),
-        text.size() > 10 && text[10] == 'T' ? "%Y-%m-%dT%H:%M:%S" : "%Y-%m-%d %H:%M:%S", &parts);
-    if (end == nullptr || *end != '\0') {
-        return std::nullopt;
-    }
-    // The hour at the end of summer time exists twice; the first one is used.
-    std::tm summer = parts;
-    summer.tm_isdst = 1;
-    const std::time_t first = std::mktime(&summer);
-    parts.tm_isdst = -1;
-    const std::time_t time =
-        summer.tm_isdst == 1 && summer.tm_hour == parts.tm_hour ? first : std::mktime(&parts);
-    return time == -1 ? std::nullopt : std::optional<patroni::WallTime>(std::chrono::seconds(time));
-}
-
 std::optional<patroni::WallTime> parse_time_or_date(const std::string& text) {
-    return parse_time(text.size() == 10 ? text + " 00:00" : text);
+    const auto given = parse_time(text);
+    return given ? std::optional(given->time) : std::nullopt;
 }
 
 std::string any_time_problem(const std::string& value) {
-    return value == "now" || parse_time_or_date(value) ? "" : expected_time(value);
+    const auto given = parse_time(value);
+    return value == "now" || given ? "" : time_refusal(value, given.error());
 }
 
 std::string time_problem(const std::string& value) {
-    const auto time = parse_time(value);
-    if (value == "now" || (time && *time > std::chrono::system_clock::now())) {
-        return {};
+    const auto given = parse_time(value);
+    if (!given) {
+        return value == "now" ? "" : time_refusal(value, given.error());
     }
-    return time ? "the time is in the past: " + value : expected_time(value);
+    if (given->is_only_date) {
+        return time_refusal(value, TimeFault::unreadable);
+    }
+    return given->time > std::chrono::system_clock::now() ? ""
+                                                          : "the time is in the past: " + value;
 }
 
 std::string group_problem(const std::string& value) {

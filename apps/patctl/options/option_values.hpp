@@ -10,9 +10,7 @@ namespace patctl {
 
 /// From 10 ms to 24 h.
 std::optional<std::chrono::milliseconds> parse_timeout(const std::string& value);
-/// ISO 8601; the seconds are optional. Without a zone it is local time.
-std::optional<patroni::WallTime> parse_time(std::string text);
-/// A date is its beginning in local time.
+/// As `parse_time`. A date is its beginning in local time.
 std::optional<patroni::WallTime> parse_time_or_date(const std::string& text);
 
 /// Each returns what is wrong with a value, or an empty text.

@@ -1,8 +1,8 @@
 #include "patronictl/schedule.hpp"
 
+#include "patctl/options/option_values.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "patronictl/server_version.hpp"
-#include "python/local_zone.hpp"
 
 #include <gtest/gtest.h>
 
@@ -42,7 +42,7 @@ private:
 };
 
 std::string iso(std::string_view text) {
-    const auto schedule = parse_schedule(text, k_now);
+    const auto schedule = parse_schedule(text);
     return schedule ? schedule->iso : "now";
 }
 
@@ -59,11 +59,10 @@ TEST(Schedule, HasTheZoneOfItsText) {
     EXPECT_EQ(iso("2030-01-01 10:00:00.25+01:30"), "2030-01-01T10:00:00.250000+01:30");
     EXPECT_EQ(iso("2030-01-01 10:00 -0330"), "2030-01-01T10:00:00-03:30");
     EXPECT_EQ(iso("2030-01-01 10:00 UTC"), "2030-01-01T10:00:00+00:00");
-    EXPECT_EQ(iso("10:00"), "2026-11-29T10:00:00+00:00");
-    EXPECT_EQ(parse_schedule("2030-01-01T10:00Z", k_now)->text, "2030-01-01 10:00:00+00:00");
+    EXPECT_EQ(parse_schedule("2030-01-01T10:00Z")->text, "2030-01-01 10:00:00+00:00");
 }
 
-// Rules in POSIX form need no zone files. The expected values are those of Python.
+// Rules in POSIX form need no zone files.
 TEST(Schedule, HasTheLocalZoneOfThatDay) {
     const InZone berlin("CET-1CEST,M3.5.0,M10.5.0/3");
     EXPECT_EQ(iso("2030-01-01 10:00"), "2030-01-01T10:00:00+01:00");
@@ -71,9 +70,52 @@ TEST(Schedule, HasTheLocalZoneOfThatDay) {
     EXPECT_EQ(iso("2030-10-27 02:30"), "2030-10-27T02:30:00+02:00") << "the first of two";
     EXPECT_EQ(iso("2030-10-27 02:30 CET"), "2030-10-27T02:30:00+01:00");
     EXPECT_EQ(iso("2030-10-27 02:30 CEST"), "2030-10-27T02:30:00+02:00");
-    EXPECT_EQ(iso("2030-07-01 10:00 CET"), "2030-07-01T10:00:00+02:00") << "the clock decides";
+    EXPECT_THROW(iso("2030-07-01 10:00 CET"), Fail) << "the clock shows CEST";
     EXPECT_EQ(iso("2030-07-01 10:00 UTC"), "2030-07-01T10:00:00+00:00");
-    EXPECT_EQ(iso("2030-07-01 10:00 EST"), "2030-07-01T10:00:00+02:00") << "a name not known";
+    EXPECT_THROW(iso("2030-07-01 10:00 EST"), Fail) << "several zones have this name";
+}
+
+TEST(Schedule, TakesTheSpellingsOfIso8601AndOfDate) {
+    const InZone berlin("CET-1CEST,M3.5.0,M10.5.0/3");
+    for (const char* text :
+         {"2030-01-03T15", "2030-01-03 15:00", "2030-01-03t15:00:00", "2030-01-03T15+01",
+          "20300103T1500", "20300103T150000+0100", "2030-01-03T15:00:00,000000000+01:00",
+          " 2030-01-03 15:00:00 +0100\n", "Thu Jan  3 15:00:00 CET 2030", "Thu Jan 3 15:00:00 2030",
+          "Thu Jan  3 03:00:00 PM CET 2030", "Thu Jan  3 15:00:00 +01 2030",
+          "Thu  3 Jan 15:00:00 CET 2030", "Thu 03 Jan 2030 03:00:00 PM CET",
+          "Thu 03 Jan 2030 15:00:00 CET", "Thu, 03 Jan 2030 15:00:00 +0100"}) {
+        EXPECT_EQ(iso(text), "2030-01-03T15:00:00+01:00") << text;
+    }
+    EXPECT_EQ(iso("Thu Jan  3 12:30:00 AM UTC 2030"), "2030-01-03T00:30:00+00:00");
+    EXPECT_EQ(iso("2030-01-03 9:05"), "2030-01-03T09:05:00+01:00");
+    EXPECT_EQ(iso("20300103"), "2030-01-03T00:00:00+01:00");
+}
+
+TEST(Schedule, RefusesOtherText) {
+    for (const char* text :
+         {" ", "10:00", "01/02/2030", "30-01-02", "Jan 1 2030 10am", "2030-01-45",
+          "2030-02-30 10:00", "2030-01-01 10.30", "2030-01-01 10:30.5", "2030-01-01 10:61",
+          "2030-01-01T103", "2030-01-01 10:00 pm", "2030-01-01 10:00 UTC+2",
+          "2030-01-01T10:00+25:00", "Thu Feb 30 15:00:00 UTC 2030",
+          "Thu Jan  3 15:00:00 PM UTC 2030"}) {
+        EXPECT_THROW(iso(text), Fail) << text;
+    }
+}
+
+TEST(Schedule, RefusesATimeThatDaylightSavingSkips) {
+    const InZone berlin("CET-1CEST,M3.5.0,M10.5.0/3");
+    EXPECT_THROW(iso("2030-03-31T02:30"), Fail);
+    EXPECT_EQ(patctl::time_problem("2030-03-31T02:30"),
+              "daylight saving time skips the local time 2030-03-31T02:30. Choose another time");
+    EXPECT_EQ(iso("2030-03-31T01:59:59"), "2030-03-31T01:59:59+01:00");
+    EXPECT_EQ(iso("2030-03-31T03:00"), "2030-03-31T03:00:00+02:00");
+    EXPECT_EQ(iso("2030-03-31T02:30+01:00"), "2030-03-31T02:30:00+01:00");
+    EXPECT_EQ(iso_of_stored("2030-03-31 02:30"), "2030-03-31T02:30:00");
+}
+
+TEST(Schedule, ADayCanBeginAfterMidnight) {
+    const InZone havana("CST5CDT,M3.2.0/0,M11.1.0/1");
+    EXPECT_EQ(iso("2030-03-10"), "2030-03-10T01:00:00-04:00");
 }
 
 TEST(Schedule, GreenwichIsNotAlwaysLondon) {
