@@ -4,8 +4,16 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <iconv.h>
 #include <memory>
+
+// These are in the C library. GNU libiconv, which conda installs, has an <iconv.h> that hides the
+// system's and renames them.
+extern "C" {
+void* iconv_open(const char* to, const char* from);
+std::size_t iconv(void* converter, char** from, std::size_t* unread, char** to,
+                  std::size_t* unused);
+int iconv_close(void* converter);
+}
 
 namespace patroni {
 
@@ -57,11 +65,11 @@ std::optional<std::string> without_byte_order_mark(std::string_view text) {
     if (!is_little && !text.starts_with("\xFE\xFF")) {
         return std::string(text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0));
     }
-    const iconv_t converter = ::iconv_open("UTF-8", is_little ? "UTF-16LE" : "UTF-16BE");
+    void* const converter = ::iconv_open("UTF-8", is_little ? "UTF-16LE" : "UTF-16BE");
     if (reinterpret_cast<std::intptr_t>(converter) == -1) {
         return std::nullopt;
     }
-    const std::unique_ptr<void, int (*)(iconv_t)> owner(converter, &::iconv_close);
+    const std::unique_ptr<void, int (*)(void*)> owner(converter, &::iconv_close);
     std::string wide(text.substr(2));
     std::string narrow(wide.size() / 2 * 3, '\0');
     char* from = wide.data();
