@@ -80,9 +80,9 @@ addEventListener("submit", async (event) => {
   sending.add(form);
   form.classList.add("sent");
   const fields = Object.fromEntries(new FormData(form));
+  const headers = { "Content-Type": "application/json", "X-Patctl": "1", "X-Patctl-Token": localStorage["token " + base] ?? "" };  // See link.js.
   try {
-    const answer = await fetch(form.dataset.post,
-      { method: "POST", headers: { "Content-Type": "application/json", "X-Patctl": "1" }, body: JSON.stringify(fields) });
+    const answer = await fetch(form.dataset.post, { method: "POST", headers, body: JSON.stringify(fields) });
     if (!answer.ok) said.textContent = await answer.text();
     else if (form.dataset.then) location.href = form.dataset.then;
     else await renew();

@@ -77,6 +77,13 @@ void add_notice(std::string& page, std::string_view text) {
     }
 }
 
+std::string link_document() {
+    return R"(<!doctype html>
+<html lang=en><head><meta charset=utf-8><title>patctl</title><link rel=icon href="/icon.svg">
+<script src="/link.js"></script><noscript><meta http-equiv=refresh content="0; url=./"></noscript></head></html>
+)";
+}
+
 Page lost_operation_page() {
     Page page{"Unknown operation", "", "", {}};
     page.content

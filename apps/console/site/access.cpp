@@ -78,7 +78,7 @@ std::string cookie_name(const Request& request) {
     return "patctl-" + std::string(host.substr(host.find_last_not_of("0123456789") + 1));
 }
 
-std::string cookie_token_of(const Request& request) {
+std::string cookie_of(const Request& request) {
     const std::string prefix = cookie_name(request) + "=";
     for (const std::string_view part : patroni::split(single_header(request, "Cookie"), ';')) {
         if (const auto cookie = patroni::trim(part); cookie.starts_with(prefix)) {
@@ -162,6 +162,7 @@ bool Access::has_operator() const {
 std::string Access::require_link() {
     std::string token = make_token("").token;
     link_hash_ = hash_of(token);
+    cookie_secret_ = make_token("").token;
     return token;
 }
 
@@ -170,15 +171,17 @@ std::optional<std::string> Access::link_cookie(const Request& request,
     if (!has_link() || hash_of(token) != link_hash_) {
         return std::nullopt;
     }
-    return cookie_name(request) + "=" + token + "; Path=/; HttpOnly; SameSite=Lax";
+    return cookie_name(request) + "=" + cookie_secret_ + "; Path=/; HttpOnly; SameSite=Lax";
 }
 
 Visitor Access::local_visitor(const Request& request) const {
     if (!has_link()) {
         return {.name = "local user", .may_change = true};
     }
-    const std::string cookie = cookie_token_of(request);
-    if (hash_of(cookie) == link_hash_ || hash_of(token_of(request)) == link_hash_) {
+    const std::string cookie = request.method == "GET" ? cookie_of(request) : "";
+    // Pages have their own header, because Authorization would replace the login of a proxy.
+    if (hash_of(cookie) == hash_of(cookie_secret_) || hash_of(token_of(request)) == link_hash_ ||
+        hash_of(single_header(request, "X-Patctl-Token")) == link_hash_) {
         return {.name = "owner", .may_change = true};
     }
     using enum Visitor::MissingLink;

@@ -54,7 +54,8 @@ public:
     std::string require_link();
     bool has_link() const { return !link_hash_.empty(); }
     bool uses_tokens() const { return has_link() || !file_.empty(); }
-    /// The cookie with which a browser keeps the token of the link; nullopt for another token.
+    /// The cookie for the token of the link; nullopt for another token. Browsers send it to every
+    /// port of the host, so it only shows the pages of an operator. A change needs the token.
     std::optional<std::string> link_cookie(const patroni::http_protocol::Request& request,
                                            const std::string& token) const;
 
@@ -78,6 +79,7 @@ private:
     std::filesystem::file_time_type written_at_;
     std::optional<Proxy> proxy_;
     std::string link_hash_;  ///< Empty: there is no link.
+    std::string cookie_secret_;
 };
 
 /// For background requests from pages of other sites.

@@ -159,7 +159,6 @@ void Site::on_request(const patroni::daemon_support::HttpExchange& exchange) {
                        : route(request, path, visitor, reply);
 }
 
-/// Moves the token from the address, which users share, to a cookie.
 Response Site::open_link(const Request& request, const std::string& token, const Visitor& visitor) {
     const auto cookie = access_.link_cookie(request, token);
     if (!cookie) {
@@ -167,8 +166,7 @@ Response Site::open_link(const Request& request, const std::string& token, const
         return respond(403,
                        "this link is not valid: patctl serve prints a new one at each start\n");
     }
-    Response response = respond(303, "");
-    response.headers.emplace_back("Location", path_ + "/");
+    Response response = respond(200, link_document(), std::string(k_html));
     response.headers.emplace_back("Set-Cookie",
                                   *cookie + (url_.starts_with("https:") ? "; Secure" : ""));
     return response;

@@ -39,6 +39,7 @@ class Pages:
     def log_in(self, token):
         """Opens the link of the console, and uses its token for the API too."""
         self.open(f"/?token={token}")
+        self.wait("the start page", lambda: self.browser.current_url == self.url + "/" and self.texts("#page"))
         self.headers = {"Authorization": f"Bearer {token}"}
 
     def texts(self, selector):

@@ -154,6 +154,19 @@ def test_a_double_click_forgets_once(pages):
     assert len(audit(pages, "forget the member")) == 1
 
 
+def test_the_cookie_of_the_link_changes_nothing(pages):
+    """A browser sends its cookies to every port of the host, and so to the servers of other users."""
+    cookies = pages.browser.get_cookies()
+    assert cookies and pages.console.token not in json.dumps(cookies)
+    pages.open("/c/etcd3/shop-13/pause")
+    pages.browser.execute_script("localStorage.clear()")
+    try:
+        pages.browser.find_element(By.CSS_SELECTOR, "[data-post$='/execute'] button").click()
+        pages.wait("the refusal", lambda: "Use the link" in pages.text("output"))
+    finally:
+        pages.log_in(pages.console.token)
+
+
 def test_a_plan_is_not_called_live(pages):
     pages.open("/c/etcd3/shop-12/switchover")
     assert pages.text("#live").startswith("as of ")

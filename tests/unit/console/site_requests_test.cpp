@@ -27,9 +27,6 @@ TEST_F(SiteRequests, OnlyTheLinkMakesAnOperator) {
     Site site(runtime_, fleet_, std::move(access));
     const auto role = [&](const std::string& header) { return get(site, "/", header + "\r\n"); };
 
-    EXPECT_THAT(get(site, "/?token=" + token),
-                AllOf(HasSubstr(" 303 "), HasSubstr("patctl-=" + token + "; Path=/; HttpOnly")));
-    EXPECT_THAT(role("Cookie: a=b; patctl-=" + token), HasSubstr(">operator<"));
     EXPECT_THAT(role("Authorization: Bearer " + token), HasSubstr(">operator<"));
     EXPECT_THAT(get(site, "/"), AllOf(HasSubstr(">viewer<"), Not(HasSubstr("was restarted"))));
     EXPECT_THAT(role("Cookie: patctl-=old"),
@@ -40,6 +37,28 @@ TEST_F(SiteRequests, OnlyTheLinkMakesAnOperator) {
         post(site, "/api/v1/plans", "", R"({"store":"eu1","scope":"one","action":"pause"})"),
         HasSubstr(" 403 "));
     EXPECT_THAT(get(site, "/audit"), AllOf(HasSubstr("pause; refused"), Not(HasSubstr(token))));
+}
+
+TEST_F(SiteRequests, TheCookieOfTheLinkChangesNothing) {
+    Access access;
+    const std::string token = access.require_link();
+    Site site(runtime_, fleet_, std::move(access));
+    const std::string opened = get(site, "/?token=" + token);
+    ASSERT_THAT(opened, AllOf(HasSubstr("; Path=/; HttpOnly"), Not(HasSubstr(token))));
+    const auto begin = opened.find("patctl-=") + std::string_view("patctl-=").size();
+    const std::string secret = opened.substr(begin, opened.find(';', begin) - begin);
+    const std::string cookie = "Cookie: a=b; patctl-=" + secret;
+    const auto silence = [&](const std::string& headers) {
+        return post(site, "/api/v1/silences", "\r\n" + headers, R"({"scope":"one","seconds":60})");
+    };
+
+    EXPECT_THAT(get(site, "/", cookie + "\r\n"), HasSubstr(">operator<"));
+    EXPECT_THAT(get(site, "/?token=" + secret), HasSubstr(" 403 "));
+    for (const std::string& headers :
+         {cookie, cookie + "\r\nX-Patctl-Token: " + secret, "Authorization: Bearer " + secret}) {
+        EXPECT_THAT(silence(headers), AllOf(HasSubstr(" 403 "), HasSubstr("Use the link")));
+    }
+    EXPECT_THAT(silence(cookie + "\r\nX-Patctl-Token: " + token), HasSubstr(" 201 "));
 }
 
 TEST_F(SiteRequests, ASilenceWithAMistakeChangesNothing) {
