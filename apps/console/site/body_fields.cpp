@@ -16,12 +16,18 @@ std::string_view expected_type(const patroni::Value& body, const BodyField& fiel
     switch (field.type) {
         case BodyField::Type::text:
             return is_text(value) ? "" : "a text";
+        case BodyField::Type::name:
+            return patroni::codec::text_field(body, field.name).empty() ? "a name" : "";
         case BodyField::Type::texts:
             return value.if_array() != nullptr && std::ranges::all_of(*value.if_array(), is_text)
                        ? ""
                        : "a list of texts";
         case BodyField::Type::number:
             return patroni::codec::natural_field(body, field.name) ? "" : "a whole number";
+        case BodyField::Type::number_or_null:
+            return value.is_null() || patroni::codec::natural_field(body, field.name)
+                       ? ""
+                       : "a whole number or null";
         case BodyField::Type::flag:
             return value.if_bool() != nullptr ? "" : "true or false";
     }

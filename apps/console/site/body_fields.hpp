@@ -10,7 +10,7 @@
 namespace console {
 
 struct BodyField {
-    enum class Type { text, texts, number, flag };
+    enum class Type { text, name, texts, number, number_or_null, flag };
 
     std::string_view name;
     Type type = Type::text;

@@ -9,9 +9,6 @@
 #include "console/site/responses.hpp"
 #include "console/site/site.hpp"
 
-#include <algorithm>
-#include <array>
-
 namespace console {
 
 using patroni::Value;
@@ -21,32 +18,28 @@ using patroni::http_protocol::Response;
 
 namespace {
 
+std::string_view member_field(const ChangeKind* kind) {
+    return kind != nullptr && kind->target == ChangeKind::Target::candidate ? "candidate"
+                                                                            : "member";
+}
+
 std::string plan_error(const Value& body) {
-    for (const char* field : {"store", "scope"}) {
-        if (text_field(body, field).empty()) {
-            return std::string(field) + ": expected a name";
-        }
-    }
     const ChangeKind* kind = find_change_kind(text_field(body, "action"));
-    if (kind == nullptr) {
+    if (kind == nullptr && body.if_object() != nullptr) {
         return "action: expected a command such as switchover";
     }
-    // A misspelt field must not become a change of all members.
-    const std::string member =
-        kind->target == ChangeKind::Target::candidate ? "candidate" : "member";
-    constexpr std::array<std::string_view, 5> k_common{"store", "scope", "group", "action",
-                                                       "announce"};
-    for (const auto& [field, value] : *body.if_object()) {
-        if (std::ranges::count(k_common, std::string_view(field)) == 0 &&
-            (field != member || value.if_string() == nullptr || value.if_string()->empty())) {
-            return patroni::in_quotes(field) +
-                   " is not a valid field; use store, scope, group, action, announce, and " +
-                   member + " with a name";
-        }
+    using enum BodyField::Type;
+    if (std::string error = body_error(body, {{"store"},
+                                              {"scope"},
+                                              {"group", number_or_null},
+                                              {"action"},
+                                              {member_field(kind), name},
+                                              {"announce", flag}});
+        !error.empty()) {
+        return error;
     }
-    const Value* announce = body.find("announce");
-    return announce != nullptr && announce->if_bool() == nullptr
-               ? "announce: expected true or false"
+    return text_field(body, "store").empty() || text_field(body, "scope").empty()
+               ? "expected the names of store and scope"
                : "";
 }
 
@@ -98,21 +91,18 @@ void Site::show_change(const Request& request, const Row& row, const ChangeKind&
 }
 
 void Site::create_plan(const Request& request, const Visitor& visitor, const Reply& reply) {
-    const auto body = patroni::codec::parse_json(request.body);
-    if (!body || body->if_object() == nullptr) {
-        return reply(respond(400, "the body is not a JSON object\n"));
-    }
-    if (const std::string error = plan_error(*body); !error.empty()) {
+    const Value body = parse_body(request.body);
+    if (const std::string error = plan_error(body); !error.empty()) {
         return reply(respond(400, error + "\n"));
     }
-    const auto group = patroni::codec::int_field(*body, "group");
+    const auto group = patroni::codec::int_field(body, "group");
     const auto row =
-        fleet_.find(text_field(*body, "store"),
-                    text_field(*body, "scope") + (group ? "/" + std::to_string(*group) : ""));
+        fleet_.find(text_field(body, "store"),
+                    text_field(body, "scope") + (group ? "/" + std::to_string(*group) : ""));
     if (!row) {
         return reply(respond(404, "there is no such cluster\n"));
     }
-    const ChangeKind& kind = *find_change_kind(text_field(*body, "action"));
+    const ChangeKind& kind = *find_change_kind(text_field(body, "action"));
     if (visitor.missing_link != Visitor::MissingLink::no) {
         audit_.on_refusal(visitor,
                           {.store = row->store->name(),
@@ -122,10 +112,9 @@ void Site::create_plan(const Request& request, const Visitor& visitor, const Rep
                           "no token");
         return reply(respond(403, visitor.obstacle() + "\n"));
     }
-    const std::string member =
-        text_field(*body, kind.target == ChangeKind::Target::candidate ? "candidate" : "member");
+    const std::string member = text_field(body, member_field(&kind));
     changes_.plan(
-        *row, kind, member, patroni::codec::flag_field(*body, "announce"), visitor.text(),
+        *row, kind, member, patroni::codec::flag_field(body, "announce"), visitor.text(),
         [reply, is_operator = visitor.may_change](const std::shared_ptr<const Change>& change) {
             reply(json(change_document(*shown_change(change.get(), is_operator)), 201));
         });

@@ -226,8 +226,10 @@ class Serve(LabTestCase):
         self.assertEqual(self.post(f"/api/v1/plans/{plan['id']}/execute", {})[0], 409)
         plan = self.make_plan("reload")
         self.assertIn("a command such as", plan, "--allow does not include reload")
-        for wrong in ({"candidate": leader}, {"member": [leader]}, {"member": ""}, {"members": [leader]}):
+        for wrong in ({"candidate": leader}, {"members": [leader]}):
             self.assertIn("is not a valid field", self.make_plan("restart", **wrong), "and is not a request for all members")
+        for wrong in ([leader], ""):
+            self.assertIn("member: expected a name", self.make_plan("restart", member=wrong))
         self.assertIn("there is no member", self.make_plan("restart", member="http://127.0.0.1:1/")["refusal"])
         plan = self.make_plan("failover", candidate=next(member.name for member in self.cluster.members if member.name != leader))
         self.assertEqual(self.post(f"/api/v1/plans/{plan['id']}/execute", {"confirm": "demo"})[0], 403, "--allow does not include failover")

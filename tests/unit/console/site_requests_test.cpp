@@ -80,6 +80,23 @@ TEST_F(SiteRequests, ASilenceWithAMistakeChangesNothing) {
     EXPECT_EQ(audited(), 0);
 }
 
+TEST_F(SiteRequests, APlanWithAMistakeIsRefused) {
+    Site site(runtime_, fleet_, Access());
+    for (const auto& [field, error] : std::map<std::string, std::string>{
+             {R"("candidate":"a2")", R"("candidate" is not a valid field; use store, )"},
+             {R"("member":["a2"])", "member: expected a name"},
+             {R"("member":"")", "member: expected a name"},
+             {R"("group":"1")", "group: expected a whole number or null"},
+             {R"("announce":1)", "announce: expected true or false"}}) {
+        EXPECT_THAT(post(site, "/api/v1/plans", "",
+                         R"({"store":"eu1","scope":"one","action":"restart",)" + field + "}"),
+                    AllOf(HasSubstr(" 400 "), HasSubstr(error)));
+    }
+    EXPECT_THAT(post(site, "/api/v1/plans", "",
+                     R"({"store":"eu2","scope":"one","action":"pause","group":null})"),
+                HasSubstr(" 404 "));
+}
+
 TEST_F(SiteRequests, TheCommandForASilenceNamesTheConsole) {
     Site site(runtime_, fleet_, Access());
     site.set_url("https://db.example/patroni");
