@@ -69,7 +69,11 @@ void WatchedCluster::add_planned_work(PlannedWork work, WallTime now) {
 
 bool WatchedCluster::can_forget(const std::string& member) const {
     const patroni::MemberHealth* found = status_.find(member);
-    return found != nullptr && found->role == patroni::Role::gone &&
+    // The status has a forgotten member until the next poll.
+    const bool is_forgotten = std::ranges::any_of(vanished(), [&](const patroni::RosterEntry& one) {
+        return one.name == member && one.memory.is_forgotten;
+    });
+    return !is_forgotten && found != nullptr && found->role == patroni::Role::gone &&
            found->postgres_listens != true && published().leader != member;
 }
 

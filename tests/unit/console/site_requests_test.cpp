@@ -97,6 +97,15 @@ TEST_F(SiteRequests, APlanWithAMistakeIsRefused) {
                 HasSubstr(" 404 "));
 }
 
+TEST_F(SiteRequests, AMemberIsForgottenOnce) {
+    sim_.kill("a2");
+    sim_.expire();
+    ASSERT_TRUE(run_until([&] { return fleet_.find("eu1", "one")->cluster->can_forget("a2"); }));
+    const Row row = fleet_.find("eu1", "one").value();
+    EXPECT_TRUE(fleet_.forget(row, "a2"));
+    EXPECT_FALSE(fleet_.forget(row, "a2")) << "even before the next poll";
+}
+
 TEST_F(SiteRequests, TheCommandForASilenceNamesTheConsole) {
     Site site(runtime_, fleet_, Access());
     site.set_url("https://db.example/patroni");
