@@ -25,6 +25,13 @@ std::optional<Row> find_row_of(std::string_view action, const FleetMonitor& flee
     return std::nullopt;
 }
 
+patroni::http_protocol::Response unknown_cluster(const FleetMonitor& fleet) {
+    const std::string names =
+        patroni::joined(fleet.stores(), ", ", [](const auto& store) { return store->name(); });
+    return patroni::daemon_support::respond(404, "there is no such cluster; this console watches " +
+                                                     (names.empty() ? "no DCS" : names) + "\n");
+}
+
 std::size_t number_in(const patroni::Query& query, std::string_view key, std::size_t fallback) {
     const auto text = patroni::find_parameter(query, key);
     return text ? patroni::parse_integer<std::size_t>(*text).value_or(fallback) : fallback;

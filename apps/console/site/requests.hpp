@@ -20,6 +20,8 @@ std::optional<Row> find_row(const FleetMonitor& fleet, std::string_view path);
 /// The cluster of /c/STORE/SCOPE/ACTION or /api/v1/clusters/STORE/SCOPE/ACTION.
 std::optional<Row> find_row_of(std::string_view action, const FleetMonitor& fleet,
                                std::string_view path);
+/// Lists the DCSs, because one without `--store` has a name that the user has not chosen.
+patroni::http_protocol::Response unknown_cluster(const FleetMonitor& fleet);
 
 std::size_t number_in(const patroni::Query& query, std::string_view key, std::size_t fallback);
 /// Returns the response for a parameter that should be a number, but is not.

@@ -209,6 +209,9 @@ void Site::on_post(const Request& request, const std::string& path, const Visito
         return reply(
             json(diagnosis_document(*row, diagnoses_.find(*row), visitor.may_change), 202));
     }
+    if (path.starts_with(k_clusters) && (path.ends_with("/forget") || path.ends_with(k_doctor))) {
+        return reply(unknown_cluster(fleet_));
+    }
     if (path == "/api/v1/silences" || path == "/api/v1/silences/end") {
         return reply(silence(request, visitor, path.ends_with("/end")));
     }
@@ -377,7 +380,7 @@ std::optional<Response> Site::api_response(std::string_view path, const Visitor&
     if (path.starts_with(k_clusters)) {
         const auto row = find_row(fleet_, path.substr(k_clusters.size()));
         if (!row) {
-            return respond(404, "there is no such cluster\n");
+            return unknown_cluster(fleet_);
         }
         fleet_.poll_soon(*row);
         return json(cluster_document(*row));

@@ -6,6 +6,7 @@
 #include "console/actions/hidden_paths.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/site/body_fields.hpp"
+#include "console/site/requests.hpp"
 #include "console/site/responses.hpp"
 #include "console/site/site.hpp"
 
@@ -100,7 +101,7 @@ void Site::create_plan(const Request& request, const Visitor& visitor, const Rep
         fleet_.find(text_field(body, "store"),
                     text_field(body, "scope") + (group ? "/" + std::to_string(*group) : ""));
     if (!row) {
-        return reply(respond(404, "there is no such cluster\n"));
+        return reply(unknown_cluster(fleet_));
     }
     const ChangeKind& kind = *find_change_kind(text_field(body, "action"));
     if (visitor.missing_link != Visitor::MissingLink::no) {

@@ -106,6 +106,19 @@ TEST_F(SiteRequests, AMemberIsForgottenOnce) {
     EXPECT_FALSE(fleet_.forget(row, "a2")) << "even before the next poll";
 }
 
+TEST_F(SiteRequests, ForAnUnknownClusterGetTheNamesOfTheDcs) {
+    Site site(runtime_, fleet_, Access());
+    for (const std::string& response :
+         {get(site, "/api/v1/clusters/etcd/one"),
+          post(site, "/api/v1/clusters/etcd/one/forget", "", R"({"member":"a2"})"),
+          post(site, "/api/v1/clusters/etcd/one/doctor", "", "{}"),
+          post(site, "/api/v1/plans", "", R"({"store":"etcd","scope":"one","action":"pause"})")}) {
+        EXPECT_THAT(response, AllOf(HasSubstr(" 404 "),
+                                    HasSubstr("no such cluster; this console watches eu1")));
+    }
+    EXPECT_THAT(post(site, "/api/v1/clusters/eu1/one", "", "{}"), HasSubstr(" 405 "));
+}
+
 TEST_F(SiteRequests, TheCommandForASilenceNamesTheConsole) {
     Site site(runtime_, fleet_, Access());
     site.set_url("https://db.example/patroni");
