@@ -100,6 +100,9 @@ std::string EventSearch::hint_for(const Term& term) const {
     if (key == "kind" && is_audit_ && !is_audited({.store = {}, .kind = value})) {
         return "Audit has only the kinds change, work and login_failed. The page Events has all.";
     }
+    if (key == "kind" && value == k_outage) {
+        return "An outage is listed when writes have resumed.";
+    }
     if (!term.time) {
         return key.empty() && value.contains(':')
                    ? "“" + value +

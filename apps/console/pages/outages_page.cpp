@@ -35,11 +35,16 @@ std::string watched_text(const WatchedTime::Memory& watched) {
                                : ".");
 }
 
-std::string lead_text(const WatchedTime::Memory& watched, std::span<const Event> outages) {
+std::string lead_text(const WatchedCluster& cluster, std::span<const Event> outages) {
+    const WatchedTime::Memory watched = cluster.watched();
+    const auto down_since = cluster.writes_down_since();
+    const std::string down =
+        down_since ? "Writes have been down since " + time_text(*down_since) + " UTC. " : "";
     if (outages.empty()) {
-        return "No outage was recorded. " + watched_text(watched);
+        return down + (down_since ? "No earlier outage" : "No outage") + " was recorded. " +
+               watched_text(watched);
     }
-    return watched_text(watched) +
+    return down + watched_text(watched) +
            (outages.front().at < watched.since ? " Before that time, it may have gaps." : "") +
            " An outage is listed when writes have resumed. “Unconfirmed” means that no test write "
            "committed, but the network of this console may be the cause.";
@@ -123,8 +128,8 @@ Page outages_page(const Row& row, std::span<const Event> outages, bool is_operat
     Html& html = page.content;
     html << "<main class=wide data-cluster=\""_html << row.path() << "\">"_html
          << crumb(row.path(), row.store->name(), name) << "<h1>Outages of "_html
-         << short_name(name, 60) << "</h1><p class=lead>"_html
-         << lead_text(row.cluster->watched(), outages) << "</p>"_html;
+         << short_name(name, 60) << "</h1><p class=lead>"_html << lead_text(*row.cluster, outages)
+         << "</p>"_html;
     if (!outages.empty()) {
         html << "<section class=card>"_html << month_table(outages)
              << "</section><section class=card>"_html

@@ -444,6 +444,9 @@ TEST_F(ConsoleFleet, ReportsSinceWhenWritesAreDown) {
                       HasSubstr("failover_deadline_timestamp_seconds{scope=\"one\"")));
     EXPECT_THAT(get("/c/eu1/one"), AllOf(HasSubstr("Writes have been down since "),
                                          HasSubstr("should promote a2 by ")));
+    EXPECT_THAT(get("/c/eu1/one/outages"), AllOf(HasSubstr("Writes have been down since "),
+                                                 HasSubstr("No earlier outage was recorded")));
+    EXPECT_THAT(get("/events?q=kind:outage"), HasSubstr("listed when writes have resumed"));
     EXPECT_EQ(FleetView(fleet_, "nowrites", 1).total, 0U) << "it may be a switchover";
     ASSERT_TRUE(run_until([&] { return FleetView(fleet_, "", 1).without_writes == 1; }));
     EXPECT_THAT(page("nowrites"), AllOf(HasSubstr("eu1/one"), Not(HasSubstr("eu1/two"))));
