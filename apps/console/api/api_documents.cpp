@@ -104,7 +104,7 @@ Value events_document(const std::vector<Event>& events, const std::string& next)
               event.facts.outage ? Value(to_iso(event.facts.outage->began)) : Value()}}));
     }
     return Value::object(
-        {{"format", "patroni.events/1"}, {"events", std::move(list)}, {"next", or_null(next)}});
+        {{"format", k_events_format}, {"events", std::move(list)}, {"next", or_null(next)}});
 }
 
 std::vector<Event> read_events_document(const Value& document) {

@@ -30,10 +30,14 @@ std::string metrics(const FleetMonitor& fleet, const OwnCounts& own, const std::
 /// `GET /metrics/members`: Patroni's own metrics, of members that responded to the last poll.
 std::string member_metrics(const FleetMonitor& fleet);
 
+/// The documents that consoles read from each other.
+inline constexpr std::string_view k_fleet_format = "patroni.fleet/2";
+inline constexpr std::string_view k_events_format = "patroni.events/1";
+
 /// `GET /api/v1/fleet`, with the clusters from `offset` on.
 patroni::Value fleet_document(const FleetView& fleet, std::size_t offset = 0);
-/// The same document of another console; nullopt: it is no such document.
-std::optional<FleetView> read_fleet_document(const patroni::Value& document);
+/// The same document of another console.
+FleetView read_fleet_document(const patroni::Value& document);
 patroni::Value line_document(const ClusterLine& line);
 /// `GET /api/v1/clusters/STORE/SCOPE`.
 patroni::Value cluster_document(const Row& row);

@@ -177,7 +177,7 @@ Value fleet_document(const FleetView& fleet, std::size_t offset) {
     for (std::size_t i = offset; i < fleet.clusters.size(); ++i) {
         clusters.push_back(line_document(fleet.clusters[i]));
     }
-    Value document = Value::object({{"format", "patroni.fleet/2"},
+    Value document = Value::object({{"format", k_fleet_format},
                                     {"stores", array_of(fleet.stores, store_document)},
                                     {"counts", counts_document(fleet.verdicts)},
                                     {"urgent_problems", counts_document(fleet.first_problems)},
@@ -193,10 +193,7 @@ Value fleet_document(const FleetView& fleet, std::size_t offset) {
     return document;
 }
 
-std::optional<FleetView> read_fleet_document(const Value& document) {
-    if (text_field(document, "format") != "patroni.fleet/2") {
-        return std::nullopt;
-    }
+FleetView read_fleet_document(const Value& document) {
     FleetView fleet;
     for (const Value& store : list_field(document, "stores")) {
         fleet.stores.push_back(read_store(store));

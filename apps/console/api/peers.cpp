@@ -2,6 +2,7 @@
 
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
+#include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "console/api/api_documents.hpp"
 
@@ -18,7 +19,8 @@ using patroni::Value;
 
 constexpr std::chrono::seconds k_timeout{1};
 
-Result<Value> read(const Result<patroni::http_protocol::Response>& response) {
+Result<Value> read(const Result<patroni::http_protocol::Response>& response,
+                   std::string_view format) {
     if (!response) {
         return response.error();
     }
@@ -26,7 +28,13 @@ Result<Value> read(const Result<patroni::http_protocol::Response>& response) {
         return Error{.kind = ErrorKind::http_status,
                      .message = "status " + std::to_string(response->status)};
     }
-    return patroni::codec::parse_json(response->body);
+    auto document = patroni::codec::parse_json(response->body);
+    if (!document || patroni::codec::text_field(*document, "format") != format) {
+        return Error{.kind = ErrorKind::decode,
+                     .message = "its response does not have the format " + std::string(format) +
+                                ". Run the same version of patctl serve there"};
+    }
+    return document;
 }
 
 FleetView unreachable_console(const Origin& console, const std::string& reason) {
@@ -49,8 +57,8 @@ Peers::Peers(patroni::Runtime& runtime, Settings settings)
       tls_(std::make_shared<const patroni::TlsSettings>(std::move(settings.tls))),
       loop_(&runtime, {}) {}
 
-void Peers::request(const std::string& target, const OnResponse& on_response,
-                    const std::function<void()>& done) {
+void Peers::request(const std::string& target, std::string_view format,
+                    const OnResponse& on_response, const std::function<void()>& done) {
     const auto waiting = std::make_shared<std::size_t>(consoles_.size());
     for (const Origin& console : consoles_) {
         patroni::transport::Call call;
@@ -62,8 +70,8 @@ void Peers::request(const std::string& target, const OnResponse& on_response,
             call.request.headers.emplace_back("Authorization", "Bearer " + token_->reveal());
         }
         loop_.http().start(std::move(call),
-                           [console, on_response, done, waiting](const auto& response) {
-                               on_response(console, read(response));
+                           [console, format, on_response, done, waiting](const auto& response) {
+                               on_response(console, read(response, format));
                                if (--*waiting == 0) {
                                    done();
                                }
@@ -78,19 +86,17 @@ void Peers::add_clusters(FleetView own, const std::string& query, std::size_t ma
         "/api/v1/fleet?own=1&limit=" + std::to_string(max) +
             (silenced == Silenced::included ? "&silenced=1" : "") +
             "&q=" + patroni::percent_encode_query(query),
+        k_fleet_format,
         [all, max](const Origin& console, const Result<Value>& response) {
-            auto view = response ? read_fleet_document(*response) : std::nullopt;
-            if (!view) {
-                return all->add(
-                    unreachable_console(console, response ? "another program responds there"
-                                                          : to_line(response.error())),
-                    max);
+            if (!response) {
+                return all->add(unreachable_console(console, to_line(response.error())), max);
             }
-            for (ClusterLine& line : view->clusters) {
+            FleetView view = read_fleet_document(*response);
+            for (ClusterLine& line : view.clusters) {
                 // Only a path of that console: it must not choose another site.
                 line.url = console.text() + (line.url.starts_with("/c/") ? line.url : "/");
             }
-            all->add(*std::move(view), max);
+            all->add(std::move(view), max);
         },
         [all, done = std::move(done)] { done(std::move(*all)); });
 }
@@ -98,13 +104,12 @@ void Peers::add_clusters(FleetView own, const std::string& query, std::size_t ma
 void Peers::add_events(std::vector<Event> own, const EventQuery& query,
                        std::function<void(std::vector<Event>)> done) {
     const auto all = std::make_shared<std::vector<Event>>(std::move(own));
-    // Earlier releases know only `kind`, which `audit` replaces.
     request(
         "/api/v1/events?own=1&limit=" + std::to_string(query.max) +
-            "&before=" + to_string(query.before) + (query.is_audit ? "&audit=1&kind=change" : "") +
+            "&before=" + to_string(query.before) + (query.is_audit ? "&audit=1" : "") +
             "&q=" + patroni::percent_encode_query(query.words),
-        [all, search = EventSearch(query.words, query.is_audit), before = query.before](
-            const Origin& console, const Result<Value>& response) {
+        k_events_format,
+        [all](const Origin& console, const Result<Value>& response) {
             if (!response) {  // Without this event, the list would look complete.
                 Event event;
                 event.at = patroni::wall_now();
@@ -112,13 +117,11 @@ void Peers::add_events(std::vector<Event> own, const EventQuery& query,
                 event.text =
                     "Events of " + console.text() + " are missing: " + to_line(response.error());
                 all->push_back(std::move(event));
-            } else {  // Older versions ignore the query.
-                for (Event& event : read_events_document(*response)) {
-                    if (event.position() < before && search.matches(event)) {
-                        event.peer = console.text();
-                        all->push_back(std::move(event));
-                    }
-                }
+                return;
+            }
+            for (Event& event : read_events_document(*response)) {
+                event.peer = console.text();
+                all->push_back(std::move(event));
             }
         },
         [all, max = query.max, done = std::move(done)] {

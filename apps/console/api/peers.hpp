@@ -43,7 +43,7 @@ public:
 
 private:
     using OnResponse = std::function<void(const patroni::Origin&, patroni::Result<patroni::Value>)>;
-    void request(const std::string& target, const OnResponse& on_response,
+    void request(const std::string& target, std::string_view format, const OnResponse& on_response,
                  const std::function<void()>& done);
 
     std::vector<patroni::Origin> consoles_;

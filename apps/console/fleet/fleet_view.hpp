@@ -26,7 +26,7 @@ struct ProblemLine {
     patroni::Severity severity = patroni::Severity::warning;
     bool is_open = false;  ///< False while it is silenced, so that `check fleet` is quiet.
     patroni::WallTime since{};
-    std::string summary = {};  ///< Consoles of earlier releases send none.
+    std::string summary = {};
 };
 
 struct ClusterLine {

@@ -68,10 +68,7 @@ std::string age_text(const ProblemLine* problem) {
 }
 
 std::string summary_of(const ProblemLine* problem) {
-    if (problem == nullptr) {
-        return "";
-    }
-    return problem->summary.empty() ? problem->text : problem->summary;
+    return problem == nullptr ? "" : problem->summary;
 }
 
 void add_urgent(Html& html, const ClusterLine& line, bool has_stores) {

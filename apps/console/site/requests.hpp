@@ -28,7 +28,8 @@ std::size_t number_in(const patroni::Query& query, std::string_view key, std::si
 std::optional<patroni::http_protocol::Response> number_refusal(const patroni::Query& query,
                                                                std::string_view path);
 
-/// A misspelt filter must not match everything. Other consoles pass on filters of their version.
+/// A misspelt filter must not match everything. Another console passes on the search of its page,
+/// which reports the filter itself.
 template <class AnySearch>
 std::optional<patroni::http_protocol::Response> search_refusal(const AnySearch& search,
                                                                const patroni::Query& query) {

@@ -72,7 +72,7 @@ void Site::list_events(const Request& request, std::string_view path, const Visi
         }
         query.before = *before;
     }
-    if (!is_page && !query.is_audit && !parameter("kind").empty()) {
+    if (!is_page && !parameter("kind").empty()) {
         query.words += " kind:" + parameter("kind");
     }
     if (auto refused = search_refusal(EventSearch(query.words), parameters); refused && !is_page) {

@@ -91,7 +91,7 @@ TEST_F(ClusterSearch, ShowsThePauseAndTheNumberOfMatches) {
     EXPECT_THAT(page("paused"), testing::AllOf(testing::HasSubstr("<h1>1 cluster matches “paused”"),
                                                testing::HasSubstr(">paused</span>")));
     const auto sent = read_fleet_document(fleet_document(FleetView(fleet_, "paused", 1), 0));
-    EXPECT_EQ(sent.value().clusters.at(0).paused, true) << "to another console";
+    EXPECT_EQ(sent.clusters.at(0).paused, true) << "to another console";
 }
 
 TEST_F(ClusterSearch, ShowsLongNamesThatDifferInTheMiddle) {

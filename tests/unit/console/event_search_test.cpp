@@ -54,7 +54,7 @@ TEST(EventSearch, AcceptsAllKindsOfEvents) {
     }
     const EventSearch wrong("-kind:nonsense");
     EXPECT_EQ(wrong.unknown_words(), std::vector<std::string>{"-kind:nonsense"});
-    EXPECT_FALSE(finds("kind:nonsense")) << "of a newer console, which passes it on";
+    EXPECT_FALSE(finds("kind:nonsense")) << "another console passes it on";
 }
 
 patroni::WallTime on_january_31(const std::string& time) {

@@ -3,6 +3,7 @@
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "support/own_file.hpp"
+#include "support/scripted_server.hpp"
 #include "unit/console/console_fleet.hpp"
 
 #include <filesystem>
@@ -70,6 +71,17 @@ TEST_F(ConsoleFleet, PagesThroughAllStoredEvents) {
     EXPECT_EQ(ids.size(), 12U);
     EXPECT_EQ(ids.back(), 1000U);
     EXPECT_THAT(get(site, "/events?before=x"), HasSubstr(" 400 "));
+}
+
+TEST_F(ConsoleFleet, ReportsAPeerWithAnotherFormat) {
+    const patroni::testing::ScriptedServer peer([](const patroni::testing::SeenRequest&) {
+        return patroni::testing::http_answer(200, R"({"format":"patroni.other/9"})");
+    });
+    Site site(runtime_, fleet_, Access(), {}, {.consoles = {{.address = peer.address()}}});
+    for (const char* path : {"/api/v1/fleet", "/api/v1/events"}) {
+        EXPECT_THAT(get(site, path), HasSubstr("Run the same version of patctl serve there"))
+            << path;
+    }
 }
 
 TEST(EventsPage, GroupsByDayAndCutsLongNames) {

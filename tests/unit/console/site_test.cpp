@@ -502,14 +502,12 @@ TEST_F(ConsoleFleet, ReadsTheListOfAnotherConsole) {
     ASSERT_TRUE(run_until([&] { return !fleet_.find("eu1", "one")->cluster->problems().empty(); }));
     const FleetView own(fleet_, "", 10);
     const patroni::Value document = fleet_document(own);
-    const auto read = read_fleet_document(document);
-    ASSERT_TRUE(read);
-    EXPECT_EQ(fleet_document(*read), document);
-    EXPECT_EQ(read->headline(), own.headline());
-    EXPECT_FALSE(read_fleet_document(patroni::Value::object({{"format", "patroni.status/1"}})));
+    const FleetView read = read_fleet_document(document);
+    EXPECT_EQ(fleet_document(read), document);
+    EXPECT_EQ(read.headline(), own.headline());
 
     FleetView both(fleet_, "", 10);
-    both.add(*read, 3);
+    both.add(read, 3);
     EXPECT_EQ(both.size(), 4U);
     EXPECT_EQ(both.total, 4U);
     ASSERT_EQ(both.clusters.size(), 3U);
