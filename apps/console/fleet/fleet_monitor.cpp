@@ -104,9 +104,7 @@ void FleetMonitor::restore(const WatchedStore& store, WatchedCluster& cluster) {
     }
     cluster.restore_vanished(events_.vanished(store.name(), name));
     if (auto memory = memory_.take(store.name(), name, patroni::wall_now())) {
-        auto recorded = events_.leader_changes(store.name(), name, memory->watched_until);
         cluster.restore(*std::move(memory));
-        cluster.leadership().skip_recorded(std::move(recorded));
     }
 }
 

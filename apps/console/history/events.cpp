@@ -184,20 +184,6 @@ std::vector<double> EventLog::switchover_seconds(const std::string& store,
     return times;
 }
 
-std::vector<LeaderChange> EventLog::leader_changes(const std::string& store,
-                                                   const std::string& cluster,
-                                                   patroni::WallTime after) const {
-    std::vector<LeaderChange> changes;
-    for (const Event& event : events_.all()) {
-        if (event.at > after && event.kind == k_leader && event.store == store &&
-            event.cluster == cluster) {
-            changes.push_back({.at = event.at, .from = {}, .to = event.member});
-        }
-    }
-    std::ranges::stable_sort(changes, {}, &LeaderChange::at);
-    return changes;
-}
-
 std::vector<patroni::WallTime> EventLog::failures(const std::string& store,
                                                   const std::string& cluster) const {
     std::vector<patroni::WallTime> times;

@@ -70,9 +70,6 @@ public:
     /// How long the last `max` switchovers have interrupted writes, the newest first.
     std::vector<double> switchover_seconds(const std::string& store, const std::string& cluster,
                                            std::size_t max) const;
-    /// The times and new leaders of the leader events after that time, the oldest first.
-    std::vector<LeaderChange> leader_changes(const std::string& store, const std::string& cluster,
-                                             patroni::WallTime after) const;
     /// The times of failovers and crashes.
     std::vector<patroni::WallTime> failures(const std::string& store,
                                             const std::string& cluster) const;

@@ -42,13 +42,6 @@ void Leadership::restore(Memory memory, WallTime watched_until) {
     unseen_since_ = watched_until;
 }
 
-void Leadership::skip_recorded(std::vector<LeaderChange> recorded) {
-    recorded_ = std::move(recorded);
-    if (!recorded_.empty()) {
-        writes_.skip_to(recorded_.back().to, recorded_.back().at);
-    }
-}
-
 void Leadership::on_absence(WallTime since) {
     unseen_since_ = unseen_since_.value_or(since);
     writes_.on_absence(since);
@@ -147,40 +140,23 @@ std::vector<LeaderChange> Leadership::on_history(const Cluster* before, const Cl
     return unseen;
 }
 
-/// An event has the time of the leader lock, and the promotion follows.
-bool Leadership::is_recorded(const LeaderChange& promotion) const {
-    return std::ranges::any_of(recorded_, [&](const LeaderChange& event) {
-        return event.to == promotion.to && promotion.at >= event.at - k_max_clock_skew &&
-               promotion.at <= event.at + k_max_promotion_time;
-    });
-}
-
 /// The leaders that came and went during the absence of the console.
 void Leadership::add_missed_changes(std::vector<LeaderChange> promotions, const Cluster& now) {
-    const WallTime recorded_until = recorded_.empty() ? WallTime() : recorded_.back().at;
-    std::vector<LeaderChange> all = std::move(promotions);
-    std::erase_if(all, [this](const LeaderChange& promotion) { return is_recorded(promotion); });
-    all.insert(all.end(), recorded_.begin(), recorded_.end());
-    std::ranges::stable_sort(all, {}, &LeaderChange::at);
-    if (!all.empty() && all.back().to == now.leader && all.back().at > recorded_until) {
-        all.pop_back();  // `on_leader` finds it.
+    std::ranges::stable_sort(promotions, {}, &LeaderChange::at);
+    if (!promotions.empty() && promotions.back().to == now.leader) {
+        promotions.pop_back();  // `on_leader` finds it.
     }
-    for (LeaderChange& change : all) {
+    for (LeaderChange& change : promotions) {
         if (!last_leader_ || *last_leader_ == change.to) {
             continue;
         }
         change.from = std::exchange(last_leader_, change.to);
         leaderless_since_.reset();
         is_switchover_ = false;
-        if (change.at > recorded_until) {
-            writes_.skip_to(change.to, change.at);
-        }
-        if (!is_recorded(change)) {
-            change.outage = {.began = change.at, .old_leader = *change.from};
-            finished_changes_.push_back(std::move(change));
-        }
+        writes_.skip_to(change.to, change.at);
+        change.outage = {.began = change.at, .old_leader = *change.from};
+        finished_changes_.push_back(std::move(change));
     }
-    recorded_.clear();
 }
 
 /// Called when the new leader accepts writes, because the outage is known then.

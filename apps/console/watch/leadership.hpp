@@ -40,9 +40,6 @@ public:
     /// From before a restart of this program. `failures`: see `recent_failures`.
     void restore(std::vector<patroni::WallTime> failures) { failures_ = std::move(failures); }
     void restore(Memory memory, patroni::WallTime watched_until);
-    /// Call it after `restore`. `recorded`: the leader events since `watched_until`, the oldest
-    /// first. An earlier release adds them after a rollback, and does not update the memory.
-    void skip_recorded(std::vector<LeaderChange> recorded);
     Memory memory() const;
 
     /// The console was running, but has not observed the cluster since that time.
@@ -98,13 +95,11 @@ private:
     std::vector<LeaderChange> on_history(const patroni::Cluster* before,
                                          const patroni::Cluster& now);
     void add_missed_changes(std::vector<LeaderChange> promotions, const patroni::Cluster& now);
-    bool is_recorded(const LeaderChange& promotion) const;
     void finish_change(std::optional<Outage> outage);
 
     std::optional<patroni::WallTime> leader_since_;
     std::vector<LeaderChange> changes_;
     std::vector<LeaderChange> finished_changes_;
-    std::vector<LeaderChange> recorded_;  ///< See `skip_recorded`; until the DCS has been read.
     std::vector<patroni::WallTime> failures_;
     std::uint64_t change_count_ = 0;
     bool is_changing_ = false;

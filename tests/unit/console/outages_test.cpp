@@ -275,25 +275,6 @@ TEST_F(Outages, OfAStoppedConsoleComeFromTheHistoryWithoutATime) {
     EXPECT_EQ(all[1].outage.value().length, std::nullopt);
 }
 
-TEST_F(Outages, ThatAnEarlierReleaseHasRecordedAreNotAddedAgain) {
-    const patroni::WallTime stop = script.now();
-    const auto promotion = [&](int after, const char* leader) {
-        return R"([1,1,"x",")" + patroni::to_iso(stop + seconds(after)) + R"(",")" + leader +
-               R"("])";
-    };
-    script.key("history", "[" + promotion(100, "pg2") + "," + promotion(201, "pg3") + "," +
-                              promotion(301, "pg2") + "]");
-    restart_console();
-    script.cluster.leadership().skip_recorded(
-        {{.at = stop + seconds(200), .from = {}, .to = "pg3"},
-         {.at = stop + seconds(300), .from = {}, .to = "pg2"}});
-    fail_over("pg1", "pg2");
-    script.advance(seconds(400));
-    const auto all = changes();
-    ASSERT_EQ(all.size(), 1U) << "no release was running at the first promotion";
-    EXPECT_EQ(all[0].at, stop + seconds(100));
-}
-
 TEST_F(Outages, DoNotIncludeTheAbsenceOfTheConsole) {
     restart_console();
     script.respond("pg1", "replica");
