@@ -111,8 +111,8 @@ def test_switchover_with_buttons(pages):
 
 def test_outages_and_silences(pages):
     pages.post("/api/v1/silences", {"scope": "shop-05", "seconds": 600, "reason": "new disks in rack 4"})
-    switched = next(one["scope"] for one in pages.get("/api/v1/events?kind=leader")["events"])
-    views = {"start": "/", "silenced": "/c/etcd3/shop-05", "switched": f"/c/etcd3/{switched}", "outages": f"/c/etcd3/{switched}/outages",
+    pages.wait("the outage of the switchover", lambda: pages.get("/api/v1/clusters/etcd3/shop-02/outages")["outages"])
+    views = {"start": "/", "silenced": "/c/etcd3/shop-05", "switched": "/c/etcd3/shop-02", "outages": "/c/etcd3/shop-02/outages",
              "silences": "/silences", "audit": "/audit"}
     for name, width in (("phone", 400), ("wide", 1440)):
         pages.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {"width": width, "height": 1300, "deviceScaleFactor": 1, "mobile": False})
