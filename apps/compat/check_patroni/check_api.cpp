@@ -14,7 +14,7 @@
 
 namespace check_patroni {
 
-namespace observe = patroni::topology;
+namespace observe = patroni::observe;
 using patroni::Value;
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;

@@ -28,7 +28,7 @@ const server_files::ServerSetting k_isolation{
 const server_files::ServerSetting k_dates{"ISO, MDY", "", "string", "", "", ""};
 const server_files::ServerSetting k_path{"\"$user\", public", "", "string", "", "", ""};
 
-TEST(server_files::ServerSetting, ComparesValuesInAnyUnit) {
+TEST(ServerSetting, ComparesValuesInAnyUnit) {
     EXPECT_FALSE(k_work_mem.differs_from("4MB"));
     EXPECT_FALSE(k_work_mem.differs_from(4096));
     EXPECT_FALSE(k_work_mem.differs_from("4194304B"));
@@ -57,7 +57,7 @@ TEST(server_files::ServerSetting, ComparesValuesInAnyUnit) {
     EXPECT_FALSE(hidden.differs_from("4GB")) << "this login has its own value";
 }
 
-TEST(server_files::ServerSetting, RefusesInvalidValues) {
+TEST(ServerSetting, RefusesInvalidValues) {
     EXPECT_THAT(k_work_mem.fault_of("64kB"), IsEmpty());
     EXPECT_THAT(k_work_mem.fault_of("1kB"), HasSubstr("not from 64 to 2147483647 kB"));
     EXPECT_THAT(k_work_mem.fault_of("5min"), HasSubstr("units B, kB, MB, GB and TB"));
@@ -76,14 +76,14 @@ TEST(server_files::ServerSetting, RefusesInvalidValues) {
     EXPECT_THAT(k_work_mem.fault_of("\x1b[2J"), ::testing::Not(HasSubstr("\x1b")));
 }
 
-TEST(server_files::ServerSettings, APasswordThatTheServerRepeatsIsMasked) {
+TEST(ServerSettings, APasswordThatTheServerRepeatsIsMasked) {
     EXPECT_EQ(server_files::without_password("no hush, hushhush", "hush"), "no ***, ******");
     EXPECT_EQ(server_files::without_password("a*b", "*"), "a***b")
         << "the mask holds this password itself";
     EXPECT_EQ(server_files::without_password("text", ""), "text");
 }
 
-TEST(server_files::ServerSettings, NeedPguser) {
+TEST(ServerSettings, NeedPguser) {
     patroni::client_config::Environment environment;
     environment.variable = [](const std::string&) { return std::nullopt; };
     const auto settings =
