@@ -10,7 +10,6 @@
 #include <patroni/types/result.hpp>
 #include <patroni/types/sql_options.hpp>
 #include <patroni/types/tls_settings.hpp>
-#include <patroni/writable_primary.hpp>
 
 #include <chrono>
 #include <cstddef>
@@ -132,16 +131,6 @@ public:
     /// a member without a response. Throws Failure (config) if it had several.
     bool forget(std::string_view member, std::string_view scope = {});
 
-    /// Deprecated: use Monitor::select.
-    ///
-    /// Waits for a primary in the cluster `scope`. Empty: `Seeds::scope`, or the only cluster. Each
-    /// attempt waits for unresponsive members, as `status` does. Throws like `discover`;
-    /// `not_found` and `conflict` describe each member.
-    [[deprecated("Monitor::select knows it at any time")]]
-    WritablePrimary writable_primary(
-        std::chrono::milliseconds timeout = std::chrono::milliseconds(10'000),
-        std::string_view scope = {});
-
     /// Asynchronous versions. The callback is called once on the Runtime's thread, never from
     /// within these functions. It is dropped if the client is destroyed first. They throw Failure
     /// (config) without a Runtime.
@@ -154,10 +143,6 @@ public:
     /// `OperationPlan::seen`. Queries only its members.
     Operation start_status(const Cluster& published, std::chrono::milliseconds timeout,
                            Callback<void(Result<StatusReport>)> done);
-    /// Asynchronous version of `writable_primary`.
-    [[deprecated("Monitor::start_select knows it at any time")]]
-    Operation start_writable_primary(std::chrono::milliseconds timeout, std::string_view scope,
-                                     Callback<void(Result<WritablePrimary>)> done);
 
 private:
     class Impl;

@@ -5,7 +5,6 @@
 #include "codec/public_members.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "entry_points/call_loop.hpp"
-#include "entry_points/primary_search.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "entry_points/shared_store.hpp"
 #include "entry_points/status_reader.hpp"
@@ -14,8 +13,6 @@
 #include <patroni/client.hpp>
 
 namespace patroni {
-
-constexpr std::chrono::seconds k_primary_timeout{10};
 
 class [[gnu::visibility("hidden")]] Client::Impl {
 public:
@@ -53,28 +50,6 @@ public:
             timeout, std::move(done),
             [this, published = std::move(published)](const auto& access, auto next) {
                 return reader_.status(access, published, std::move(next));
-            });
-    }
-
-    Operation writable_primary(std::chrono::milliseconds timeout, std::string_view scope,
-                               Callback<void(Result<WritablePrimary>)> done) {
-        // Only this scope is read from a DCS, but members can belong to another cluster.
-        if (scope.empty() && !is_store(reader_.seeds().kind)) {
-            scope = reader_.seeds().scope;
-        }
-        return loop_.begin<WritablePrimary>(
-            std::move(done), [this, timeout, scope = std::string(scope)](
-                                 Callback<void(Result<WritablePrimary>)> next) {
-                return find_writable_primary(
-                    {[this](std::chrono::milliseconds limit,
-                            Callback<void(Result<StatusReport>)> on_report) {
-                         return status(limit, std::move(on_report));
-                     },
-                     [this](std::chrono::milliseconds delay, Callback<void()> on_timer) {
-                         return loop_.http().wait(delay, std::move(on_timer));
-                     },
-                     [this] { return status_delay(); }},
-                    scope, or_default(timeout, k_primary_timeout), std::move(next));
             });
     }
 
@@ -182,21 +157,6 @@ void Client::remember(Discovery known) {
 
 bool Client::forget(std::string_view member, std::string_view scope) {
     return impl_->roster().forget(member, scope, wall_now()).value();
-}
-
-WritablePrimary Client::writable_primary(std::chrono::milliseconds timeout,
-                                         std::string_view scope) {
-    return impl_->block<WritablePrimary>(
-        or_default(timeout, k_primary_timeout),
-        [&](std::chrono::milliseconds left, Callback<void(Result<WritablePrimary>)> done) {
-            impl_->writable_primary(left, scope, std::move(done));
-        });
-}
-
-Operation Client::start_writable_primary(std::chrono::milliseconds timeout, std::string_view scope,
-                                         Callback<void(Result<WritablePrimary>)> done) {
-    impl_->loop().check_start(done);
-    return impl_->writable_primary(timeout, scope, std::move(done));
 }
 
 Operation Client::start_discover(std::chrono::milliseconds timeout,
