@@ -43,17 +43,6 @@ std::optional<Value> read(const std::filesystem::path& file, const std::string& 
     return document;
 }
 
-/// Files of the first releases have no "clusters". They are read if their name can only mean this
-/// source.
-std::optional<Value> read_first_release(const std::filesystem::path& cache_directory,
-                                        const Seeds& source) {
-    const std::string name = codec::short_source_name(source);
-    auto document = source.kubernetes.path.empty()
-                        ? read(cache_directory / file_name_of(name), name)
-                        : std::nullopt;
-    return document && document->find("clusters") == nullptr ? std::move(document) : std::nullopt;
-}
-
 /// Registrator lists the same containers for every scope.
 Seeds source_of_file(Seeds source) {
     if (source.kind == Seeds::Kind::registrator) {
@@ -64,10 +53,7 @@ Seeds source_of_file(Seeds source) {
 
 std::optional<RosterState> read_known(const std::filesystem::path& directory, const Seeds& source) {
     const std::string name = codec::source_name(source);
-    auto document = read(directory / file_name_of(name), name);
-    if (!document) {
-        document = read_first_release(directory, source);
-    }
+    const auto document = read(directory / file_name_of(name), name);
     if (!document) {
         return std::nullopt;
     }
@@ -92,11 +78,8 @@ RosterState load(const Seeds& source, const Environment& environment) {
     if (auto known = read_known(*where, source_of_file(source))) {
         return *std::move(known);
     }
-    if (source.scope.empty()) {
+    if (source_of_file(source).scope.empty()) {
         return {};
-    }
-    if (source.kind == Seeds::Kind::registrator) {  // Earlier releases had a file for each scope.
-        return read_known(*where, source).value_or(RosterState());
     }
     // The members may be known from a run for all clusters of the source.
     Seeds all = source;
@@ -144,10 +127,6 @@ void save_known_members(const Seeds& source, Discovery known, const Environment&
     }
     Value document = codec::known_document(
         roster::merge(to_roster_state(std::move(known)), load(source, environment)));
-    if (read_first_release(*where, source)) {
-        std::error_code failed;
-        std::filesystem::remove(*where / file_name_of(codec::short_source_name(source)), failed);
-    }
     const std::string name = codec::source_name(source_of_file(source));
     document.set("source", name);
     write_cache_file(*where / file_name_of(name), document);

@@ -28,17 +28,14 @@ std::string source_name(const Seeds& source) {
         {"proxy", source.endpoints.empty() || !source.endpoints.front().way
                       ? ""
                       : source.endpoints.front().way->text()}};
-    std::string name = short_source_name(source);
+    std::string name = std::string(to_string(source.kind)) + " " +
+                       joined(source.endpoints, ",", &Origin::text) + " " + source.srv_domain +
+                       " " + source.chroot + " " + source.directory + " " + source.name_space +
+                       " " + source.scope;
     for (const auto& [what, value] : parts) {
         name += value.empty() ? "" : " " + std::string(what) + "=" + value;
     }
     return name;
-}
-
-std::string short_source_name(const Seeds& source) {
-    return std::string(to_string(source.kind)) + " " +
-           joined(source.endpoints, ",", &Origin::text) + " " + source.srv_domain + " " +
-           source.chroot + " " + source.directory + " " + source.name_space + " " + source.scope;
 }
 
 std::string source_of_site(Seeds source) {

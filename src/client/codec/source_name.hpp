@@ -12,9 +12,6 @@ namespace patroni::codec {
 /// earlier releases remain valid.
 std::string source_name(const Seeds& source);
 
-/// The name of a source in the first releases. Several sources behind one host could have the same.
-std::string short_source_name(const Seeds& source);
-
 /// `Partnership::Site::source`: the same for all clusters of a source.
 std::string source_of_site(Seeds source);
 

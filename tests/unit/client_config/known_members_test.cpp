@@ -98,19 +98,6 @@ TEST_F(KnownMembers, OfTwoSourcesWithOneAddressAreSeparate) {
     }
 }
 
-TEST_F(KnownMembers, FilesOfTheFirstReleaseAreRead) {
-    const Seeds east = kubernetes("", "context east, user u");
-    const std::string old = write(
-        "patctl/530680416528456758.json",
-        R"({"source":"kubernetes https://127.0.0.1:6443    apps ","found_at":"2026-12-21T09:25:21Z",)"
-        R"("members":[{"name":"pg1","scope":"demo","api_url":"http://127.0.0.1:1"}]})");
-    EXPECT_THAT(known(east), ElementsAre("pg1"));
-    EXPECT_THAT(known(kubernetes("/k8s/clusters/c-east", "x")), IsEmpty());
-    save(east, "pg1");
-    EXPECT_FALSE(std::filesystem::exists(old));
-    EXPECT_THAT(known(kubernetes("", "context west, user u")), IsEmpty());
-}
-
 TEST_F(KnownMembers, AForgottenMemberStaysForgotten) {
     const Seeds source = *Seeds::etcd3("127.0.0.1:2379", "demo");
     save(source, "pg1");
