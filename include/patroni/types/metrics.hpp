@@ -24,7 +24,11 @@ struct MetricSample {
     std::optional<std::int64_t> timestamp_ms;  ///< Patroni sets none.
 
     /// nullopt if there is no such label.
-    std::optional<std::string_view> label(std::string_view key) const;
+    std::optional<std::string_view> label(std::string_view key) const&;
+
+    /// @cond
+    void label(std::string_view) const&& = delete;
+    /// @endcond
 };
 
 /// The `# HELP` and `# TYPE` lines of one metric.
@@ -83,12 +87,17 @@ struct Metrics {
 
     /// The first sample with this name and all of these labels; nullptr if there is none.
     const MetricSample* find(std::string_view name,
-                             const std::vector<MetricSample::Label>& labels = {}) const;
+                             const std::vector<MetricSample::Label>& labels = {}) const&;
     /// Returns nullptr if the metric has no `# HELP` or `# TYPE` line.
-    const MetricFamily* family(std::string_view name) const;
+    const MetricFamily* family(std::string_view name) const&;
 
     /// Returns the known metrics as typed fields.
     MemberMetrics member() const;
+
+    /// @cond
+    void find(std::string_view, const std::vector<MetricSample::Label>& = {}) const&& = delete;
+    void family(std::string_view) const&& = delete;
+    /// @endcond
 };
 
 }  // namespace patroni

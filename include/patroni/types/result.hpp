@@ -46,14 +46,14 @@ public:
     /// Precondition: `has_value()`.
     T& operator*() & { return *value_; }
     const T& operator*() const& { return *value_; }
-    T&& operator*() && { return std::move(*value_); }
+    T operator*() && { return std::move(*value_); }
     T* operator->() { return value_.operator->(); }
     const T* operator->() const { return value_.operator->(); }
 
     /// Precondition: `!has_value()`.
     Error& error() & { return *error_; }
     const Error& error() const& { return *error_; }
-    Error&& error() && { return std::move(*error_); }
+    Error error() && { return std::move(*error_); }
 
     /// Returns the value. Throws Failure if there is an Error.
     T value() && {
@@ -100,7 +100,7 @@ public:
     explicit operator bool() const noexcept { return has_value(); }
     /// Precondition: `!has_value()`.
     const Error& error() const& { return *error_; }
-    Error&& error() && { return std::move(*error_); }
+    Error error() && { return std::move(*error_); }
     /// Throws Failure if there is an Error.
     void value() const {
         if (error_) {

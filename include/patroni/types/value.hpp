@@ -20,6 +20,7 @@ namespace [[gnu::visibility("default")]] patroni {
 ///
 /// Writing a value preserves its format: objects keep their order, integers keep 64 bits, and other
 /// numbers keep their text. The `if_` functions return nullptr if the value has another type.
+/// Like `find`, they do not compile for a temporary.
 class Value {
 public:
     using Array = std::vector<Value>;             ///< The elements of an array.
@@ -70,26 +71,39 @@ public:
     std::string to_json() const;
 
     bool is_null() const noexcept { return data_.index() == 0; }
-    const bool* if_bool() const noexcept { return std::get_if<bool>(&data_); }
-    const std::int64_t* if_int() const noexcept { return std::get_if<std::int64_t>(&data_); }
-    const std::uint64_t* if_uint() const noexcept { return std::get_if<std::uint64_t>(&data_); }
-    const Number* if_number() const noexcept { return std::get_if<Number>(&data_); }
+    const bool* if_bool() const& noexcept { return std::get_if<bool>(&data_); }
+    const std::int64_t* if_int() const& noexcept { return std::get_if<std::int64_t>(&data_); }
+    const std::uint64_t* if_uint() const& noexcept { return std::get_if<std::uint64_t>(&data_); }
+    const Number* if_number() const& noexcept { return std::get_if<Number>(&data_); }
     /// True for an array or an object.
     bool is_container() const noexcept { return if_array() != nullptr || if_object() != nullptr; }
-    const std::string* if_string() const noexcept { return std::get_if<std::string>(&data_); }
-    const Array* if_array() const noexcept { return std::get_if<Array>(&data_); }
-    Array* if_array() noexcept { return std::get_if<Array>(&data_); }
-    const Object* if_object() const noexcept { return std::get_if<Object>(&data_); }
-    Object* if_object() noexcept { return std::get_if<Object>(&data_); }
+    const std::string* if_string() const& noexcept { return std::get_if<std::string>(&data_); }
+    const Array* if_array() const& noexcept { return std::get_if<Array>(&data_); }
+    Array* if_array() & noexcept { return std::get_if<Array>(&data_); }
+    const Object* if_object() const& noexcept { return std::get_if<Object>(&data_); }
+    Object* if_object() & noexcept { return std::get_if<Object>(&data_); }
 
     /// nullptr if there is no such field, or if this is not an object.
-    const Value* find(std::string_view key) const noexcept;
-    Value* find(std::string_view key) noexcept;
+    const Value* find(std::string_view key) const& noexcept;
+    Value* find(std::string_view key) & noexcept;
     /// Sets a field of an object. A new field is added at the end. A null becomes an object first.
     /// Returns this value, not the field.
-    Value& set(std::string_view key, Value value);
+    Value& set(std::string_view key, Value value) &;
+    /// Returns the changed temporary.
+    Value set(std::string_view key, Value value) &&;
     /// Appends to an array. A null becomes an array first.
     void push_back(Value value);
+
+    /// @cond
+    void if_bool() const&& = delete;
+    void if_int() const&& = delete;
+    void if_uint() const&& = delete;
+    void if_number() const&& = delete;
+    void if_string() const&& = delete;
+    void if_array() const&& = delete;
+    void if_object() const&& = delete;
+    void find(std::string_view) const&& = delete;
+    /// @endcond
 
     friend bool operator==(const Value& one, const Value& other) { return one.equals(other); }
 

@@ -58,7 +58,7 @@ private:
 
 }  // namespace
 
-std::optional<std::string_view> MetricSample::label(std::string_view key) const {
+std::optional<std::string_view> MetricSample::label(std::string_view key) const& {
     const auto found = std::find_if(labels.begin(), labels.end(),
                                     [key](const Label& label) { return label.first == key; });
     return found == labels.end() ? std::nullopt : std::optional<std::string_view>(found->second);
@@ -76,7 +76,7 @@ std::string_view postgres_state_name(std::int64_t state) noexcept {
 }
 
 const MetricSample* Metrics::find(std::string_view name,
-                                  const std::vector<MetricSample::Label>& labels) const {
+                                  const std::vector<MetricSample::Label>& labels) const& {
     const auto matches = [&](const MetricSample& sample) {
         return sample.name == name &&
                std::all_of(labels.begin(), labels.end(), [&](const MetricSample::Label& label) {
@@ -87,7 +87,7 @@ const MetricSample* Metrics::find(std::string_view name,
     return found == samples.end() ? nullptr : &*found;
 }
 
-const MetricFamily* Metrics::family(std::string_view name) const {
+const MetricFamily* Metrics::family(std::string_view name) const& {
     const auto found =
         std::find_if(families.begin(), families.end(),
                      [name](const MetricFamily& family) { return family.name == name; });
