@@ -48,7 +48,7 @@ struct ClientOptions {
     std::chrono::milliseconds waiting_after{300};  ///< The delay of `on_waiting`.
     /// The result of `Client::known` in the last run of the program. `status` queries these members
     /// if the source does not respond, and reports those that it no longer lists.
-    Discovery known = {};
+    Known known = {};
     /// If true, `status` names members from registrator as Patroni and Maintenance do. Otherwise
     /// they have the names of their containers.
     bool uses_member_names = false;
@@ -59,10 +59,6 @@ struct ClientOptions {
     bool accepts_published = false;
     PartnerOptions partners = {};  ///< For standby clusters and their upstream clusters.
     SqlOptions sql = {};           ///< Whether `status` logs in to the primary.
-    /// If true, `status` reports only the cluster `Seeds::scope`, whatever else the source lists,
-    /// and throws Failure (not_found) without it. With registrator, the containers that are known
-    /// to be in other clusters get no request, unless this cluster lacks its leader or a member.
-    bool reports_only_scope = false;
 };
 
 /// Finds the members of Patroni clusters and reports their status. To find out where to connect,
@@ -102,7 +98,8 @@ public:
     /// Lists the members' REST APIs without querying them. The list comes from the DCS, or from
     /// `GET /cluster` of one member. Throws Failure if the source cannot be read. Its kind is
     /// resolve, connect_refused, unreachable, timeout, reset, tls, protocol, decode, unauthorized,
-    /// not_found, unsupported, limit or config.
+    /// not_found, unsupported, limit or config. Registrator has no scopes, so its list is complete
+    /// even with `Seeds::scope`.
     Discovery discover(std::chrono::milliseconds timeout = default_timeout);
 
     /// Finds the members, queries all of them in parallel, and rates each cluster. Each member gets
@@ -110,6 +107,10 @@ public:
     /// not respond, the members known from before are queried, and the first problem of the report
     /// describes it. Throws like `discover`. Takes at most `timeout`, plus `SqlOptions::timeout`
     /// with a login.
+    ///
+    /// With `Seeds::scope`, it reports only that cluster, and throws Failure (not_found) without
+    /// it. Containers that are known to be in other clusters then get no request, unless this
+    /// cluster lacks its leader or a member.
     ///
     /// Without a DCS, one member also gets `GET /cluster`, unless the members have lost their DCS.
     /// Later calls reuse that response until a member reports a change, for less than a minute. So
@@ -121,15 +122,19 @@ public:
     std::chrono::milliseconds status_delay() const;
 
     /// Returns what `status` has learned about the members. Save it with `known_to_json`. This and
-    /// the next two functions send nothing, and are thread-safe.
-    Discovery known() const;
+    /// the next three functions send nothing, and are thread-safe.
+    Known known() const;
     /// Adds what another Client or a Monitor of the same source knows. The newer facts are kept.
-    void remember(Discovery known);
+    void remember(const Known& known);
     /// Stops reporting a member that was removed for good, until it responds again. `member` is any
-    /// of its names, `host:port` of its REST API, or the name of a cluster that was removed as a
-    /// whole. An empty `scope` means any cluster. Returns false unless the last `status` had such
-    /// a member without a response. Throws Failure (config) if it had several.
-    bool forget(std::string_view member, std::string_view scope = {});
+    /// of its names, or `host:port` of its REST API. An empty `scope` means any cluster. Returns
+    /// false unless the last `status` had such a member without a response. Throws Failure (config)
+    /// if it had several.
+    bool forget_member(std::string_view member, std::string_view scope = {});
+    /// Stops reporting a cluster that was removed as a whole, until one of its members responds
+    /// again. Returns false if the cluster is unknown, or if the last `status` still found it: one
+    /// of its containers responded, or the DCS listed a member.
+    bool forget_cluster(std::string_view scope);
 
     /// Asynchronous versions. The callback is called once on the Runtime's thread, never from
     /// within these functions. It is dropped if the client is destroyed first. They throw Failure

@@ -26,7 +26,7 @@ struct MonitorOptions {
     TlsSettings member_tls = {};
     /// The result of `Monitor::known` in an earlier run. Needed only if the program may start while
     /// the DCS is down, or while registrator's keys have expired.
-    Discovery known = {};
+    Known known = {};
     /// How long a former leader keeps its connections while no member holds the leader lock, and
     /// its Patroni may still acquire it again. Does not apply if the lock has expired, or if its
     /// own status confirms that it may remain primary. conformance/rules.md has the cases.
@@ -99,14 +99,15 @@ public:
                                              std::optional<int> group = std::nullopt) const;
 
     /// Returns the members that the monitor has found. Save them with `known_to_json`.
-    Discovery known() const;
+    Known known() const;
     /// Adds what a Client or another Monitor of the same source knows. The newer facts are kept.
-    void remember(Discovery known);
+    void remember(const Known& known);
 
-    /// Like `Client::status`, with what the monitor remembers. It reports only the cluster `scope`;
-    /// see `ClientOptions::reports_only_scope`. An empty `scope` means `Seeds::scope`, or else all
+    /// Like `Client::status`, with what the monitor remembers. It reports only the cluster `scope`.
+    /// An empty `scope` means `Seeds::scope`, or else all
     /// clusters. Simultaneous calls share their requests, but no report is older than its call.
-    /// A zero `timeout` means `Client::default_timeout`. A simultaneous `forget` can double it.
+    /// A zero `timeout` means `Client::default_timeout`. A simultaneous `forget_cluster` can double
+    /// it.
     ///
     /// Throws like `Client::status`, and Failure (cancelled) after `close`. Like `select`, it must
     /// not be called from a callback.
@@ -120,7 +121,7 @@ public:
     Operation start_discover(std::chrono::milliseconds timeout,
                              Callback<void(Result<Discovery>)> done);
 
-    /// Stops reporting a member that was removed for good; see `Client::forget`.
+    /// Stops reporting a member that was removed for good; see `Client::forget_member`.
     bool forget_member(std::string_view member, std::string_view scope = {});
 
     /// Forgets a cluster that was deleted: its members get no more requests, and a cluster that is
@@ -130,7 +131,7 @@ public:
     /// Waiting selections of that cluster fail in the same way. A cluster that the source still
     /// lists is found again. On a Runtime or in a callback, it takes effect on the loop, before any
     /// later selection. Otherwise it waits for that.
-    void forget(std::string_view scope);
+    void forget_cluster(std::string_view scope);
 
     /// Waits for a suitable member and returns it. If there are several, it returns one of the
     /// nearest. A member must have responded first, so the first call can take a few milliseconds
@@ -166,11 +167,12 @@ public:
     /// PoolGuard still protects the connections that are in use. No effect in a child process.
     void close();
 
+    /// @cond
     class Impl;
-    /// Internal: only the library itself uses this.
-    const std::shared_ptr<Impl>& impl() noexcept { return impl_; }
+    /// @endcond
 
 private:
+    friend struct StatusAccess;
     std::shared_ptr<Impl> impl_;
 };
 

@@ -22,7 +22,7 @@ struct PatroniFile {
     SqlOptions sql = {};    ///< From `ctl.sql` and `ctl.test_write`, for `ClientOptions::sql`.
     /// The member that the file configures, for `ClientOptions::known` or `MonitorOptions::known`.
     /// It lists the others if the file's node of the DCS is down.
-    Discovery known = {};
+    Known known = {};
     /// From `postgresql.authentication.superuser`, for `MaintenanceOptions::superuser`.
     ConfiguredLogin superuser = {};
 

@@ -123,7 +123,7 @@ enum class NamedIn {
     status_key,  ///< Only its replication slot is named.
     other_key,   ///< The key `failsafe` or `history` in the DCS.
     history,     ///< `GET /history` of another member.
-    memory,      ///< Only this client has seen it earlier; see `Client::forget`.
+    memory,      ///< Only this client has seen it earlier; see `Client::forget_member`.
 };
 
 /// A member without a member key that is still named elsewhere. Its key has expired or was removed.
@@ -137,7 +137,7 @@ struct GoneMember {
     bool may_have_led = false;
     /// True if its PostgreSQL accepted a connection; nullopt if unknown.
     std::optional<bool> postgres_listens = {};
-    /// Internal: the IP addresses of the host in `postgres`, if the port was checked.
+    /// The IP addresses of the host in `postgres`, if the port was checked.
     std::vector<std::string> postgres_addresses = {};
     bool postgres_refuses_logins = false;   ///< It listens, but is shutting down or starting.
     NamedIn named_in = NamedIn::other_key;  ///< What `named_by` describes.
@@ -160,9 +160,14 @@ struct ClusterOverview {
     std::optional<WallTime> promoted_at = {};
 
     /// The member with the role leader or standby_leader.
-    const PublishedMember* leader() const;
+    const PublishedMember* leader() const&;
     /// Returns the member with this name, or nullptr.
-    const PublishedMember* find(std::string_view member) const;
+    const PublishedMember* find(std::string_view member) const&;
+
+    /// @cond
+    void leader() const&& = delete;
+    void find(std::string_view) const&& = delete;
+    /// @endcond
 };
 
 /// Patroni's key `/sync`: the members that can be promoted in synchronous mode without losing a
@@ -234,8 +239,13 @@ struct Cluster {
     /// out.
     std::optional<WallTime> lock_renewed_at = {};
 
-    /// Returns nullptr if the member has no member key.
-    const PublishedMember* find(std::string_view member) const;
+    /// Returns the member with this `name`, or else the only one with this `alias`. nullptr if it
+    /// has no member key.
+    const PublishedMember* find(std::string_view member) const&;
+
+    /// @cond
+    void find(std::string_view) const&& = delete;
+    /// @endcond
 };
 
 }  // namespace patroni

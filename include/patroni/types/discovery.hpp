@@ -5,14 +5,12 @@
 #include <patroni/types/timestamp.hpp>
 #include <patroni/types/url.hpp>
 
-#include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace [[gnu::visibility("default")]] patroni {
@@ -49,38 +47,12 @@ struct DiscoveredMember {
     /// The address for PostgreSQL clients, if the source has it.
     std::optional<HostPort> postgres;
     std::optional<RegistratorIdentity> registrator;  ///< Set only if registrator has listed it.
-    /// If the source no longer lists it: when it last did. See `ClientOptions::known`.
-    std::optional<WallTime> seen_at = {};
-    /// Internal, for `ClientOptions::known`: the last known leader of its cluster.
-    std::string led_by = {};
-    /// Internal, for `ClientOptions::known`: when its REST API stopped responding.
-    std::optional<WallTime> silent_since = {};
-    /// Internal, for `ClientOptions::known`: the system identifier of its cluster.
-    std::string system_identifier = {};
-    /// Internal, for `ClientOptions::known`: it was removed, and is not reported as missing.
-    bool is_forgotten = false;
-    /// The name that registrator has for it, usually that of its container; otherwise empty. If
-    /// `name` is the same, Patroni may use another one. See `ClientOptions::uses_member_names`.
+    /// The name that registrator has for it, usually that of its container; otherwise empty.
     std::string alias = {};
     /// The last part of registrator's key: `HOST:CONTAINER:PORT`, or the container's `SERVICE_ID`.
     std::string registrator_id = {};
-
-    /// What a client has learned about a member. Only the library should change it.
-    struct Notes {
-        /// Identifies a member whose source has only its address. It stays when the container gets
-        /// another name or address. Empty if the source has Patroni's scopes and names.
-        std::string key = {};
-        std::string patroni_name = {};  ///< Only with a `key`. Empty if it is unknown.
-        bool was_primary = false;       ///< Only with a `key`: the role in its last response.
-        FactSource cluster_source = FactSource::none;   ///< Origin of the scope and identifier.
-        FactSource name_source = FactSource::none;      ///< Origin of `patroni_name`.
-        FactSource postgres_source = FactSource::none;  ///< `none`: the source has listed it.
-        std::optional<WallTime> responded_at = {};      ///< The time of its last response.
-        std::optional<WallTime> forgotten_at = {};      ///< A later response ends `is_forgotten`.
-    };
-    Notes notes = {};  ///< Internal, for `ClientOptions::known`.
-    struct Memory;
-    std::shared_ptr<const Memory> memory = {};  ///< Internal: only the library itself uses this.
+    /// Only in a status, if the source no longer lists the member: when it last did.
+    std::optional<WallTime> seen_at = {};
 
     /// For people: `name`, or `host:port` of the REST API if there is no name.
     std::string display_name() const {
@@ -88,54 +60,43 @@ struct DiscoveredMember {
     }
 };
 
-/// The cluster ID and the client addresses of an etcd cluster; empty for any other source. With it
-/// in `ClientOptions::known`, a client finds etcd even if the configured endpoints are down.
-struct KnownStore {
-    std::string id;             ///< The cluster ID, as etcd reports it.
-    std::vector<Origin> nodes;  ///< The client addresses.
-};
-
 /// The result of `Client::discover`: the members listed by the source, and the data of the DCS. The
 /// members were not queried.
 struct Discovery {
     std::vector<DiscoveredMember> members;  ///< Sorted by scope and name.
-    /// Patroni's keys, by scope. Empty unless the source is a DCS with these keys.
-    std::map<std::string, Cluster> clusters;
-    /// If the source is a member (`--api`): its response to `GET /cluster`, and its address.
-    std::optional<ClusterOverview> seed_overview;
-    std::optional<Origin> seed;  ///< The member that has sent `seed_overview`.
     /// "registrator", "etcd2", "etcd3", "consul", "zookeeper", "kubernetes", "api" or "members".
     std::string source;
     /// Invalid entries. The others are still in `members`.
     std::vector<Problem> problems;
-    WallTime found_at{};  ///< When the source listed these members.
-    /// The source did not respond. These are the members that it listed at `found_at`. The first of
-    /// `problems` describes the error. See `ClientOptions::known`.
-    bool is_remembered = false;
-    /// Internal: the last known dynamic configuration of each cluster, by scope. Used while the
-    /// source does not respond.
-    std::map<std::string, Value> configs = {};
-    KnownStore store = {};  ///< The nodes of the DCS, for the next run.
-    /// Internal, for `ClientOptions::known`: `ClusterStatus::promotion_due_since` by scope.
-    std::map<std::string, WallTime> promotions_due = {};
-
-    /// Replaces the members with those that a source lists at `now`. Members that are no longer
-    /// listed stay for one day or more, with `seen_at`. They may be dead, and some sources list
-    /// only running members. `Client::known` returns such a list, with more facts.
-    void remember(std::vector<DiscoveredMember> named, WallTime now);
-    /// The limit for members that are no longer listed. The oldest are dropped first.
-    static constexpr std::size_t k_most_vanished = 100;
-    /// Internal: the members of the last day that are not in `named`, a set of scopes and names.
-    /// Forgotten members are always included.
-    std::vector<DiscoveredMember> vanished(
-        const std::set<std::pair<std::string, std::string>>& named, WallTime now) const;
+    /// Patroni's keys, by scope. Empty unless the source is a DCS with these keys.
+    std::map<std::string, Cluster> clusters;
+    /// If the source is a member (`--api`): its response to `GET /cluster`.
+    std::optional<ClusterOverview> seed_overview;
+    std::optional<Origin> seed;  ///< The member that has sent `seed_overview`.
 };
 
-/// Returns the result of `Client::known` or `Monitor::known` as text for a file. It has names,
-/// addresses and `synchronous_mode`, but no secrets. Every later release can read it.
-std::string known_to_json(const Discovery& known);
-/// Reads such a text, for `ClientOptions::known` or `MonitorOptions::known`. Returns an Error of
-/// kind `decode` for any other text.
-Result<Discovery> known_from_json(std::string_view text);
+/// What a Client or a Monitor remembers about the members of its source. With it, the next run of a
+/// program finds them while the source is down, and notices those that have vanished:
+///
+///     save(patroni::known_to_json(client.known()));
+///     patroni::Client next{seeds, {.known = patroni::known_from_json(load()).value()}};
+///
+/// It is immutable, and cheap to copy.
+class Known {
+public:
+    /// True if it has no members.
+    bool empty() const noexcept;
+
+private:
+    friend struct StatusAccess;
+    struct Notes;
+    std::shared_ptr<const Notes> notes_;
+};
+
+/// Returns text for a file. It has names, addresses and `synchronous_mode`, but no secrets. Every
+/// later release can read it.
+std::string known_to_json(const Known& known);
+/// Reads such a text. Returns an Error of kind `decode` for any other text.
+Result<Known> known_from_json(std::string_view text);
 
 }  // namespace patroni

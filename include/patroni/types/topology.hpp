@@ -81,7 +81,7 @@ struct TopologyMember {
 };
 
 /// The state of one cluster in a Monitor. Immutable, so it can be kept and shared between threads.
-/// The Monitor creates a new one for each change.
+/// The Monitor creates a new one for each change, so keep it while you use a pointer into it.
 struct Topology {
     enum class Kind {
         unknown,              ///< Nothing is known about the cluster yet, or it does not exist.
@@ -107,9 +107,14 @@ struct Topology {
 
     /// Returns the member with this `name`, or else the only one with this as its other name or
     /// as `host:port` of its REST API; or nullptr.
-    const TopologyMember* find(std::string_view member) const noexcept;
+    const TopologyMember* find(std::string_view member) const& noexcept;
     /// The holder of the leader lock; nullptr if there is none.
-    const TopologyMember* lock_holder() const noexcept;
+    const TopologyMember* lock_holder() const& noexcept;
+
+    /// @cond
+    void find(std::string_view) const&& = delete;
+    void lock_holder() const&& = delete;
+    /// @endcond
 
     friend bool operator==(const Topology&, const Topology&) = default;
 };
@@ -143,7 +148,8 @@ struct TopologyEvent {
         store_back,
         ended,     ///< The last event. The Monitor has stopped for the reason in `why`.
         draining,  ///< `why` is the new `TopologyMember::draining`, or "over" when it has ended.
-        /// See `Monitor::forget`. `now` has no members. A new cluster begins with `current`.
+        /// See `Monitor::forget_cluster`. `now` has no members. A new cluster begins with
+        /// `current`.
         forgotten,
     };
     Kind kind = Kind::current;

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "cluster_settings/member_tags.hpp"
+#include "observe/member_notes.hpp"
 #include "report/analysis/severity.hpp"
 #include "report/commit_path.hpp"
 #include "report/problem_ages.hpp"
@@ -34,7 +35,7 @@ bool is_responding(const MemberHealth& member) {
 }
 
 bool is_only_remembered(const MemberHealth& member) {
-    return member.role == Role::gone && member.named_in == NamedIn::memory;
+    return member.role == Role::gone && observe::notes_of(member).named_in == NamedIn::memory;
 }
 
 std::string forget_advice(const MemberHealth& member) {

@@ -1,6 +1,7 @@
 #include "advice/reported_cluster.hpp"
 
 #include "advice/cluster_state.hpp"
+#include "observe/member_notes.hpp"
 
 #include <algorithm>
 
@@ -57,8 +58,10 @@ Cluster cluster_of(const ClusterStatus& status) {
         if (is_only_remembered(row)) {
             const std::string& shown =
                 row.discovered.alias.empty() ? row.name : row.discovered.alias;
-            cluster.gone.push_back(
-                {.name = shown, .named_by = row.named_by, .api = {}, .named_in = row.named_in});
+            cluster.gone.push_back({.name = shown,
+                                    .named_by = row.named_by,
+                                    .api = {},
+                                    .named_in = observe::notes_of(row).named_in});
         } else {
             cluster.members.push_back(published(row, status.paused == true));
         }

@@ -28,3 +28,17 @@ Value status_document(const StatusReport& report) {
 }
 
 }  // namespace patroni::advice
+
+namespace patroni {
+
+std::string to_json(const StatusReport& report) {
+    return advice::status_document(report).to_json();
+}
+
+std::string to_json(const ClusterStatus& cluster) {
+    Value object = codec::cluster_document(cluster);
+    advice::add_conclusions(object, cluster);
+    return object.to_json();
+}
+
+}  // namespace patroni

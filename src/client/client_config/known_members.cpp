@@ -5,7 +5,7 @@
 #include "client_config/cache_files.hpp"
 #include "codec/fields.hpp"
 #include "codec/known_document.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "codec/source_name.hpp"
 #include "roster/listing.hpp"
 #include "roster/merge.hpp"
@@ -93,8 +93,8 @@ RosterState load(const Seeds& source, const Environment& environment) {
 
 }  // namespace
 
-Discovery load_known_members(const Seeds& source, const Environment& environment) {
-    return to_public(load(source, environment));
+Known load_known_members(const Seeds& source, const Environment& environment) {
+    return to_known(load(source, environment));
 }
 
 Result<void> check_known_members(const Seeds& source, const Environment& environment) {
@@ -119,20 +119,21 @@ Result<void> check_known_members(const Seeds& source, const Environment& environ
                      cause + ". Set XDG_CACHE_HOME to a writable directory"};
 }
 
-void save_known_members(const Seeds& source, Discovery known, const Environment& environment) {
+void save_known_members(const Seeds& source, const Known& known, const Environment& environment) {
     const auto where = cache_directory(environment);
-    const bool was_listed = known.found_at != WallTime();
+    RosterState state = to_roster_state(known);
+    const bool was_listed = state.found_at != WallTime();
     if (!where || !is_kept(source) || !was_listed) {
         return;
     }
-    Value document = codec::known_document(
-        roster::merge(to_roster_state(std::move(known)), load(source, environment)));
+    Value document =
+        codec::known_document(roster::merge(std::move(state), load(source, environment)));
     const std::string name = codec::source_name(source_of_file(source));
     document.set("source", name);
     write_cache_file(*where / file_name_of(name), document);
 }
 
-void save_forgotten_members(const Seeds& source, const Discovery& known,
+void save_forgotten_members(const Seeds& source, const Known& known,
                             const Environment& environment) {
     save_known_members(source, known, environment);
     const RosterState state = to_roster_state(known);

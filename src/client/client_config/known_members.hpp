@@ -13,7 +13,7 @@ namespace patroni::client_config {
 // addresses and synchronous_mode, without secrets. The files can be removed at any time.
 
 /// Returns no members if there is no file.
-Discovery load_known_members(const Seeds& source, const Environment& environment);
+Known load_known_members(const Seeds& source, const Environment& environment);
 
 /// Returns an Error of kind `config` if the members of this source cannot be saved. Each run then
 /// starts without them, and takes a cluster that has lost its replicas for one that never had any.
@@ -21,13 +21,14 @@ Result<void> check_known_members(const Seeds& source, const Environment& environ
 
 /// Merges the result of `Client::known` or `Monitor::known` with what other processes have saved.
 /// Ignores errors of the file system.
-void save_known_members(const Seeds& source, Discovery known, const Environment& environment);
+void save_known_members(const Seeds& source, const Known& known, const Environment& environment);
 
-/// The same after `Client::forget`. It also changes the files of other sources of the same cluster.
-void save_forgotten_members(const Seeds& source, const Discovery& known,
+/// The same after `Client::forget_member`. It also changes the files of other sources of the same
+/// cluster.
+void save_forgotten_members(const Seeds& source, const Known& known,
                             const Environment& environment);
 
-/// Removes a cluster from the files of this source, after `Monitor::forget`.
+/// Removes a cluster from the files of this source, after `Monitor::forget_cluster`.
 void remove_known_cluster(Seeds source, const std::string& scope, const Environment& environment);
 
 }  // namespace patroni::client_config

@@ -113,24 +113,6 @@ Value partner_of(const PartnerStatus& partner) {
                           {"lag_bytes", or_null(partner.lag_bytes)}});
 }
 
-Value cluster_of(const ClusterStatus& cluster) {
-    return Value::object({{"scope", or_null(cluster.scope)},
-                          {"system_identifier", or_null(cluster.system_identifier)},
-                          {"verdict", to_string(cluster.verdict)},
-                          {"primary", or_null(cluster.primary)},
-                          {"standby_leader", or_null(cluster.standby_leader)},
-                          {"primaries_seen", array_of(cluster.primaries_seen)},
-                          {"lock_holder", or_null(cluster.lock_holder)},
-                          {"paused", or_null(cluster.paused)},
-                          {"failsafe", or_null(cluster.failsafe)},
-                          {"sync", sync_of(cluster.sync)},
-                          {"scheduled_switchover", switchover_of(cluster.scheduled_switchover)},
-                          {"promotion_within_seconds", seconds_or_null(cluster.promotion_within)},
-                          {"partners", array_of(cluster.partners, partner_of)},
-                          {"problems", array_of(cluster.problems, cluster_problem)},
-                          {"members", array_of(cluster.members, member_of)}});
-}
-
 Value discovered_member(const DiscoveredMember& member) {
     Value row = Value::object({{"name", member.display_name()},
                                {"scope", or_null(member.scope)},
@@ -157,9 +139,27 @@ Value discover_document(const Discovery& discovery) {
                           {"problems", problems_of(discovery.problems)}});
 }
 
+Value cluster_document(const ClusterStatus& cluster) {
+    return Value::object({{"scope", or_null(cluster.scope)},
+                          {"system_identifier", or_null(cluster.system_identifier)},
+                          {"verdict", to_string(cluster.verdict)},
+                          {"primary", or_null(cluster.primary)},
+                          {"standby_leader", or_null(cluster.standby_leader)},
+                          {"primaries_seen", array_of(cluster.primaries_seen)},
+                          {"lock_holder", or_null(cluster.lock_holder)},
+                          {"paused", or_null(cluster.paused)},
+                          {"failsafe", or_null(cluster.failsafe)},
+                          {"sync", sync_of(cluster.sync)},
+                          {"scheduled_switchover", switchover_of(cluster.scheduled_switchover)},
+                          {"promotion_within_seconds", seconds_or_null(cluster.promotion_within)},
+                          {"partners", array_of(cluster.partners, partner_of)},
+                          {"problems", array_of(cluster.problems, cluster_problem)},
+                          {"members", array_of(cluster.members, member_of)}});
+}
+
 Value status_document(const StatusReport& report, AddClusterFields add_fields) {
     const auto complete_cluster = [&](const ClusterStatus& cluster) {
-        Value object = cluster_of(cluster);
+        Value object = cluster_document(cluster);
         if (add_fields != nullptr) {
             add_fields(object, cluster);
         }

@@ -97,6 +97,8 @@ Value fleet_document(const Fleet& fleet, const std::string& source);
 Value health_document(const HealthAnswer& answer);
 Value setting_document(const std::string& scope, const std::vector<SettingSource>& sources);
 using AddClusterFields = void (*)(Value& object, const ClusterStatus& cluster);
+/// One element of `clusters` in `status_document`, without added fields.
+Value cluster_document(const ClusterStatus& cluster);
 /// Programs print `advice::status_document`, which adds the conclusions from these facts.
 Value status_document(const StatusReport& report, AddClusterFields add_fields = nullptr);
 /// `patctl watch` prints one per line. `at` is the time of the event.

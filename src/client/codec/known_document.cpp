@@ -5,7 +5,6 @@
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "codec/public_members.hpp"
 #include "codec/registrator_id.hpp"
 
 #include <algorithm>
@@ -202,15 +201,15 @@ Value known_document(const RosterState& known) {
 
 namespace patroni {
 
-std::string known_to_json(const Discovery& known) {
+std::string known_to_json(const Known& known) {
     return codec::to_json(codec::known_document(to_roster_state(known)));
 }
 
-Result<Discovery> known_from_json(std::string_view text) {
+Result<Known> known_from_json(std::string_view text) {
     const auto document = codec::parse_json(text);
     if (document && codec::past_time_field(*document, "found_at") &&
         document->find("members") != nullptr) {
-        return to_public(codec::known_of(*document));
+        return to_known(codec::known_of(*document));
     }
     const std::string cause =
         document ? "it has no list of members with a time" : document.error().message;

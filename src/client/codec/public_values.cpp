@@ -57,7 +57,7 @@ const Member* find_member(const std::vector<Member>& members, std::string_view n
 }  // namespace
 
 // Only the lock holder has one of these roles.
-const PublishedMember* ClusterOverview::leader() const {
+const PublishedMember* ClusterOverview::leader() const& {
     const auto found = std::ranges::find_if(members, [](const PublishedMember& row) {
         return row.role == Role::primary || row.role == Role::standby_leader;
     });
@@ -70,24 +70,33 @@ bool SyncState::contains(std::string_view member) const {
     });
 }
 
-const PublishedMember* ClusterOverview::find(std::string_view member) const {
+const PublishedMember* ClusterOverview::find(std::string_view member) const& {
     return find_member(members, member);
 }
 
-const PublishedMember* Cluster::find(std::string_view member) const {
-    return find_member(members, member);
+const PublishedMember* Cluster::find(std::string_view member) const& {
+    if (const PublishedMember* found = find_member(members, member)) {
+        return found;
+    }
+    // A container can have the name that Patroni uses for a missing member.
+    if (member.empty() || leader == member ||
+        std::ranges::contains(gone, member, &GoneMember::name) ||
+        std::ranges::count(members, member, &PublishedMember::alias) != 1) {
+        return nullptr;
+    }
+    return find_by(members, member, &PublishedMember::alias);
 }
 
 std::optional<Lsn> MemberStatus::standby_position() const {
     return std::max(received_location, replayed_location);
 }
 
-const MemberHealth* ClusterStatus::find(std::string_view member) const noexcept {
+const MemberHealth* ClusterStatus::find(std::string_view member) const& noexcept {
     const MemberHealth* found = find_member(members, member);
     return found != nullptr ? found : codec::find_by_any_name(members, member);
 }
 
-const MemberHealth& ClusterStatus::member(std::string_view name) const {
+const MemberHealth& ClusterStatus::member(std::string_view name) const& {
     if (const MemberHealth* found = find(name)) {
         return *found;
     }
@@ -98,12 +107,12 @@ const MemberHealth& ClusterStatus::member(std::string_view name) const {
                                    joined(members, ", ", quoted_name)});
 }
 
-const MemberHealth* ClusterStatus::leader() const noexcept {
+const MemberHealth* ClusterStatus::leader() const& noexcept {
     const auto& name = primary ? primary : standby_leader;
     return name ? find(*name) : nullptr;
 }
 
-const MemberHealth* ClusterStatus::starting_leader() const noexcept {
+const MemberHealth* ClusterStatus::starting_leader() const& noexcept {
     constexpr Version k_waits{1, 2, 3};
     const MemberHealth* holder = lock_holder && leader() == nullptr ? find(*lock_holder) : nullptr;
     if (holder == nullptr || holder->role_source != FactSource::live) {
@@ -140,7 +149,9 @@ bool ClusterStatus::has_problem(std::string_view kind) const noexcept {
 }
 
 bool ClusterStatus::is_led_by(std::string_view member) const noexcept {
-    return primary == member || standby_leader == member;
+    const MemberHealth* found = find(member);
+    const std::string_view name = found != nullptr ? found->name : member;
+    return primary == name || standby_leader == name;
 }
 
 bool MemberHealth::has_reason(std::string_view reason) const noexcept {
@@ -163,7 +174,7 @@ bool MemberHealth::replays_late() const noexcept {
     return bytes_to_replay() > (is_old ? 0 : k_soon_replayed);
 }
 
-std::vector<const MemberHealth*> ClusterStatus::successors() const {
+std::vector<const MemberHealth*> ClusterStatus::successors() const& {
     std::vector<const MemberHealth*> found;
     found.reserve(members.size());
     for (const MemberHealth& member : members) {
@@ -190,19 +201,19 @@ std::vector<const MemberHealth*> ClusterStatus::successors() const {
     return found;
 }
 
-const MemberHealth* ClusterStatus::heir() const {
+const MemberHealth* ClusterStatus::heir() const& {
     const auto all = successors();
     return !all.empty() && *all.front()->can_take_over ? all.front() : nullptr;
 }
 
-const TopologyMember* Topology::find(std::string_view member) const noexcept {
+const TopologyMember* Topology::find(std::string_view member) const& noexcept {
     const auto found = std::ranges::lower_bound(members, member, {}, &TopologyMember::name);
     return found != members.end() && found->name == member
                ? &*found
                : codec::find_by_any_name(members, member);
 }
 
-const TopologyMember* Topology::lock_holder() const noexcept {
+const TopologyMember* Topology::lock_holder() const& noexcept {
     return find_by(members, true, &TopologyMember::holds_lock);
 }
 

@@ -1,6 +1,7 @@
-// The members as our own rules see them. codec/public_members converts these types for users.
+// The members as our own rules see them.
 #pragma once
 
+#include "codec/known_store.hpp"
 #include "codec/store_alarm.hpp"
 
 #include <patroni/types/discovery.hpp>
@@ -68,7 +69,7 @@ struct RosterState {
     /// The last known dynamic configuration of each cluster, by scope.
     std::map<std::string, Value> configs = {};
     KnownStore store = {};
-    /// `ClusterStatus::promotion_due_since` by scope.
+    /// `report::promotion_due_since` by scope.
     std::map<std::string, WallTime> promotions_due = {};
 
     /// False if it has no members, or only forgotten ones.
@@ -79,7 +80,7 @@ struct RosterState {
 };
 
 /// The members of one round, and what the source has published for it. The fields that it adds are
-/// not kept, because they would look new later. Discovery describes them.
+/// not kept, because they would look new later. Discovery and StatusReport describe them.
 struct Census : RosterState {
     std::map<std::string, Cluster> clusters = {};
     std::optional<ClusterOverview> seed_overview = {};
@@ -89,5 +90,13 @@ struct Census : RosterState {
     bool is_remembered = false;
     StoreAlarm alarm = StoreAlarm::none;  ///< Of the source. Also `none` if it is unknown.
 };
+
+RosterEntry to_entry(DiscoveredMember member);
+std::vector<RosterEntry> to_entries(std::vector<DiscoveredMember> members);
+/// Leaves out the memory.
+DiscoveredMember to_discovered(const RosterEntry& entry);
+
+Known to_known(RosterState state);
+RosterState to_roster_state(const Known& known);
 
 }  // namespace patroni

@@ -2,7 +2,7 @@
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/wall_now.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "entry_points/call_loop.hpp"
 #include "entry_points/runtime_impl.hpp"
@@ -18,9 +18,7 @@ class [[gnu::visibility("hidden")]] Client::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, ClientOptions options)
         : loop_(runtime, {.max_connections = options.max_connections, .log = log_of(options)}),
-          known_store_(options.known.store),
-          roster_(std::make_shared<roster::Roster>(
-              roster::adopt(std::exchange(options.known, {}), seeds.kind))),
+          roster_(std::make_shared<roster::Roster>(roster::adopt(options.known, seeds.kind))),
           reader_(loop_, std::move(seeds), std::move(options), roster_) {
         if (reader_.seeds().endpoints.empty() && !dcs::must_find_endpoints(reader_.seeds())) {
             throw Failure(
@@ -96,13 +94,12 @@ private:
                 return std::move(opened).error();
             }
             store_ = *std::move(opened);
-            store_->set_known(known_store_);
+            store_->set_known(roster_->store());
         }
         return store_.get();
     }
 
     CallLoop loop_;
-    KnownStore known_store_;
     std::shared_ptr<roster::Roster> roster_;
     StatusReader reader_;
     std::unique_ptr<dcs::Backend> store_;  ///< Opened by the first call that needs it.
@@ -147,16 +144,20 @@ std::chrono::milliseconds Client::status_delay() const {
     return impl_->status_delay();
 }
 
-Discovery Client::known() const {
-    return to_public(impl_->roster().known());
+Known Client::known() const {
+    return to_known(impl_->roster().known());
 }
 
-void Client::remember(Discovery known) {
-    impl_->roster().remember(roster::adopt(std::move(known), impl_->source()));
+void Client::remember(const Known& known) {
+    impl_->roster().remember(roster::adopt(known, impl_->source()));
 }
 
-bool Client::forget(std::string_view member, std::string_view scope) {
+bool Client::forget_member(std::string_view member, std::string_view scope) {
     return impl_->roster().forget(member, scope, wall_now()).value();
+}
+
+bool Client::forget_cluster(std::string_view scope) {
+    return impl_->roster().forget_cluster(scope, wall_now());
 }
 
 Operation Client::start_discover(std::chrono::milliseconds timeout,

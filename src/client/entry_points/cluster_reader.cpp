@@ -1,6 +1,7 @@
 #include "entry_points/cluster_reader.hpp"
 
 #include "base/cluster_name.hpp"
+#include "codec/roster_types.hpp"
 #include "observe/cluster_choice.hpp"
 
 #include <algorithm>
@@ -10,12 +11,12 @@ namespace patroni {
 namespace {
 
 /// A long wait for one cluster must not bring back another one that the user has just forgotten.
-Discovery known_to_save(const Client& client, const std::string& scope) {
-    Discovery known = client.known();
-    std::erase_if(known.members, [&](const DiscoveredMember& member) {
+Known known_to_save(const Client& client, const std::string& scope) {
+    RosterState known = to_roster_state(client.known());
+    std::erase_if(known.members, [&](const RosterEntry& member) {
         return member.seen_at && member.scope && !selects_cluster(scope, *member.scope);
     });
-    return known;
+    return to_known(std::move(known));
 }
 
 }  // namespace
@@ -72,9 +73,8 @@ Client& ClusterReader::client_of(const std::string& cluster) {
         return found->second;
     }
     ClientOptions options = options_.client;
-    options.reports_only_scope = !is_store(seeds.kind);
     if (options_.load_known) {
-        if (Discovery known = options_.load_known(seeds); !known.members.empty()) {
+        if (Known known = options_.load_known(seeds); !known.empty()) {
             options.known = std::move(known);
         }
     }

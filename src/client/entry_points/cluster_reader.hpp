@@ -21,9 +21,9 @@ public:
     struct Options {
         ClientOptions client = {};
         /// Returns the members that an earlier run has found with these seeds.
-        std::function<Discovery(const Seeds&)> load_known = {};
+        std::function<Known(const Seeds&)> load_known = {};
         std::function<void(const Seeds&, const StatusReport&)> on_report = {};
-        std::function<void(const Seeds&, const Discovery&)> save_known = {};
+        std::function<void(const Seeds&, const Known&)> save_known = {};
     };
 
     ClusterReader(Runtime& runtime, Seeds seeds, Options options)

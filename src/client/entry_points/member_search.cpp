@@ -145,7 +145,6 @@ private:
     /// A status finds the cluster of each container, and both of its names.
     ChosenList query_containers() {
         seeds_.scope = ClusterName::parse(query_.cluster).scope;
-        options_.reports_only_scope = true;
         Client client(seeds_, options_);
         StatusReport report = client.status(query_.timeout / 2);
         if (query_.save_known) {
@@ -184,7 +183,7 @@ private:
 
     /// Finds the named container among the known ones. Returns nullopt if that needs a status.
     std::optional<ChosenMembers> recall_container() const {
-        if (query_.member.empty() || options_.known.members.empty()) {
+        if (query_.member.empty() || options_.known.empty()) {
             return std::nullopt;
         }
         const Census directory = read_directory();
@@ -209,15 +208,14 @@ private:
 
     /// Returns the listed and the missing containers, with what is known about each.
     Census read_directory() const {
-        RosterState known = roster::adopt(options_.known, seeds_.kind);
         Census directory;
         try {
             Discovery listed = Client(seeds_, options_).discover(query_.timeout * 3 / 10);
             restore_published_addresses(listed.members);
-            directory = roster::make_census(std::move(listed), known, seeds_.kind, wall_now());
+            directory = roster::make_census(std::move(listed), known_, seeds_.kind, wall_now());
         } catch (const Failure& failure) {
-            directory = members_after_failure(seeds_, failure.error(), std::move(known), false)
-                            .value_or(Census());
+            directory =
+                members_after_failure(seeds_, failure.error(), known_, false).value_or(Census());
         }
         rest::map_addresses(seeds_, directory.members);
         return directory;
@@ -257,7 +255,7 @@ private:
     /// True if no status has queried the container yet.
     bool is_new(const RosterEntry& container) const {
         return !container.scope &&
-               std::ranges::none_of(options_.known.members, [&](const DiscoveredMember& known) {
+               std::ranges::none_of(known_.members, [&](const RosterEntry& known) {
                    return known.registrator_id == container.registrator_id;
                });
     }
@@ -286,6 +284,7 @@ private:
     Seeds seeds_;
     ClientOptions options_;
     const MemberQuery& query_;
+    RosterState known_ = roster::adopt(options_.known, seeds_.kind);
 };
 
 }  // namespace

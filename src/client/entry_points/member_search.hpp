@@ -18,7 +18,7 @@ struct MemberQuery {
     bool is_for_change = false;
     std::chrono::milliseconds timeout = Client::default_timeout;
     /// Called with `Client::known` after a status of containers.
-    std::function<void(const Discovery&)> save_known = {};
+    std::function<void(const Known&)> save_known = {};
 };
 
 struct ChosenMember {

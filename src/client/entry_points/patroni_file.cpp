@@ -1,6 +1,7 @@
 #include "client_config/configured_login.hpp"
 #include "client_config/load.hpp"
 #include "client_config/own_member.hpp"
+#include "codec/roster_types.hpp"
 
 #include <patroni/patroni_file.hpp>
 
@@ -31,7 +32,7 @@ Result<PatroniFile> PatroniFile::read(std::string_view file) {
         read.members.password = std::move(auth->password);
     }
     if (auto own = client_config::own_member(settings->configuration)) {
-        read.known.members = {*std::move(own)};
+        read.known = to_known({.members = {to_entry(*std::move(own))}});
     }
     return read;
 }

@@ -2,13 +2,14 @@
 
 #include "base/clock.hpp"
 #include "base/operation_of.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "rest/address_map.hpp"
 #include "status/seed_members.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 namespace patroni {
@@ -50,9 +51,7 @@ StatusReader::StatusReader(CallLoop& loop, Seeds seeds, ClientOptions options,
       partners_(std::move(options.partners)),
       sql_(loop, std::move(options.sql), is_store(seeds_.kind) ? "" : seeds_.scope) {
     memory_->reads_alarm = true;
-    if (options.reports_only_scope) {
-        memory_->poll.only_scope = seeds_.scope;
-    }
+    memory_->poll.only_scope = seeds_.scope;
 }
 
 discovery::Request StatusReader::request_for(const Access& access) const {
@@ -67,7 +66,8 @@ Operation StatusReader::discover(const Access& access, Callback<void(Result<Disc
         if (found && !seeds_.addresses.empty()) {
             auto members = to_entries(std::move(found->members));
             rest::map_addresses(seeds_, members);
-            found->members = to_public(std::move(members));
+            found->members =
+                members | std::views::transform(to_discovered) | std::ranges::to<std::vector>();
         }
         // NOLINTNEXTLINE(performance-unnecessary-copy-initialization)
         const auto kept = diagnosis;  // `done` may destroy the Client, and so this callback.

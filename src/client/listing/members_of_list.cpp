@@ -2,7 +2,7 @@
 
 #include "base/redirect.hpp"
 #include "base/wall_now.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "listing/source_failure.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"

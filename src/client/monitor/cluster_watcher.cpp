@@ -33,12 +33,12 @@ bool has_older_leader(const Cluster& stored, const Topology& now) {
 }  // namespace
 
 ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Backend* store,
-                               std::shared_ptr<const TlsSettings> member_tls, Discovery known,
+                               std::shared_ptr<const TlsSettings> member_tls, const Known& known,
                                routing::LiveCluster::Options options)
     : http_(http),
       seeds_(std::move(seeds)),
       store_(store),
-      roster_(std::make_shared<roster::Roster>(roster::adopt(std::move(known), seeds_.kind))),
+      roster_(std::make_shared<roster::Roster>(roster::adopt(known, seeds_.kind))),
       options_(options),
       source_(store_ ? Source::store : Source::members),
       store_timer_(http.context()),

@@ -48,7 +48,7 @@ public:
 
     /// `store` is nullptr if the seeds name members. `http` must outlive this object.
     ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Backend* store,
-                   std::shared_ptr<const TlsSettings> member_tls, Discovery known,
+                   std::shared_ptr<const TlsSettings> member_tls, const Known& known,
                    routing::LiveCluster::Options options);
 
     /// `log` gets the warnings about clusters that are awaited.

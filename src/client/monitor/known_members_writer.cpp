@@ -83,8 +83,8 @@ Operation keep_known_members(Runtime& runtime, Monitor& monitor, Seeds source,
                                              std::move(environment))](const TopologyEvent& event) {
         writer->on_event(event.now);
     };
-    return monitor.impl()->start_events(
-        until_stopped(monitor.impl()->user_detached(), std::move(listener)));
+    return impl_of(monitor)->start_events(
+        until_stopped(impl_of(monitor)->user_detached(), std::move(listener)));
 }
 
 }  // namespace patroni

@@ -3,7 +3,7 @@
 #include "base/start_thread.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "entry_points/shared_store.hpp"
 #include "monitor/blocked_call.hpp"
@@ -66,8 +66,7 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     store_ = store_of(loop_, seeds);
     watcher_ = std::make_shared<ClusterWatcher>(
         loop_.http(), std::move(seeds), store_.get(),
-        std::make_shared<const TlsSettings>(std::move(options.member_tls)),
-        std::move(options.known),
+        std::make_shared<const TlsSettings>(std::move(options.member_tls)), options.known,
         routing::LiveCluster::Options{{options.lock_grace, options.early_hold},
                                       {options.planned_hold, options.hold_limit}});
     hang_watch_ = std::make_shared<HangWatch>(loop_.http().context(), watcher_, store_ != nullptr);
@@ -371,14 +370,14 @@ std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
     return impl_->topology(scope, group);
 }
 
-Discovery Monitor::known() const {
+Known Monitor::known() const {
     refuse_if_inherited(impl_->owner());
-    return to_public(impl_->roster()->known());
+    return to_known(impl_->roster()->known());
 }
 
-void Monitor::remember(Discovery known) {
+void Monitor::remember(const Known& known) {
     refuse_if_inherited(impl_->owner());
-    impl_->roster()->remember(roster::adopt(std::move(known), impl_->source().seeds.kind));
+    impl_->roster()->remember(roster::adopt(known, impl_->source().seeds.kind));
 }
 
 bool Monitor::forget_member(std::string_view member, std::string_view scope) {
@@ -416,7 +415,7 @@ Operation Monitor::start_discover(std::chrono::milliseconds timeout,
                              impl_->start_discover(timeout, std::move(done)));
 }
 
-void Monitor::forget(std::string_view scope) {
+void Monitor::forget_cluster(std::string_view scope) {
     refuse_if_inherited(impl_->owner());
     impl_->forget(std::string(scope));
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/status_access.hpp"
 #include "entry_points/call_loop.hpp"
 #include "monitor/cluster_watcher.hpp"
 #include "monitor/hang_watch.hpp"
@@ -134,5 +135,9 @@ private:
     std::set<std::string, std::less<>> observed_;  ///< Scopes.
     std::thread thread_;
 };
+
+inline const std::shared_ptr<Monitor::Impl>& impl_of(Monitor& monitor) noexcept {
+    return StatusAccess::impl(monitor);
+}
 
 }  // namespace patroni

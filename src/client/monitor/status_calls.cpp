@@ -79,10 +79,7 @@ std::shared_ptr<StatusReader> StatusCalls::reader_of(const std::string& scope) {
         if (std::exchange(seeds.scope, scope) != scope && !discoverer_.seeds().scope.empty()) {
             seeds.system_identifier.clear();  // It belongs to the scope of the seeds.
         }
-        ClientOptions options = options_;
-        options.reports_only_scope = true;
-        reader =
-            std::make_shared<StatusReader>(loop_, std::move(seeds), std::move(options), roster_);
+        reader = std::make_shared<StatusReader>(loop_, std::move(seeds), options_, roster_);
     }
     return reader;
 }

@@ -13,8 +13,8 @@ namespace {
 
 /// Two clusters of one scope usually have the same names for their members, too.
 std::string member_key(const MemberHealth& member) {
-    if (is_found_by_address(member.discovered)) {
-        return key_of(member.discovered);
+    if (is_found_by_address(member)) {
+        return memory_of(member).key;
     }
     return member.name + " " + member.discovered.api.value_or(Origin()).text();
 }
@@ -33,15 +33,14 @@ bool has_no_data(const ClusterRef& cluster) {
 bool has_stopped(const ClusterRef& cluster) {
     return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
         const bool is_refused = member.error && member.error->kind == ErrorKind::connect_refused;
-        return is_container(member.discovered) && member.postgres_listens != true &&
+        return is_container(member) && member.postgres_listens != true &&
                (is_missing_container(member) || is_refused);
     });
 }
 
 /// A DCS or a member URL lists one cluster of a scope. Another one is a member with the wrong data.
 bool is_stray(const ClusterRef& cluster) {
-    return !cluster.lock_holder &&
-           std::ranges::none_of(cluster.members, is_found_by_address, &MemberHealth::discovered);
+    return !cluster.lock_holder && std::ranges::none_of(cluster.members, is_found_by_address);
 }
 
 std::string removal_advice(const ClusterRef& cluster) {
@@ -67,8 +66,7 @@ Error several_of_one_scope(const std::vector<const Described*>& clusters) {
                           ", with the system identifiers " + joined(clusters, " and ", text_of) +
                           ". ";
     const auto& members = clusters.front()->members;
-    const bool has_containers =
-        std::ranges::any_of(members, is_container, &MemberHealth::discovered);
+    const bool has_containers = std::ranges::any_of(members, is_container);
     message += has_containers
                    ? "To choose one, append ?system_identifier=NUMBER to registrator's URL"
                    : "Use a source that has the members of only one";
@@ -92,9 +90,9 @@ void prefer_others(std::vector<const Described*>& clusters,
 
 /// True for a container that has never shown its cluster, and may only be slow.
 bool may_be_in_other_cluster(const MemberHealth& member) {
-    const MemberMemory memory = memory_of(member.discovered);
+    const MemberMemory& memory = memory_of(member);
     const bool is_refused = member.error && member.error->kind == ErrorKind::connect_refused;
-    return is_container(member.discovered) && !is_missing_container(member) && !is_refused &&
+    return is_container(member) && !is_missing_container(member) && !is_refused &&
            !member.observed_at && !memory.responded_at && memory.cluster_source == FactSource::none;
 }
 
@@ -109,7 +107,7 @@ Error hidden_cluster_error(ErrorKind kind, const std::string& scope, const std::
 bool has_only_named_members(const ClusterRef& cluster) {
     return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
         return member.role == Role::gone && !member.discovered.seen_at &&
-               member.named_in != NamedIn::memory;
+               notes_of(member).named_in != NamedIn::memory;
     });
 }
 
@@ -327,8 +325,8 @@ void ClusterChoice::note_members(const ObservedCluster& chosen, const Namesakes&
     for (const ObservedCluster* cluster : clusters) {
         for (const MemberHealth& member : cluster->members) {
             // An address without an identifier is in the cluster only by a guess.
-            const bool is_placed = !is_found_by_address(member.discovered) ||
-                                   !memory_of(member.discovered).system_identifier.empty();
+            const bool is_placed =
+                !is_found_by_address(member) || !memory_of(member).system_identifier.empty();
             if (is_own(member) || (cluster == &chosen && chosen.system_identifier && is_placed)) {
                 members.insert(member_key(member));
             }
@@ -339,10 +337,10 @@ void ClusterChoice::note_members(const ObservedCluster& chosen, const Namesakes&
 
 }  // namespace patroni::observe
 
-const patroni::ClusterStatus* patroni::StatusReport::find(std::string_view scope) const {
+const patroni::ClusterStatus* patroni::StatusReport::find(std::string_view scope) const& {
     return observe::find_cluster(clusters, scope).value_or(nullptr);
 }
 
-const patroni::ClusterStatus& patroni::StatusReport::cluster(std::string_view scope) const {
+const patroni::ClusterStatus& patroni::StatusReport::cluster(std::string_view scope) const& {
     return *observe::find_cluster(clusters, scope).value();
 }

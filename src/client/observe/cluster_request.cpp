@@ -2,6 +2,7 @@
 
 #include "cluster_settings/dynamic_config.hpp"
 #include "observe/member_kind.hpp"
+#include "observe/member_notes.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -76,7 +77,8 @@ StatusResult result_of_row(const MemberHealth& member, const ClusterStatus& clus
         contact.silence =
             std::chrono::floor<std::chrono::seconds>(contact.seen_at - *member.store_seen_at);
     }
-    contact.may_have_noticed_loss = member.reports_failsafe || contact.silence > cluster.ttl;
+    contact.may_have_noticed_loss =
+        notes_of(member).reports_failsafe || contact.silence > cluster.ttl;
     return {.contact = contact, .is_leader = &member == cluster.leader()};
 }
 

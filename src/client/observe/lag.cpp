@@ -49,7 +49,7 @@ void set_live_lag(MemberHealth& member, Lsn position, Lsn end) {
     if (member.replayed_lsn) {
         member.replay_lag_bytes = lag_bytes(end, *member.replayed_lsn);
     }
-    if (const MemberNotes notes = notes_of(member); !notes.is_ahead_of_primary) {
+    if (const MemberNotes& notes = notes_of(member); !notes.is_ahead_of_primary) {
         set_age(member, notes.age);
     }
 }

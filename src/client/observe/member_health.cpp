@@ -71,7 +71,6 @@ void set_live_values(MemberHealth& row, const MemberStatus& status, const Observ
     if (status.dcs_last_seen.value_or(0) > 0) {
         row.store_seen_at = WallTime(std::chrono::seconds(*status.dcs_last_seen));
     }
-    row.clock_lag = status.clock_lag;
     row.certificate = status.certificate;
     row.server_version = status.server_version;
     row.patroni_version = status.patroni_version;
@@ -96,7 +95,7 @@ MemberHealth describe_member(const RosterEntry& member, const Observation& obser
                              const PublishedView& published) {
     const PublishedMember* record = published.find(member, observation);
     MemberHealth row;
-    row.discovered = to_public(member);
+    row.discovered = to_discovered(member);
     row.name = choose_name(member, observation, record);
     row.postgres = member.postgres;
     if (!row.postgres && record != nullptr && !member.is_container()) {  // See roster/placement.
@@ -121,6 +120,7 @@ MemberHealth describe_member(const RosterEntry& member, const Observation& obser
     MemberNotes notes = observation.notes;
     if (observation.answer) {
         notes.reports_failsafe = observation.answer->failsafe_mode_is_active;
+        notes.clock_lag = observation.answer->clock_lag;
         set_live_values(row, *observation.answer, observation, record);
         row.error = observation.mismatch;
         // To read the timeline of a standby, Patroni needs a replication login from its own host.
@@ -137,13 +137,13 @@ MemberHealth describe_member(const RosterEntry& member, const Observation& obser
         }
         if (record != nullptr) {
             set_published_values(row, *record, published.source());
-        } else if (is_missing_container(row)) {
+        } else if (member.is_container() && member.seen_at) {
             row.role = Role::gone;
             row.named_by = codec::k_named_by_memory;
-            row.named_in = NamedIn::memory;
+            notes.named_in = NamedIn::memory;
         }
     }
-    set_notes(row, std::move(notes));
+    set_notes(row, std::move(notes), member.memory);
     return row;
 }
 
@@ -161,16 +161,16 @@ MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
     row.role_source = published.source();
     row.holds_lock = published.lock_holder() == gone.name;
     row.named_by = gone.named_by;
-    row.named_in = gone.named_in;
     row.postgres_listens = gone.postgres_listens;
-    row.may_have_led = gone.may_have_led;
     set_notes(row, {.postgres_addresses = gone.postgres_addresses,
-                    .postgres_refuses_logins = gone.postgres_refuses_logins});
+                    .postgres_refuses_logins = gone.postgres_refuses_logins,
+                    .may_have_led = gone.may_have_led,
+                    .named_in = gone.named_in});
     return row;
 }
 
 bool is_missing_container(const MemberHealth& member) {
-    return is_container(member.discovered) && member.discovered.seen_at && !member.observed_at;
+    return is_container(member) && member.discovered.seen_at && !member.observed_at;
 }
 
 bool has_left(const MemberHealth& member) {

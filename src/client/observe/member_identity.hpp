@@ -1,6 +1,7 @@
 #pragma once
 
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
+#include "observe/member_notes.hpp"
 #include "observe/observed_cluster.hpp"
 
 #include <patroni/status.hpp>
@@ -17,12 +18,12 @@ namespace patroni::observe {
 std::optional<std::string> patroni_name(const RosterEntry& member);
 
 /// As in RosterEntry, for the row of a status.
-inline bool is_found_by_address(const DiscoveredMember& member) {
-    return !key_of(member).empty();
+inline bool is_found_by_address(const MemberHealth& member) {
+    return !memory_of(member).key.empty();
 }
 
-inline bool is_container(const DiscoveredMember& member) {
-    return is_found_by_address(member) && !member.registrator_id.empty();
+inline bool is_container(const MemberHealth& member) {
+    return is_found_by_address(member) && !member.discovered.registrator_id.empty();
 }
 
 /// True if the source lists no member of the cluster, and none responds.
@@ -48,5 +49,9 @@ bool has_name_of(const ReplicationConnection& standby, const MemberHealth& membe
 
 /// The problems of such a replication slot are reported with its member.
 bool is_slot_of_member(const ClusterStatus& cluster, std::string_view slot);
+
+/// Undoes `roster::use_patroni_names`, so that a status for users has the same names as one from a
+/// Client or a Monitor. Messages keep the names in Patroni.
+ClusterStatus with_source_names(ClusterStatus cluster);
 
 }  // namespace patroni::observe

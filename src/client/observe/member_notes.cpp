@@ -1,46 +1,51 @@
 #include "observe/member_notes.hpp"
 
-#include <memory>
+#include "base/never_destroyed.hpp"
+#include "codec/status_access.hpp"
+
 #include <utility>
 
 namespace patroni {
 
-struct [[gnu::visibility("hidden")]] MemberHealth::Notes : observe::MemberNotes {};
+struct [[gnu::visibility("hidden")]] MemberHealth::Notes {
+    observe::MemberNotes evidence;
+    MemberMemory memory;
+};
 
 namespace observe {
 
 std::optional<std::int64_t> own_timeline(const MemberHealth& member) {
-    if (member.notes && member.notes->has_published_timeline) {
-        return std::nullopt;
-    }
-    return member.timeline;
+    return notes_of(member).has_published_timeline ? std::nullopt : member.timeline;
 }
 
-MemberNotes notes_of(const MemberHealth& member) {
-    MemberNotes notes;
-    if (member.notes) {
-        notes = *member.notes;
-    }
-    // A program may have set the public fields itself.
-    notes.postgres_addresses = member.postgres_addresses;
-    notes.postgres_refuses_logins = member.postgres_refuses_logins;
-    notes.is_postgres_hung = member.is_postgres_hung;
-    notes.is_stalled = member.is_stalled;
-    notes.is_replay_stalled = member.is_replay_stalled;
-    notes.reports_failsafe = member.reports_failsafe;
-    notes.silent_for = member.silent_for;
-    return notes;
+const MemberNotes& notes_of(const MemberHealth& member) {
+    const auto* notes = StatusAccess::notes(member);
+    return notes != nullptr ? notes->evidence : never_destroyed<MemberNotes>();
+}
+
+const MemberMemory& memory_of(const MemberHealth& member) {
+    const auto* notes = StatusAccess::notes(member);
+    return notes != nullptr ? notes->memory : never_destroyed<MemberMemory>();
+}
+
+RosterEntry entry_of(const MemberHealth& member) {
+    RosterEntry entry = to_entry(member.discovered);
+    entry.memory = memory_of(member);
+    return entry;
+}
+
+void set_notes(MemberHealth& member, MemberNotes notes, MemberMemory memory) {
+    StatusAccess::set_notes(member, std::move(notes), std::move(memory));
 }
 
 void set_notes(MemberHealth& member, MemberNotes notes) {
-    member.postgres_addresses = notes.postgres_addresses;
-    member.postgres_refuses_logins = notes.postgres_refuses_logins;
-    member.is_postgres_hung = notes.is_postgres_hung;
-    member.is_stalled = notes.is_stalled;
-    member.is_replay_stalled = notes.is_replay_stalled;
-    member.reports_failsafe = notes.reports_failsafe;
-    member.silent_for = notes.silent_for;
-    member.notes = std::make_shared<MemberHealth::Notes>(MemberHealth::Notes{std::move(notes)});
+    set_notes(member, std::move(notes), memory_of(member));
+}
+
+void set_may_have_led(MemberHealth& member, bool may_have_led) {
+    MemberNotes notes = notes_of(member);
+    notes.may_have_led = may_have_led;
+    set_notes(member, std::move(notes));
 }
 
 }  // namespace observe

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/roster_types.hpp"
 #include "observe/delayed_replica.hpp"
 #include "observe/replica_age.hpp"
 #include "observe/wal_movement.hpp"
@@ -14,17 +15,31 @@
 
 namespace patroni::observe {
 
-/// What the library has learned about a member for its own rules. A new fact belongs here, because
-/// a field of MemberHealth changes the binary interface, and can never be removed.
+/// The evidence about a member that only the rules of the library need.
 struct MemberNotes {
-    // Earlier releases have made these public. MemberHealth describes them.
+    /// The IP addresses of the host of its PostgreSQL, if the port was checked.
     std::vector<std::string> postgres_addresses = {};
+    /// Its PostgreSQL listens, but is shutting down or starting. Checked only for a former leader
+    /// without a member key.
     bool postgres_refuses_logins = false;
+    /// Its PostgreSQL accepts connections but does not respond. If that is found first, Patroni is
+    /// not queried, because the request would block its REST API. False if that was not checked.
     bool is_postgres_hung = false;
-    std::optional<bool> is_stalled = false;
-    std::optional<bool> is_replay_stalled = false;
+    /// It reports failsafe mode. A replica does so for up to `ttl` after the DCS is back.
     bool reports_failsafe = false;
-    std::chrono::seconds silent_for{0};
+    std::chrono::seconds silent_for{0};  ///< Its REST API, over consecutive reports.
+    std::optional<std::chrono::seconds> clock_lag = {};  ///< See `MemberStatus::clock_lag`.
+
+    // Of a missing member
+    bool may_have_led = false;  ///< It was recently the leader, or the last leader is unknown.
+    NamedIn named_in = NamedIn::other_key;  ///< What `MemberHealth::named_by` describes.
+
+    // Of a synchronous standby, or of one whose name in Patroni is unknown
+    /// It reports `streaming`, but has received nothing for a second although the primary has more
+    /// WAL. nullopt if it lacks WAL, and the check could not be completed in time.
+    std::optional<bool> is_stalled = false;
+    /// The same for WAL that it has received but does not replay.
+    std::optional<bool> is_replay_stalled = false;
 
     // Of a replica
     bool has_published_timeline = false;  ///< Its own response had none.
@@ -43,8 +58,15 @@ struct MemberNotes {
 /// `check_timeline` knows no other.
 std::optional<std::int64_t> own_timeline(const MemberHealth& member);
 
-MemberNotes notes_of(const MemberHealth& member);
-/// Also fills the public fields.
+/// These references are valid until the notes of the member are set again.
+const MemberNotes& notes_of(const MemberHealth& member);
+/// What the roster had about the member in that round.
+const MemberMemory& memory_of(const MemberHealth& member);
+RosterEntry entry_of(const MemberHealth& member);
+
+void set_notes(MemberHealth& member, MemberNotes notes, MemberMemory memory);
+/// Keeps the memory.
 void set_notes(MemberHealth& member, MemberNotes notes);
+void set_may_have_led(MemberHealth& member, bool may_have_led);
 
 }  // namespace patroni::observe

@@ -195,11 +195,11 @@ private:
             const auto member =
                 std::ranges::find_if(cluster_.members, [&](const MemberHealth& one) {
                     return one.patroni_name == gone.name ||
-                           (one.name == gone.name && !is_container(one.discovered));
+                           (one.name == gone.name && !is_container(one));
                 });
             if (member != cluster_.members.end()) {
                 // The source can list addresses that are not those of members.
-                member->may_have_led = gone.may_have_led && member->error.has_value();
+                set_may_have_led(*member, gone.may_have_led && member->error.has_value());
             } else {
                 MemberHealth row = describe_gone(gone, group_.scope, view_);
                 row.name = name_beside_containers(cluster_, row.name);

@@ -32,7 +32,7 @@ bool has_never_connected(const MemberHealth& member, const PublishedMember* publ
 
 ReplicaJudgement judge_standby(const MemberHealth& standby, const MemberHealth* leader,
                                const ClusterRef& cluster, const Value& config) {
-    const MemberNotes notes = notes_of(standby);
+    const MemberNotes& notes = notes_of(standby);
     ReplicaEvidence evidence{.kind = kind_of(standby, cluster),
                              .timeline = standby.timeline,
                              .receipt = {standby.lag_bytes, notes.receipt},

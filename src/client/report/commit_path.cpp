@@ -10,18 +10,12 @@
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
 #include "observe/member_notes.hpp"
+#include "report/cluster_notes.hpp"
 
 #include <algorithm>
-#include <memory>
 #include <utility>
 
-namespace patroni {
-
-struct [[gnu::visibility("hidden")]] ClusterStatus::Notes {
-    report::CommitPath commits;
-};
-
-namespace report {
+namespace patroni::report {
 namespace {
 
 using Condition = CommitPath::Condition;
@@ -360,8 +354,8 @@ CommitPath CommitPath::with_empty_sync_key() const {
 }
 
 const CommitPath& commit_path(const ClusterStatus& cluster) {
-    if (cluster.notes) {
-        return cluster.notes->commits;
+    if (const CommitPath* noted = noted_commit_path(cluster)) {
+        return *noted;
     }
     // A program has filled the public fields itself.
     static const CommitPath open;
@@ -381,8 +375,7 @@ void set_commit_path(ClusterStatus& cluster, CommitPath path) {
     if (cluster.sync) {
         cluster.sync->may_block_commits = path.state() == CommitPath::State::unknown;
     }
-    cluster.notes = std::make_shared<ClusterStatus::Notes>(ClusterStatus::Notes{std::move(path)});
+    note_commit_path(cluster, std::move(path));
 }
 
-}  // namespace report
-}  // namespace patroni
+}  // namespace patroni::report

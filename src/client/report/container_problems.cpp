@@ -31,8 +31,7 @@ void add_unlisted_containers(StatusReport& report) {
     std::vector<const DiscoveredMember*> unlisted;
     for (const ClusterStatus& cluster : report.clusters) {
         for (const MemberHealth& member : cluster.members) {
-            if (observe::is_container(member.discovered) && member.discovered.seen_at &&
-                member.observed_at) {
+            if (observe::is_container(member) && member.discovered.seen_at && member.observed_at) {
                 unlisted.push_back(&member.discovered);
             }
         }

@@ -138,24 +138,30 @@ private:
         }
         const bool has_leader_without_address =
             std::ranges::any_of(status_.members, [](const MemberHealth& one) {
-                return one.role == Role::gone && one.may_have_led && !one.postgres &&
-                       !observe::is_container(one.discovered);
+                return one.role == Role::gone && observe::notes_of(one).may_have_led &&
+                       !one.postgres && !observe::is_container(one);
             });
         for (MemberHealth& member : status_.members) {
             if (!member.error || member.role_source != FactSource::none) {
                 continue;
             }
-            member.may_have_led |= memory_of(member.discovered).was_primary;
-            if (!described_.lists_all_published ||
-                memory_of(member.discovered).led_by == view_.lock_holder()) {
-                continue;
-            }
-            if (!member.patroni_name.empty()) {
-                member.may_have_led |= has_unknown_recent_leader();
-            } else if (has_unknown_recent_leader() || has_leader_without_address) {
-                member.may_have_led |= !may_be_streaming(member, status_);
+            if (observe::memory_of(member).was_primary ||
+                may_be_unknown_leader(member, has_leader_without_address)) {
+                observe::set_may_have_led(member, true);
             }
         }
+    }
+
+    bool may_be_unknown_leader(const MemberHealth& member, bool has_leader_without_address) const {
+        if (!described_.lists_all_published ||
+            observe::memory_of(member).led_by == view_.lock_holder()) {
+            return false;
+        }
+        if (!member.patroni_name.empty()) {
+            return has_unknown_recent_leader();
+        }
+        return (has_unknown_recent_leader() || has_leader_without_address) &&
+               !may_be_streaming(member, status_);
     }
 
     bool is_in_kubernetes() const {

@@ -1,7 +1,7 @@
 #include "roster/container_names.hpp"
 
 #include "codec/member_names.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 
 #include <algorithm>
 #include <set>
@@ -17,7 +17,11 @@ enum class Suffix { none, docker_host, api_host, api, key };
 const std::string& key_of(const RosterEntry& member) {
     return member.memory.key;
 }
-using patroni::key_of;  // For a DiscoveredMember.
+
+/// The roster has not given it a key yet.
+const std::string& key_of(const DiscoveredMember& member) {
+    return member.registrator_id;
+}
 
 template <class Member>
 void set_name(Member& member, Suffix suffix) {

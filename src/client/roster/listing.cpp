@@ -1,7 +1,7 @@
 #include "roster/listing.hpp"
 
 #include "codec/gone_members.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -118,8 +118,8 @@ std::string make_key() {
     return std::to_string(++last);
 }
 
-RosterState adopt(Discovery known, Seeds::Kind source) {
-    RosterState state = to_roster_state(std::move(known));
+RosterState adopt(const Known& known, Seeds::Kind source) {
+    RosterState state = to_roster_state(known);
     add_keys(state.members, source);
     return state;
 }
@@ -150,7 +150,13 @@ void add_keys(Members& members, Seeds::Kind source) {
 }
 
 Census make_census(Discovery found, RosterState known, Seeds::Kind source, WallTime now) {
-    Census listed = to_census(std::move(found));
+    Census listed;
+    listed.members = to_entries(std::move(found.members));
+    listed.clusters = std::move(found.clusters);
+    listed.seed_overview = std::move(found.seed_overview);
+    listed.seed = std::move(found.seed);
+    listed.source = std::move(found.source);
+    listed.problems = std::move(found.problems);
     add_keys(listed.members, source);
     listed.found_at = now;
     listed.promotions_due = std::move(known.promotions_due);

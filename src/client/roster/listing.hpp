@@ -20,8 +20,8 @@ bool lists_addresses(Seeds::Kind source);
 std::string make_key();
 
 /// Converts the members that a user has passed, and gives them keys.
-RosterState adopt(Discovery known, Seeds::Kind source);
-/// Members from `Client::discover`, or from the files of earlier releases, have no keys.
+RosterState adopt(const Known& known, Seeds::Kind source);
+/// Members from a listing, or from the files of earlier releases, have no keys.
 void add_keys(Members& members, Seeds::Kind source);
 
 /// Completes the members that the source has just listed, and adds the missing ones. Containers

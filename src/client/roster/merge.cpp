@@ -4,7 +4,6 @@
 #include "base/cluster_name.hpp"
 #include "base/sort_by.hpp"
 #include "codec/gone_members.hpp"
-#include "codec/public_members.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -22,6 +21,8 @@ namespace {
 /// Members that are missing for longer were removed on purpose, except for the last replica.
 constexpr std::chrono::hours k_missed{24};
 constexpr std::chrono::minutes k_longest_ttl{5};
+/// The oldest are dropped first.
+constexpr std::size_t k_most_missing_members = 100;
 /// If registrator stops, the keys of all its containers expire.
 constexpr std::size_t k_most_missing_containers = 10'000;
 
@@ -201,8 +202,8 @@ Members still_expected(Members missing, const Members& listed, WallTime listed_a
     missing = expected_back(missing, listed, now);
     sort_by(missing, [&](const RosterEntry& member) { return now - last_sighting(member); });
     const bool has_containers = std::ranges::any_of(missing, &RosterEntry::is_container);
-    missing.resize(std::min(
-        missing.size(), has_containers ? k_most_missing_containers : Discovery::k_most_vanished));
+    missing.resize(std::min(missing.size(),
+                            has_containers ? k_most_missing_containers : k_most_missing_members));
     for (RosterEntry& member : missing) {
         if (!member.is_container() && !member.memory.is_forgotten && has_new_name(member, listed)) {
             mark_forgotten(member, now);
@@ -300,23 +301,3 @@ void mark_forgotten(RosterEntry& member, WallTime now) {
 }
 
 }  // namespace patroni::roster
-
-namespace patroni {
-
-void Discovery::remember(std::vector<DiscoveredMember> named, WallTime now) {
-    members = to_public(roster::merge_members(to_entries(std::move(named)),
-                                              to_entries(std::move(members)), found_at, now));
-    found_at = now;
-}
-
-std::vector<DiscoveredMember> Discovery::vanished(
-    const std::set<std::pair<std::string, std::string>>& named, WallTime now) const {
-    roster::Members listed;
-    for (const auto& [scope, name] : named) {
-        listed.push_back({.name = name, .scope = scope});
-    }
-    return to_public(
-        roster::match_members(listed, to_entries(members), found_at, now, [](auto&, auto&&) {}));
-}
-
-}  // namespace patroni

@@ -4,8 +4,9 @@
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
 #include "codec/member_names.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "observe/member_identity.hpp"
+#include "report/cluster_notes.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -45,6 +46,20 @@ bool forget_silent_clusters(Members& members, WallTime now) {
         }
     }
     return has_forgotten;
+}
+
+/// For a source that has Patroni's names. Returns false if it still lists a member.
+bool forget_unlisted(Members& members, WallTime now) {
+    const auto is_unlisted = [](const RosterEntry& member) {
+        return member.seen_at && !member.is_found_by_address();
+    };
+    if (members.empty() || !std::ranges::all_of(members, is_unlisted)) {
+        return false;
+    }
+    for (RosterEntry& member : members) {
+        mark_forgotten(member, now);
+    }
+    return true;
 }
 
 Error several_are_meant(std::string_view name, const std::vector<RosterEntry*>& members) {
@@ -137,6 +152,11 @@ std::vector<std::string> Roster::scopes() const {
     return scopes;
 }
 
+KnownStore Roster::store() const {
+    const std::lock_guard lock(mutex_);
+    return facts_.store;
+}
+
 Value Roster::config_of(const std::string& scope) const {
     const std::lock_guard lock(mutex_);
     const auto found = facts_.configs.find(scope);
@@ -177,8 +197,8 @@ void Roster::on_report(const StatusReport& report, const std::string& scope) {
         if (!selects_cluster(scope, cluster.scope)) {
             continue;
         }
-        if (cluster.promotion_due_since) {
-            facts_.promotions_due.emplace(cluster.scope, *cluster.promotion_due_since);
+        if (const auto since = report::promotion_due_since(cluster)) {
+            facts_.promotions_due.emplace(cluster.scope, *since);
         }
         add_absent(cluster);
     }
@@ -197,9 +217,8 @@ void Roster::on_observed(const std::vector<observe::ObservedCluster>& clusters) 
 
 void Roster::add_absent(const observe::ClusterRef& cluster) {
     for (const MemberHealth& row : cluster.members) {
-        if (!row.observed_at && row.discovered.name &&
-            !observe::is_found_by_address(row.discovered)) {
-            RosterEntry& absent = absent_.emplace_back(to_entry(row.discovered));
+        if (!row.observed_at && row.discovered.name && !observe::is_found_by_address(row)) {
+            RosterEntry& absent = absent_.emplace_back(observe::entry_of(row));
             absent.memory.patroni_name = *std::exchange(absent.name, row.name);
             absent.scope = cluster.scope;
         }
@@ -258,10 +277,7 @@ Result<bool> Roster::forget(std::string_view name, std::string_view scope, WallT
         }
     }
     if (meant.empty()) {
-        const auto cluster = by_scope_.find(std::string(name));
-        const bool is_cluster =
-            !name.empty() && cluster != by_scope_.end() && (scope.empty() || scope == name);
-        return (is_cluster && forget_silent_clusters(cluster->second, now)) || is_already_forgotten;
+        return is_already_forgotten;
     }
     if (meant.size() > 1) {
         return several_are_meant(name, meant);
@@ -270,6 +286,20 @@ Result<bool> Roster::forget(std::string_view name, std::string_view scope, WallT
     mark_forgotten(
         reported.empty() ? member : entry_of(member.memory.patroni_name, *member.scope, now), now);
     return true;
+}
+
+bool Roster::forget_cluster(std::string_view scope, WallTime now) {
+    if (scope.empty()) {
+        return false;
+    }
+    const std::lock_guard lock(mutex_);
+    bool has_forgotten = false;
+    for (auto& [own_scope, members] : by_scope_) {
+        if (selects_cluster(scope, own_scope)) {
+            has_forgotten |= forget_silent_clusters(members, now) || forget_unlisted(members, now);
+        }
+    }
+    return has_forgotten;
 }
 
 void Roster::forget_in_dcs(const std::string& name, const std::string& scope, WallTime now) {

@@ -33,6 +33,7 @@ public:
     /// Those of a cluster that the source no longer lists, including the forgotten ones.
     Members missing(const std::string& scope) const;
     std::vector<std::string> scopes() const;
+    KnownStore store() const;
     /// The last known dynamic configuration; null: unknown.
     Value config_of(const std::string& scope) const;
 
@@ -48,8 +49,10 @@ public:
     void on_cluster(const Cluster& cluster, WallTime now);
     void on_cluster_removed(const std::string& scope);
 
-    /// See `Client::forget`.
+    /// See `Client::forget_member`.
     Result<bool> forget(std::string_view name, std::string_view scope, WallTime now);
+    /// See `Client::forget_cluster`.
+    bool forget_cluster(std::string_view scope, WallTime now);
     /// Forgets a member by its scope and its name in the DCS, even if it was never listed.
     void forget_in_dcs(const std::string& name, const std::string& scope, WallTime now);
 

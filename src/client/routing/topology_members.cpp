@@ -58,7 +58,7 @@ TopologyMember make_member(const MemberHealth& row, const TopologyMember* before
     }
     member.pooler = before->pooler;
     // In failsafe mode, a primary outlives its member key.
-    if (!member.postgres && !observe::is_container(row.discovered)) {
+    if (!member.postgres && !observe::is_container(row)) {
         member.postgres = before->postgres;
     }
     if (row.role_source == FactSource::none) {

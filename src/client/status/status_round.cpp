@@ -503,7 +503,6 @@ Result<StatusReport> StatusRound::make_report() {
         report::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
     }
     members_.roster().on_report(report, memory_->poll.only_scope);
-    report.store = members_.discovery().store;
     report.observed_at = wall_now();
     report.elapsed = duration_cast<microseconds>(steady_now() - started_at_);
     return report;

@@ -1,7 +1,7 @@
 #include "client_config/known_members.hpp"
 
 #include "base/wall_now.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "roster/roster.hpp"
 #include "support/test_with_folder.hpp"
 

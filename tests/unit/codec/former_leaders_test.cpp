@@ -1,6 +1,6 @@
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 
 #include <gtest/gtest.h>
 
@@ -142,7 +142,7 @@ TEST(VanishedMembers, OmitsForgottenMembers) {
 }
 
 TEST(VanishedMembers, SameAddressesAreARename) {
-    Discovery known;
+    Known known;
     const auto now = at("2026-12-20T10:00:00+00:00");
     known.remember({to_public(seen_as("pg3"))}, now);
     known.remember({to_public(seen_as("db3"))}, now);

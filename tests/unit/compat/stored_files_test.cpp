@@ -4,7 +4,7 @@
 #include "check_patroni/state_file.hpp"
 #include "client_config/known_members.hpp"
 #include "client_config/known_partners.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "codec/source_name.hpp"
 #include "console/fleet/memory_codec.hpp"
 #include "console/history/event_history.hpp"

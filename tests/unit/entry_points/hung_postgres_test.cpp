@@ -64,7 +64,7 @@ TEST_F(ClientsOfAHungPostgres, ARepeatedStatusDoesNotQueryItsPatroniUntilItRespo
 }
 
 TEST_F(ClientsOfAHungPostgres, ANewRunChecksAMemberThatDidNotRespondToTheLastOne) {
-    Discovery known = Client(dcs()).discover(60s);
+    Known known = Client(dcs()).discover(60s);
     known.found_at =
         std::chrono::time_point_cast<WallTime::duration>(std::chrono::system_clock::now());
     known.members.at(1).silent_since = known.found_at;

@@ -125,7 +125,7 @@ TEST_F(EndedContainers, AreNotHiddenByAFormerLeaderThatIsStillListed) {
 
 TEST_F(EndedContainersOfOldPatroni, AreNoMembersForRouting) {
     const Seeds seeds = Seeds::registrator(url_).value();
-    Discovery known;
+    Known known;
     known.remember(
         {{.name = "container-pg3",
           .scope = "batman",

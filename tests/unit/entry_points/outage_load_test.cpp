@@ -309,7 +309,7 @@ TEST(TimeLimitOfStatus, LeavesTheHandshakeOfAMemberAllOfItsTime) {
 
 TEST(LoadWithALostDcs, MembersGetOnlyStatusRequests) {
     LonePrimary member;  // It still has its DCS, but the client cannot know that.
-    Discovery known;
+    Known known;
     known.members.push_back({.name = "pg1",
                              .scope = "demo",
                              .api = member.api(),
@@ -422,7 +422,7 @@ TEST(StartInFailsafeMode, FindsAPrimaryWhoseKeysHaveExpired) {
     sim.put(SimulatedStore::etcd3, "/service/batman/config",
             R"({"ttl": 30, "failsafe_mode": true})");
     sim.advance(30s);
-    const Discovery known = Client(seeds).discover(30s);
+    const Known known = Client(seeds).discover(30s);
     sim.partition("pg1");
     sim.advance(60s);
     ASSERT_EQ(sim.leader(), std::nullopt);

@@ -20,7 +20,7 @@ protected:
     LocalDcsNodeIsDown() { sim.add_cluster({}); }
 
     Discovery only(const std::string& name) const {
-        Discovery known;
+        Known known;
         DiscoveredMember& own = known.members.emplace_back();
         own.name = name;
         own.scope = "batman";

@@ -45,7 +45,7 @@ protected:
         return std::nullopt;
     }
 
-    Client client_of(const std::string& scope, Discovery known = {}) const {
+    Client client_of(const std::string& scope, Known known = {}) const {
         Seeds seeds = directory;
         seeds.scope = scope;
         return Client(seeds, {.known = std::move(known), .reports_only_scope = true});

@@ -159,7 +159,7 @@ TEST(Monitor, StartsWithoutTheDcs) {
         Simulator sim;
         sim.add_cluster({});
         sim.fault_etcd(fault);
-        Discovery known;
+        Known known;
         for (const char* name : {"pg2", "pg1"}) {
             known.members.emplace_back().api = Origin{false, sim.api(name)};
             known.members.back().postgres = sim.postgres(name);

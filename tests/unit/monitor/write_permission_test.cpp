@@ -86,7 +86,7 @@ TEST_F(WritePermissionTest, IsNotPassedToAnotherProcessBeforeTheLeaderHasRespond
     const auto passed = [this] {
         std::chrono::milliseconds permission{-1};
         client_.run([&] {
-            ClusterWatcher& watcher = monitor_.impl()->watcher();
+            ClusterWatcher& watcher = impl_of(monitor_)->watcher();
             watcher.renew_write_permissions();
             permission = watcher.write_permission("", std::nullopt);
         });

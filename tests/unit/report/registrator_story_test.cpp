@@ -1,7 +1,7 @@
 // The first use case of the library: two containers in registrator's directory, with the responses
 // of Patroni 0.90.
 #include "codec/member_decoder.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "dcs/etcd2/etcd2_dialogues.hpp"
 #include "discovery/registrator.hpp"
 #include "support/store_samples.hpp"

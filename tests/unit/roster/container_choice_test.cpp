@@ -63,7 +63,7 @@ TEST_F(ChoiceOfCluster, ReachesEachContainerByTheNameThatDiscoverLists) {
 TEST_F(ChoiceOfCluster, DoesNotTrustItsMemoryWhenAKeyLeadsToAnotherCluster) {
     Client client(seeds());
     client.status(k_limit);
-    Discovery known = client.known();
+    Known known = client.known();
     for (DiscoveredMember& member : known.members) {
         if (member.api->address == sim_.api("a3")) {
             member.scope = "b";
@@ -78,7 +78,7 @@ TEST_F(ChoiceOfCluster, DoesNotTrustItsMemoryWhenAKeyLeadsToAnotherCluster) {
 TEST_F(ChoiceOfCluster, AChangeFindsAMemberThatItRemembersInAnotherCluster) {
     Client client(seeds());
     client.status(k_limit);
-    Discovery known = client.known();
+    Known known = client.known();
     for (DiscoveredMember& member : known.members) {
         if (member.api->address == sim_.api("b1")) {
             member.scope = "a";
@@ -124,7 +124,7 @@ TEST_F(ChoiceOfCluster, AWaitDoesNotSaveTheMissingContainersOfOtherClusters) {
     unlist("b2");
     Discovery saved;
     Maintenance(seeds(), {.known = client.known(),
-                          .save_known = [&](auto&, const Discovery& known) { saved = known; }})
+                          .save_known = [&](auto&, const Known& known) { saved = known; }})
         .run(WaitFor{.cluster = "a"}, {.timeout = k_limit});
     EXPECT_EQ(saved.members.size(), 3U);
 }

@@ -1,6 +1,6 @@
 // Which missing members are still reported after a day.
 #include "base/wall_now.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "roster/merge.hpp"
 #include "unit/roster/directory_fixture.hpp"
 

@@ -73,7 +73,7 @@ TEST_F(AddressMap, IsNotRemembered) {
         client.status(30s);
         Monitor monitor(seeds);
         monitor.select({}, 30s);
-        for (const Discovery& known : {client.known(), monitor.known()}) {
+        for (const Known& known : {client.known(), monitor.known()}) {
             EXPECT_THAT(known_to_json(known), HasSubstr(private_host("pg1")));
             EXPECT_THAT(known_to_json(known), Not(HasSubstr(sim.postgres("pg1").text())));
         }

@@ -45,7 +45,7 @@ protected:
 
     Simulator sim;
     Seeds seeds;
-    Discovery known;
+    Known known;
 };
 
 TEST_F(StatusWithASlowSource, WaitsForItWithoutKnownMembers) {

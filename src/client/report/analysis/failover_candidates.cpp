@@ -11,6 +11,7 @@
 #include "observe/member_notes.hpp"
 #include "report/analysis/cluster_problems.hpp"
 #include "report/analysis/promotion_rules.hpp"
+#include "report/cluster_notes.hpp"
 #include "report/standby_progress.hpp"
 
 #include <algorithm>
@@ -177,7 +178,7 @@ void check_promotion(ClusterStatus& cluster, const observe::PublishedView& publi
         std::array{problem_kind::store_silent, problem_kind::store_unseen, problem_kind::failsafe},
         [&](const char* kind) { return cluster.has_problem(kind); });
     if (is_attempt && cluster.leader() == nullptr) {
-        cluster.promotion_due_since = before;
+        set_promotion_due_since(cluster, before);
     }
     if (cluster.lock_holder || next == cluster.members.end() || !cluster.primaries_seen.empty() ||
         cluster.leader() != nullptr || cluster.lock_source == FactSource::none || !has_store ||
@@ -190,7 +191,7 @@ void check_promotion(ClusterStatus& cluster, const observe::PublishedView& publi
         since = std::min(
             since, *std::max(stored->lock_expired_at, started ? started->time : std::nullopt));
     }
-    cluster.promotion_due_since = since;
+    set_promotion_due_since(cluster, since);
     if (auto problem = overdue_promotion(published, since, *next->observed_at)) {
         cluster.problems.push_back(*std::move(problem));
     }

@@ -43,8 +43,8 @@ const std::optional<std::string>& successor(const ClusterStatus& cluster) {
 }
 
 bool may_have_led(const MemberHealth& member, const ClusterStatus& cluster) {
-    if (member.may_have_led || !cluster.primary) {
-        return member.may_have_led;
+    if (observe::notes_of(member).may_have_led || !cluster.primary) {
+        return observe::notes_of(member).may_have_led;
     }
     // In Kubernetes, a pod keeps its last annotation, and member keys do not expire.
     const bool is_published_as_primary = member.role != Role::gone &&
@@ -52,7 +52,7 @@ bool may_have_led(const MemberHealth& member, const ClusterStatus& cluster) {
                                          parse_role(member.role_reported) == Role::primary;
     // Without the DCS, only the members that were remembered from it are known.
     const bool is_remembered_as_leader = member.error && cluster.lock_source == FactSource::none &&
-                                         to_entry(member.discovered).was_primary();
+                                         observe::entry_of(member).was_primary();
     return is_published_as_primary || is_remembered_as_leader;
 }
 

@@ -13,6 +13,7 @@
 #include "observe/member_health.hpp"
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
+#include "observe/member_notes.hpp"
 #include "observe/replica_judgement.hpp"
 #include "observe/standby_evidence.hpp"
 
@@ -69,7 +70,7 @@ public:
                        "container has stopped, or the member was removed");
         } else if (member_.role == Role::gone) {
             add_reason(problem_kind::gone,
-                       codec::is_key(member_.named_in)
+                       codec::is_key(observe::notes_of(member_).named_in)
                            ? "its member key has expired (" + member_.named_by +
                                  " still lists it): Patroni there is stopped or hung"
                            : "was in the DCS earlier, and is not there now: "
@@ -129,7 +130,7 @@ private:
         if (member_.error) {
             add_mismatch("");
         }
-        if (member_.discovered.seen_at && !observe::is_container(member_.discovered)) {
+        if (member_.discovered.seen_at && !observe::is_container(member_)) {
             add_reason(
                 problem_kind::gone,
                 "responds, but its member key has expired: its Patroni cannot reach the DCS, "

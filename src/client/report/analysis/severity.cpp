@@ -22,8 +22,8 @@ constexpr seconds k_max_paused_hold{10};
 /// PostgreSQL is known to be closed too.
 bool has_sign_of_life(const ClusterStatus& cluster) {
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
-        if (parse_role(member.role_reported) == Role::replica && !member.may_have_led &&
-            member.holds_lock != true) {
+        if (parse_role(member.role_reported) == Role::replica &&
+            !observe::notes_of(member).may_have_led && member.holds_lock != true) {
             return false;
         }
         if (observe::notes_of(member).postgres_refuses_logins) {

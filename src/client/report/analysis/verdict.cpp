@@ -3,7 +3,6 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
-#include "codec/public_members.hpp"
 #include "observe/member_health.hpp"
 #include "observe/member_kind.hpp"
 #include "observe/member_notes.hpp"
@@ -44,7 +43,7 @@ bool may_be_primary(const MemberHealth& member) {
     if (has_responded(member)) {
         return has_unknown_role(member);
     }
-    if (memory_of(member.discovered).was_primary && runs_without_patroni(member)) {
+    if (observe::memory_of(member).was_primary && runs_without_patroni(member)) {
         return true;
     }
     return !observe::has_left(member) && !has_no_patroni(member);
@@ -67,7 +66,9 @@ std::string last_leader(const ClusterStatus& cluster) {
     if (cluster.lock_holder) {
         return *cluster.lock_holder;
     }
-    const auto may_have_led = [](const MemberHealth& member) { return member.may_have_led; };
+    const auto may_have_led = [](const MemberHealth& member) {
+        return observe::notes_of(member).may_have_led;
+    };
     return std::ranges::count_if(cluster.members, may_have_led) == 1
                ? std::ranges::find_if(cluster.members, may_have_led)->name
                : std::string();
@@ -92,7 +93,7 @@ bool may_have_other_problem(const ClusterStatus& cluster) {
            std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
                return member.holds_lock != true && member.postgres_listens == true &&
                       !has_responded(member) &&
-                      (member.may_have_led || member.role == Role::primary);
+                      (observe::notes_of(member).may_have_led || member.role == Role::primary);
            });
 }
 
@@ -267,7 +268,7 @@ bool has_hidden_primary(const ClusterStatus& cluster) {
         });
     return !reports_replication &&
            std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
-               return (member.may_have_led || member.holds_lock == true) &&
+               return (observe::notes_of(member).may_have_led || member.holds_lock == true) &&
                       member.postgres_listens == true;
            });
 }
