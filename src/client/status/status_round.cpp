@@ -8,6 +8,7 @@
 #include "listing/other_members.hpp"
 #include "observe/cluster_request.hpp"
 #include "observe/dcs_contact.hpp"
+#include "report/last_leader.hpp"
 #include "report/published_status.hpp"
 #include "requests/port_probe.hpp"
 #include "rest/address_map.hpp"
@@ -466,6 +467,20 @@ void StatusRound::finish(Result<StatusReport> report) {
     std::exchange(done_, nullptr)(std::move(report));
 }
 
+/// Call it before the roster gets this round, which changes the times of its sightings.
+void StatusRound::mark_last_leaders() {
+    Census& polled = members_.discovery();
+    for (auto& [name, cluster] : polled.clusters) {
+        if (cluster.leader) {
+            continue;
+        }
+        if (const auto last =
+                report::remembered_leader(cluster, members_.roster().members_of(name))) {
+            report::mark_last_leader(cluster, *last, polled, members_.observations());
+        }
+    }
+}
+
 /// A cancelled round has no report: members without a response would look unreachable.
 Result<StatusReport> StatusRound::make_report() {
     if (is_cancelled_) {
@@ -479,6 +494,7 @@ Result<StatusReport> StatusRound::make_report() {
         remember_list();
     }
     queries_.clear();  // Each handle keeps the memory of its finished query.
+    mark_last_leaders();
     const Findings found = findings();
     roster::ContainerNames names;
     update_roster(found, names, members_.roster());

@@ -104,6 +104,7 @@ private:
     void check_former_leaders(std::size_t overview);
     void end_step();
     void finish(Result<StatusReport> report);
+    void mark_last_leaders();
     Result<StatusReport> make_report();
 
     requests::Dispatcher& dispatcher_;
