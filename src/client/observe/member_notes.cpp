@@ -19,13 +19,15 @@ std::optional<std::int64_t> own_timeline(const MemberHealth& member) {
 }
 
 const MemberNotes& notes_of(const MemberHealth& member) {
+    static const NeverDestroyed<MemberNotes> none;
     const auto* notes = StatusAccess::notes(member);
-    return notes != nullptr ? notes->evidence : never_destroyed<MemberNotes>();
+    return notes != nullptr ? notes->evidence : none.value;
 }
 
 const MemberMemory& memory_of(const MemberHealth& member) {
+    static const NeverDestroyed<MemberMemory> none;
     const auto* notes = StatusAccess::notes(member);
-    return notes != nullptr ? notes->memory : never_destroyed<MemberMemory>();
+    return notes != nullptr ? notes->memory : none.value;
 }
 
 RosterEntry entry_of(const MemberHealth& member) {
