@@ -115,7 +115,7 @@ void ChangeDialog::print_step(const std::string& about, std::string_view command
     } else if (progress.kind == patroni::Progress::Kind::refused) {
         fail(about, command, *progress.step->error);
     } else {
-        const auto report = conclude(command, progress.cluster, *progress.step);
+        const auto report = conclude(command, progress.scope, *progress.step);
         terminal_.out(render::step_line(about, report, access_.reporter().format()));
         print_advice(terminal_, report.advice);
     }

@@ -22,14 +22,17 @@ public:
 
     /// Runs a task that changes clusters. With --yes, the user is not asked.
     template <class Task>
-    patroni::Result<typename Task::Report> run(Task task, ClusterAccess::OnStep on_step = {}) {
+    patroni::Result<typename Task::Report> run(Task task, std::string scope,
+                                               patroni::AcceptedRisks accept,
+                                               patroni::Dialog<typename Task::Report> dialog,
+                                               ClusterAccess::OnStep on_step = {}) {
         if (options_.yes) {
-            task.dialog.confirm = nullptr;
+            dialog.confirm = nullptr;
             access_.catch_signals();  // So that the result says that nothing was sent.
         } else if (!options_.dry_run) {
             access_.restart_limit();  // The task starts its whole limit again after the question.
         }
-        return access_.run(std::move(task), std::move(on_step));
+        return access_.run(std::move(task), std::move(scope), accept, std::move(dialog), std::move(on_step));
     }
     /// Asks the user. If data can be lost, the user must type the name of the cluster. Throws
     /// Failure (config) without a terminal.

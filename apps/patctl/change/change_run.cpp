@@ -23,6 +23,24 @@ using patroni::Error;
 using patroni::OutcomeKind;
 using patroni::Result;
 
+/// True if a person confirms the warnings of the plan, or would without --dry-run.
+bool has_person(const Options& options) {
+    return options.was_confirmed || (!options.yes && !options.is_for_program);
+}
+
+/// --anyway accepts every risk, and a person those that the plan shows. A switchover or a move
+/// between sites is expected to do no harm, so there an option must name the risk.
+patroni::AcceptedRisks accepted_risks(const patroni::Action& action, const Options& options) {
+    const bool needs_option = std::holds_alternative<patroni::Switchover>(action) ||
+                              std::holds_alternative<patroni::DemoteCluster>(action) ||
+                              std::holds_alternative<patroni::PromoteCluster>(action);
+    const bool accepts_shown = options.anyway || (!needs_option && has_person(options));
+    return {.data_loss = accepts_shown || options.accepts_data_loss,
+            .downtime = accepts_shown || options.accepts_downtime,
+            .asynchronous = std::holds_alternative<patroni::Failover>(action),
+            .failed_checks = options.anyway};
+}
+
 class ChangeRun {
 public:
     ChangeRun(std::string_view command, const Options& options, Terminal& terminal)
@@ -60,9 +78,8 @@ private:
                 return made;
             }
         }
-        auto partner = partner_source(options_, access_.source(), terminal_);
-        if (!partner) {
-            return std::move(partner).error();
+        if (auto completed = set_partner(action); !completed) {
+            return completed;
         }
         const auto on_plan = [this](const patroni::ChangeReport& planned) {
             report_ = planned;
@@ -72,15 +89,29 @@ private:
             print_risks();
             return dialog_.confirm(planned.plan.scope, is_destructive());
         };
-        auto report = dialog_.run(patroni::Change{.action = std::move(action),
-                                                  .cluster = cluster_,
-                                                  .restarts_any = options_.any,
-                                                  .dialog = {on_plan, confirm},
-                                                  .partner = *std::move(partner)});
+        const patroni::AcceptedRisks accept = accepted_risks(action, options_);
+        auto report = std::visit(
+            [&](auto& task) {
+                return dialog_.run(std::move(task), cluster_, accept, {on_plan, confirm});
+            },
+            action);
         if (!report) {
             return std::move(report).error();
         }
         report_ = *std::move(report);
+        return {};
+    }
+
+    Result<void> set_partner(patroni::Action& action) {
+        auto partner = partner_source(options_, access_.source(), terminal_);
+        if (!partner) {
+            return std::move(partner).error();
+        }
+        if (auto* demotion = std::get_if<patroni::DemoteCluster>(&action)) {
+            demotion->partner = *std::move(partner);
+        } else if (auto* promotion = std::get_if<patroni::PromoteCluster>(&action)) {
+            promotion->partner = *std::move(partner);
+        }
         return {};
     }
 
@@ -93,7 +124,7 @@ private:
         if (read->seen.config.if_object() == nullptr && !options_.replace_file) {
             return {};
         }
-        auto made = make_action(read->seen, server_login(), [this](patroni::Action draft) {
+        auto made = make_action(read->seen, server_login(), [this](patroni::ChangeConfig draft) {
             access_.restart_limit();
             return access_.preview(cluster_, std::move(draft));
         });
@@ -256,10 +287,6 @@ private:
 };
 
 }  // namespace
-
-bool has_person(const Options& options) {
-    return options.was_confirmed || (!options.yes && !options.is_for_program);
-}
 
 int run_change(std::string_view command, patroni::Action action, const Options& options,
                Terminal& terminal, const ActionMaker& make_action) {

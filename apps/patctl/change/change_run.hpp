@@ -15,17 +15,13 @@
 
 namespace patctl {
 
-/// Returns the checked plan of an action, without carrying it out.
-using Preview = std::function<patroni::Result<patroni::OperationPlan>(patroni::Action)>;
+/// Returns the checked plan of a change, without carrying it out.
+using Preview = std::function<patroni::Result<patroni::OperationPlan>(patroni::ChangeConfig)>;
 
 /// Makes an action from the present state of the cluster, for example from an edited configuration.
 using ActionMaker = std::function<patroni::Result<patroni::Action>(
     const patroni::Cluster& seen, const patroni::postgres::ServerLogin& login,
     const Preview& preview)>;
-
-/// True if a person confirms the warnings of the plan, or would without --dry-run. That accepts
-/// their risks.
-bool has_person(const Options& options);
 
 /// Runs a command that makes one change: shows the plan, asks for confirmation, carries the change
 /// out, and waits until the cluster shows it. The result of `make_action` replaces `action`.

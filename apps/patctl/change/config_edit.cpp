@@ -146,22 +146,19 @@ void write_texts(Value& patch) {
 }
 
 /// If the present configuration cannot be read, the draft replaces it.
-ChangeConfig change_of(const patroni::Cluster& seen, const Draft& draft, const Options& options) {
+ChangeConfig change_of(const patroni::Cluster& seen, const Draft& draft) {
     const bool is_known = seen.config.if_object() != nullptr;
     Value patch = is_known ? patch_between(seen.config, draft.config) : draft.config;
     write_texts(patch);
-    return {.patch = std::move(patch),
-            .anyway = options.anyway,
-            .places = draft.places,
-            .replaces = !is_known};
+    return {.patch = std::move(patch), .replaces = !is_known, .places = draft.places};
 }
 
 /// The server also has the parameters of its extensions, and the limits of its build.
 Result<void> check_with_server(const patroni::Cluster& seen, const ServerLogin& login,
-                               const ChangeConfig& change, Terminal& terminal) {
+                               const ChangeConfig& change, const Options& options, Terminal& terminal) {
     const auto* leader = seen.leader ? seen.find(*seen.leader) : nullptr;
     const Value parameters = parameters_in(change);
-    if (change.anyway || leader == nullptr || parameters.if_object()->empty()) {
+    if (options.anyway || leader == nullptr || parameters.if_object()->empty()) {
         return {};
     }
     const auto settings = patroni::server_files::server_settings(leader->postgres, login);
@@ -215,12 +212,12 @@ Result<void> edit(const patroni::Cluster& seen, const ServerLogin& login, const 
         patroni::Error problem;
         if (settings) {
             draft.config = patroni::setting_checks::config_with_paths(*settings, seen.config);
-            const ChangeConfig change = change_of(seen, draft, options);
+            const ChangeConfig change = change_of(seen, draft);
             const auto plan = preview(change);
             const auto checked =
                 plan && plan->refusal && plan->refusal->reason == patroni::Reason::bad_request
                     ? Result<void>(refused(plan->refusal->message))
-                    : check_with_server(seen, login, change, terminal);
+                    : check_with_server(seen, login, change, options, terminal);
             if (checked) {
                 return {};
             }
@@ -244,7 +241,7 @@ Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const ServerLogin
     Draft draft{.config = seen.config, .places = {}};
     if (!options.replace_file && !options.apply_file && options.settings.empty()) {
         auto edited = edit(seen, login, preview, options, terminal, draft);
-        return edited ? Result<ChangeConfig>(change_of(seen, draft, options))
+        return edited ? Result<ChangeConfig>(change_of(seen, draft))
                       : std::move(edited).error();
     }
     if (options.replace_file) {
@@ -269,8 +266,8 @@ Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const ServerLogin
             return std::move(done).error();
         }
     }
-    ChangeConfig change = change_of(seen, draft, options);
-    auto checked = check_with_server(seen, login, change, terminal);
+    ChangeConfig change = change_of(seen, draft);
+    auto checked = check_with_server(seen, login, change, options, terminal);
     return checked ? Result<ChangeConfig>(std::move(change)) : std::move(checked).error();
 }
 

@@ -7,39 +7,23 @@
 #include <utility>
 
 namespace patctl {
-namespace {
-
-bool names_data_loss(const Options& options) {
-    return options.accepts_data_loss || options.anyway;
-}
-
-bool accepts_data_loss(const Options& options) {
-    return names_data_loss(options) || has_person(options);
-}
-
-}  // namespace
 
 int run_switchover(const Options& options, Terminal& terminal) {
     if (options.announced && options.switchover.at) {
         return report_failure(misuse("use either --scheduled or --announce"), terminal);
     }
-    patroni::Switchover action = options.switchover;
-    action.accept_data_loss = names_data_loss(options);
-    return run_change("switchover", action, options, terminal);
+    return run_change("switchover", options.switchover, options, terminal);
 }
 
 int run_failover(const Options& options, Terminal& terminal) {
     patroni::Failover action = options.failover;
-    action.accept_asynchronous = true;
-    action.accept_data_loss = accepts_data_loss(options);
     action.requires_catch_up = !options.anyway;
     return run_change("failover", action, options, terminal);
 }
 
 int run_reinit(const Options& options, Terminal& terminal) {
     patroni::ReinitializeMembers action{.which = selected_members(options),
-                                        .how = options.reinit,
-                                        .accept_data_loss = accepts_data_loss(options)};
+                                        .how = options.reinit};
     action.how.force = options.anyway;
     return run_change("reinit", action, options, terminal);
 }
@@ -55,7 +39,7 @@ int run_pause(const Options& options, Terminal& terminal) {
 
 int run_resume(const Options& options, Terminal& terminal) {
     return run_change(
-        "resume", patroni::SetPause{.on = false, .accept_data_loss = accepts_data_loss(options)},
+        "resume", patroni::SetPause{.on = false},
         options, terminal);
 }
 
@@ -91,19 +75,17 @@ int run_flush(const Options& options, Terminal& terminal) {
 }
 
 int run_remove(const Options& options, Terminal& terminal) {
-    return run_change("remove", patroni::RemoveCluster{.anyway = options.anyway}, options,
+    return run_change("remove", patroni::RemoveCluster{.waits_for_expiry = false}, options,
                       terminal);
 }
 
 int run_demote_cluster(const Options& options, Terminal& terminal) {
-    const patroni::DemoteCluster action{.source = options.standby_source,
-                                        .accept_data_loss = names_data_loss(options)};
+    const patroni::DemoteCluster action{.source = options.standby_source};
     return run_change("demote-cluster", action, options, terminal);
 }
 
 int run_promote_cluster(const Options& options, Terminal& terminal) {
-    const patroni::PromoteCluster action{.accept_data_loss = names_data_loss(options)};
-    return run_change("promote-cluster", action, options, terminal);
+    return run_change("promote-cluster", patroni::PromoteCluster{}, options, terminal);
 }
 
 }  // namespace patctl

@@ -39,14 +39,15 @@ public:
         if (const auto opened = access_.open_all(); !opened) {
             return dialog_.fail(host_, "drain", opened.error());
         }
-        const patroni::Drain task{.host = host_,
-                                  .cluster = options_.scope.value_or(""),
-                                  .group = options_.group,
-                                  .dialog = {std::bind_front(&DrainCommand::on_plan, this),
-                                             std::bind_front(&DrainCommand::confirm, this)}};
-        const auto report = dialog_.run(task, [this](const patroni::Progress& progress) {
-            dialog_.print_step(progress.cluster, "drain", progress);
-        });
+        const auto print_step = [this](const patroni::Progress& progress) {
+            dialog_.print_step(progress.scope, "drain", progress);
+        };
+        const auto report = dialog_.run(
+            patroni::Drain{.host = host_, .group = options_.group}, options_.scope.value_or(""),
+            {.downtime = options_.anyway, .failed_checks = options_.anyway},
+            {std::bind_front(&DrainCommand::on_plan, this),
+             std::bind_front(&DrainCommand::confirm, this)},
+            print_step);
         if (!report) {
             return dialog_.fail(host_, "drain", report.error());
         }
@@ -88,7 +89,7 @@ private:
         print_members(report);
         dialog_.print_findings(report.findings, "");
         for (const DrainedMember& member : report.members) {
-            dialog_.print_findings(member.findings, member.cluster);
+            dialog_.print_findings(member.findings, member.scope);
         }
         print_refusals(report);
     }
@@ -103,7 +104,7 @@ private:
         };
         print(report.findings, "");
         for (const DrainedMember& member : report.members) {
-            print(member.findings, member.cluster);
+            print(member.findings, member.scope);
         }
     }
 
@@ -113,9 +114,9 @@ private:
         }
         for (const DrainedMember& member : report.members) {
             if (const patroni::Finding* refusal = find_refusal(member.findings)) {
-                print_refusal(member.cluster, refused(dialog_.text_of(*refusal, member.cluster)));
+                print_refusal(member.scope, refused(dialog_.text_of(*refusal, member.scope)));
             } else if (member.error) {
-                print_refusal(member.cluster, *member.error);
+                print_refusal(member.scope, *member.error);
             }
         }
     }
@@ -134,7 +135,7 @@ private:
     void print_members(const DrainReport& report) const {
         std::set<std::string> clusters;
         for (const DrainedMember& member : report.members) {
-            clusters.insert(member.cluster);
+            clusters.insert(member.scope);
         }
         const auto leaders = count_of(report, &DrainedMember::is_leader);
         if (leaders == 0 && std::ranges::any_of(report.members, has_unknown_leader)) {
@@ -165,13 +166,13 @@ private:
         const std::string token_file = options.peer_token_file.value_or(
             has_consul_token ? "" : options.token_file.value_or(""));
         for (const DrainedMember& member : report.members) {
-            const auto until = silence(options, terminal_, token_file, member.cluster,
+            const auto until = silence(options, terminal_, token_file, member.scope,
                                        member.member, k_maintenance, SilenceEnd::at_recovery);
             if (!until) {
-                reporter_.warn(member.cluster, "alerts were not suppressed in the console: " +
+                reporter_.warn(member.scope, "alerts were not suppressed in the console: " +
                                                    to_line(until.error()));
             } else {
-                print_advice(terminal_, render::safe(member.cluster + ": " + member.member +
+                print_advice(terminal_, render::safe(member.scope + ": " + member.member +
                                                      " is silenced until " + *until +
                                                      ", or until it is back"));
             }
@@ -211,7 +212,7 @@ private:
                           : "To switch back:\n");
         for (const DrainedMember& old : report.members) {
             if (old.was_replaced) {
-                reporter_.say("  " + access_.command_line("switchover", old.cluster) +
+                reporter_.say("  " + access_.command_line("switchover", old.scope) +
                               " --candidate " + patroni::shell_word(old.member) +
                               dialog_.announce_option() + "\n");
             }

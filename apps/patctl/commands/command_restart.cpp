@@ -30,23 +30,24 @@ public:
             return fail(cluster.error());
         }
         const auto confirm = [this](const RollingRestartReport& planned) {
-            return dialog_.confirm(planned.cluster, false);
+            return dialog_.confirm(planned.scope, false);
         };
         const patroni::RollingRestart task{
             .which = selected_members(options_),
             .how = options_.restart,
-            .skips_recent = options_.resume,
-            .cluster = *cluster,
-            .dialog = {std::bind_front(&RollingCommand::print_plan, this), confirm}};
-        const auto report = dialog_.run(task, std::bind_front(&RollingCommand::print_step, this));
+            .skips_recent = options_.resume};
+        const auto report =
+            dialog_.run(task, *cluster, {.failed_checks = options_.anyway},
+                        {std::bind_front(&RollingCommand::print_plan, this), confirm},
+                        std::bind_front(&RollingCommand::print_step, this));
         if (!report) {
             return fail(report.error());
         }
         if (const patroni::Finding* refusal = find_refusal(report->findings)) {
-            return fail(refused(dialog_.text_of(*refusal, report->cluster)));
+            return fail(refused(dialog_.text_of(*refusal, report->scope)));
         }
         if (report->members.empty()) {
-            dialog_.print_empty_plan("restart", report->cluster, report->summary);
+            dialog_.print_empty_plan("restart", report->scope, report->summary);
             return exit_done;
         }
         print_result(*report);
@@ -59,10 +60,10 @@ private:
     void print_plan(const RollingRestartReport& report) {
         if (!report.summary.empty()) {
             const std::string about =
-                report.members.empty() ? "" : render::safe(report.cluster) + ": ";
+                report.members.empty() ? "" : render::safe(report.scope) + ": ";
             access_.reporter().say(about + report.summary + "\n");
         }
-        dialog_.print_findings(report.findings, report.cluster);
+        dialog_.print_findings(report.findings, report.scope);
     }
 
     void print_step(const patroni::Progress& progress) {
@@ -77,7 +78,7 @@ private:
 
     void print_result(const RollingRestartReport& report) {
         for (const patroni::Finding& problem : report.problems) {
-            print_advice(terminal_, dialog_.text_of(problem, report.cluster));
+            print_advice(terminal_, dialog_.text_of(problem, report.scope));
         }
         if (report.succeeded()) {
             access_.reporter().say(options_.dry_run ? "nothing was changed (--dry-run)\n"
@@ -91,7 +92,7 @@ private:
     void print_stop(const RollingRestartReport& report) {
         std::string text = "stopped";
         for (const patroni::Finding& fact : report.state) {
-            text += "; " + dialog_.text_of(fact, report.cluster);
+            text += "; " + dialog_.text_of(fact, report.scope);
         }
         if (!report.remaining.empty()) {
             text += "; the remaining members were not restarted. To continue:  " +
@@ -105,12 +106,12 @@ private:
             return {};
         }
         return "Another member is the leader now. To switch back:  " +
-               access_.command_line("switchover", report.cluster) + " --candidate " +
+               access_.command_line("switchover", report.scope) + " --candidate " +
                shell_word(report.old_leader) + dialog_.announce_option() + "\n";
     }
 
     std::string remaining_command(const RollingRestartReport& report) const {
-        std::string command = access_.command_line("restart", report.cluster) + " --rolling" +
+        std::string command = access_.command_line("restart", report.scope) + " --rolling" +
                               dialog_.announce_option() +
                               (options_.restart.only_if_pending ? " --pending" : "");
         if (options_.restart.postgres_version) {
@@ -157,7 +158,7 @@ int run_restart(const Options& options, Terminal& terminal) {
         const patroni::RestartMembers action{
             .which = selected_members(options),
             .how = options.restart,
-            .accept_downtime = options.accepts_downtime || options.anyway || has_person(options)};
+            .restarts_any = options.any};
         return run_change("restart", action, options, terminal);
     } catch (const patroni::Failure& failure) {
         return report_failure(failure.error(), terminal);

@@ -132,7 +132,9 @@ std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {
                                                                 : "") +
                 "\n";
     }
-    if (plan.leader_request && has_dcs) {
+    const bool changes_leader = std::holds_alternative<patroni::Switchover>(plan.action) ||
+ std::holds_alternative<patroni::Failover>(plan.action);
+    if (changes_leader && has_dcs) {
         text += "  if it does not respond: the request is written to the DCS\n";
     }
     std::vector<std::string> warnings = plan.warnings;
@@ -142,7 +144,7 @@ std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {
             text += "  " + finding.message + "\n";
         }
     }
-    if (plan.leader_request && plan.status) {
+    if (changes_leader && plan.status) {
         text += "Failover candidates:\n" + candidate_lines(*plan.status);
     }
     for (const auto& warning : warnings) {

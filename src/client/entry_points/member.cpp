@@ -30,7 +30,7 @@ public:
     using Done = Callback<void(Result<rest::AnyReply>)>;
 
     Impl(Runtime* runtime, Origin origin, const MemberOptions& options)
-        : loop_(runtime, {.max_connections = 1, .log = log_of(options)}),
+        : loop_(runtime, {.max_connections = 1, .log = options.log}),
           caller_(loop_.http(), make_member_access(std::move(origin), options)) {}
 
     CallLoop& loop() noexcept { return loop_; }

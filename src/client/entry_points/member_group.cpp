@@ -36,7 +36,7 @@ public:
     using Done = Hedge::Done;
 
     Impl(Runtime* runtime, std::vector<Origin> members, const MemberOptions& options)
-        : loop_(runtime, {.max_connections = members.size(), .log = log_of(options)}),
+        : loop_(runtime, {.max_connections = members.size(), .log = options.log}),
           members_(without_duplicates(std::move(members))) {
         if (members_.empty()) {
             throw Failure(Error{.kind = ErrorKind::config,
@@ -62,7 +62,7 @@ public:
             std::move(done),
             [this, request, deadline, hedge_after = options.hedge_after](Done next) {
                 const auto hedge = std::make_shared<Hedge>(
-                    loop_.runtime().impl().context, loop_.alive(), members_.size(), hedge_after,
+                    impl_of(loop_.runtime()).context, loop_.alive(), members_.size(), hedge_after,
                     [this, request, deadline](std::size_t index,
                                               Callback<void(Result<rest::AnyReply>)> on_response) {
                         // Without retries: the next member is queried instead.

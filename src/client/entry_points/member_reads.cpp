@@ -58,7 +58,7 @@ void request_config(requests::Dispatcher& dispatcher, const ClusterStatus& clust
 
 History read_member_history(const ClusterStatus& cluster, const ClientOptions& options,
                             std::chrono::milliseconds timeout) {
-    CallLoop loop(nullptr, {.log = log_of(options)});
+    CallLoop loop(nullptr, {.log = options.log});
     return loop.block<History>(timeout, [&](std::chrono::milliseconds left, auto done) {
         request_history(loop.dispatcher(), cluster,
                         access_with(options).to({}, deadline_after(left)), std::move(done));
@@ -67,7 +67,7 @@ History read_member_history(const ClusterStatus& cluster, const ClientOptions& o
 
 MemberStatus read_member_status(const Origin& api, const ClientOptions& options,
                                 std::chrono::milliseconds timeout) {
-    CallLoop loop(nullptr, {.log = log_of(options)});
+    CallLoop loop(nullptr, {.log = options.log});
     return loop.block<MemberStatus>(timeout, [&](std::chrono::milliseconds left, auto done) {
         loop.dispatcher().get_status(access_with(options).to(api, deadline_after(left)),
                                      std::move(done));

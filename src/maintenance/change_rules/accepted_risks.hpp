@@ -1,4 +1,4 @@
-// A loss of commits and a stop of all members need an action that names that risk.
+// A loss of commits and a stop of all members need a run that accepts that risk.
 #pragma once
 
 #include <patroni/maintenance_tasks.hpp>
@@ -6,13 +6,8 @@
 
 namespace patroni::change_rules {
 
-bool accepts_data_loss(const Action& action);
-
-/// Returns the action as it would be if it accepted no risk.
-Action without_accepted_risks(Action action);
-
-/// Makes the finding a refusal if it has a risk that the action does not accept.
-void refuse_unless_accepted(Finding& finding, const Action& action);
+/// Makes the finding a refusal if it has a risk that is not accepted.
+void refuse_unless_accepted(Finding& finding, const AcceptedRisks& accept);
 
 /// The same for the findings that a plan has.
 void refuse_unless_accepted(OperationPlan& plan);

@@ -8,7 +8,7 @@ namespace patroni::change_rules {
 
 bool accepts_candidate_behind(const OperationPlan& plan) {
     const auto* failover = std::get_if<Failover>(&plan.action);
-    return failover != nullptr && failover->accept_data_loss && !failover->requires_catch_up;
+    return failover != nullptr && plan.accept.data_loss && !failover->requires_catch_up;
 }
 
 const PublishedMember* replaced_primary(const Cluster& seen) {
@@ -22,7 +22,7 @@ const PublishedMember* replaced_primary(const Cluster& seen) {
 }
 
 std::vector<const PublishedMember*> possible_leaders(const OperationPlan& plan) {
-    const auto& named = plan.leader_request->candidate;
+    const auto named = candidate_of(plan);
     auto members = candidates(plan.seen);
     std::erase_if(members, [&](const PublishedMember* member) {
         return named ? member->name != *named
@@ -45,7 +45,7 @@ void apply_catch_up(const CatchUp& result, OperationPlan& plan) {
         }
         plan.findings.push_back({.kind = Finding::Kind::candidate_behind,
                                  .severity = severity,
-                                 .member = plan.leader_request->candidate.value_or(""),
+                                 .member = candidate_of(plan).value_or(""),
                                  .message = message,
                                  .loses_data = loses_data});
         if (severity == Finding::Severity::warning) {

@@ -37,7 +37,7 @@ std::vector<const PublishedMember*> possible_leaders(const OperationPlan& plan);
 std::chrono::milliseconds catch_up_timeout(const OperationPlan& plan,
                                            std::chrono::milliseconds timeout);
 
-/// Adds the warnings to the plan, and the refusal unless its action accepts the loss.
+/// Adds the warnings to the plan, and the refusal unless it accepts the loss.
 void apply_catch_up(const CatchUp& result, OperationPlan& plan);
 
 }  // namespace patroni::change_rules

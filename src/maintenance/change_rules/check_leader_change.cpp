@@ -11,6 +11,7 @@
 #include "observe/member_kind.hpp"
 #include "observe/member_notes.hpp"
 #include "report/standby_progress.hpp"
+#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -19,17 +20,17 @@ namespace patroni::change_rules {
 namespace {
 
 const MemberHealth* named_candidate(const CheckedChange& change) {
-    const auto& candidate = change.plan.leader_request->candidate;
+    const auto candidate = candidate_of(change.plan);
     return candidate ? change.now.find(*candidate) : nullptr;
 }
 
 /// The named candidate, or else the member that Patroni will probably choose.
 const MemberHealth* next_leader(const CheckedChange& change) {
-    return change.plan.leader_request->candidate ? named_candidate(change) : change.now.heir();
+    return candidate_of(change.plan) ? named_candidate(change) : change.now.heir();
 }
 
 bool is_immediate(const CheckedChange& change) {
-    return !change.plan.leader_request->scheduled_at;
+    return !is_scheduled_switchover(change.plan);
 }
 
 bool accepts_switchover(const MemberHealth& member) {
@@ -71,7 +72,7 @@ void check_running_leader(CheckedChange& change) {
         return;
     }
     const std::string& holder = *change.now.lock_holder;
-    if (!std::get<Switchover>(change.plan.action).accept_data_loss) {
+    if (!change.plan.accept.data_loss) {
         change.refuse(Finding::Kind::no_leader, holder,
                       leader.error().message +
                           ". If only this host cannot reach it, an override can send the "
@@ -96,7 +97,7 @@ void check_candidate_role(CheckedChange& change) {
 }
 
 void check_candidate_stream(CheckedChange& change) {
-    const bool is_named = change.plan.leader_request->candidate.has_value();
+    const bool is_named = candidate_of(change.plan).has_value();
     const MemberHealth* next = next_leader(change);
     if (!is_immediate(change) || next == nullptr || !report::has_lost_stream(*next) ||
         (!is_named && advice::choose_candidate(change.now))) {
@@ -145,7 +146,7 @@ std::string why_ineligible(const CheckedChange& change, const MemberHealth* cand
 void check_eligibility(CheckedChange& change) {
     if (std::string reason = why_ineligible(change, named_candidate(change)); !reason.empty()) {
         change.doubt(Finding::Kind::ineligible_candidate,
-                     change.plan.leader_request->candidate.value_or(""), std::move(reason));
+                     candidate_of(change.plan).value_or(""), std::move(reason));
     }
 }
 
@@ -166,7 +167,7 @@ void check_for_switchover(CheckedChange& change) {
         return;
     }
     auto next = advice::choose_candidate(now, [&](const MemberHealth& member) {
-        return member.name == change.plan.leader_request->candidate && accepts_switchover(member);
+        return member.name == candidate_of(change.plan) && accepts_switchover(member);
     });
     if (!next) {
         next = advice::choose_candidate(now, accepts_switchover);
@@ -267,7 +268,7 @@ void check_candidate_lag(CheckedChange& change) {
 /// Without a named candidate, Patroni may promote any eligible member: it compares only received
 /// WAL positions.
 void check_replay(CheckedChange& change) {
-    const auto& candidate = change.plan.leader_request->candidate;
+    const auto candidate = candidate_of(change.plan);
     for (const MemberHealth& member : change.now.members) {
         const bool is_eligible =
             candidate ? member.name == *candidate : member.can_take_over == true;
@@ -325,7 +326,7 @@ void check_failover(CheckedChange& change) {
 }
 
 void check_timing(CheckedChange& change) {
-    if (change.plan.leader_request) {
+    if (changes_leader(change.plan)) {
         check_replay(change);
         if (!is_immediate(change) || change.is_announced) {
             check_clock(change, change.now.leader(), "switchover");

@@ -79,7 +79,7 @@ void check_reinitialized_member(CheckedChange& change, const MemberHealth& membe
         change.warn(Finding::Kind::risk, member.name,
                     name +
                         " has the tags of a delayed replica. Its delayed data would be lost, "
-                        "because the new copy has the current data");
+                        "because the new copy has the current data").risk = "delayed_data";
     }
 }
 
@@ -219,8 +219,8 @@ struct CheckFor {
     Check operator()(const ReloadMembers&) const { return check_members; }
     Check operator()(const CancelRestarts&) const { return check_members; }
     Check operator()(const SetPause& action) const { return action.on ? nullptr : check_resume; }
-    Check operator()(const RemoveCluster& action) const {
-        return action.anyway || plan.seen.members.empty() ? nullptr : check_removal;
+    Check operator()(const RemoveCluster&) const {
+        return plan.accept.failed_checks || plan.seen.members.empty() ? nullptr : check_removal;
     }
     template <class Other>
     Check operator()(const Other&) const {
@@ -253,7 +253,7 @@ std::vector<Finding> check_change(const OperationPlan& plan, const ClusterStatus
     }
     std::vector<Finding> findings;
     for (Finding& finding : change.findings) {
-        refuse_unless_accepted(finding, plan.action);
+        refuse_unless_accepted(finding, plan.accept);
         findings.push_back(std::move(finding));
         if (findings.back().severity == Finding::Severity::refusal) {
             break;

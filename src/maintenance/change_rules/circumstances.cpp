@@ -15,10 +15,15 @@ constexpr std::size_t k_mark_digits = 8;
 /// WarningKind either: each is a risk of its own, so an approval covers only the same text.
 Value kind_of(const Finding& finding, const WarningKinds& kinds) {
     if (finding.kind != Finding::Kind::plan) {
-        return to_string(finding.kind);
+        return Value::Array{to_string(finding.kind), finding.risk};
     }
     const auto found = kinds.find(finding.message);
     return found != kinds.end() ? Value(std::to_underlying(found->second)) : Value(finding.message);
+}
+
+/// A long transaction comes and goes with the workload, so its warning only informs.
+bool needs_approval(const Finding& finding) {
+    return finding.severity != Finding::Severity::note && finding.risk != "old_transaction";
 }
 
 }  // namespace
@@ -27,7 +32,7 @@ Circumstances::Circumstances(const std::vector<Finding>& findings, const Warning
                              const std::optional<ClusterStatus>& status,
                              const std::vector<std::string>& members) {
     for (const Finding& finding : findings) {
-        if (finding.severity != Finding::Severity::note) {
+        if (needs_approval(finding)) {
             add(Value::Array{kind_of(finding, kinds), finding.loses_data, finding.stops_cluster},
                 "it has a new warning: " + finding.message);
         }

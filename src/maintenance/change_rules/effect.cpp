@@ -37,12 +37,12 @@ public:
                                 " has not responded and may still carry out the request";
             }
         }
-        const bool waits = plan_.leader_request && plan_.leader_request->scheduled_at;
+        const bool waits = is_scheduled_switchover(plan_);
         seen.kind = waits || outcome_.kind == OutcomeKind::scheduled ? OutcomeKind::scheduled
                                                                      : OutcomeKind::done;
-        if (plan_.leader_request && !waits) {
+        if (changes_leader(plan_) && !waits) {
             seen.new_leader = now_.leader;
-            const auto& wanted = plan_.leader_request->candidate;
+            const auto wanted = candidate_of(plan_);
             if (wanted && !wanted->empty() && now_.leader != wanted) {
                 seen.reason = Reason::other_member_won;
                 seen.message = "another member became leader instead of the candidate";

@@ -1,6 +1,5 @@
 #include "change_rules/fingerprint.hpp"
 
-#include "change_rules/accepted_risks.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/document_values.hpp"
 #include "codec/json.hpp"
@@ -37,6 +36,16 @@ Value facts_of(const WhichMembers& /*which*/) {
 
 /// Where a setting was written matters only for messages.
 Value facts_of(const decltype(ChangeConfig::places)& /*places*/) {
+    return {};
+}
+
+/// A plan has them in its patch.
+Value facts_of(const decltype(ChangeConfig::parameters)& /*parameters*/) {
+    return {};
+}
+
+/// The other site is only checked, and an approval covers the warnings themselves.
+Value facts_of(const Seeds& /*partner*/) {
     return {};
 }
 
@@ -85,7 +94,8 @@ public:
         return {"cancel switchover", facts_of(action),
                 schedule_facts(plan_.seen.waiting_switchover)};
     }
-    Value::Array operator()(const RestartMembers& action) const {
+    Value::Array operator()(RestartMembers action) const {
+        action.restarts_any = false;  // It only selects the member.
         return {"restart", facts_of(action), members()};
     }
     Value::Array operator()(const CancelRestarts& action) const {
@@ -104,7 +114,8 @@ public:
     Value::Array operator()(const PromoteCluster& action) const {
         return {"promote", facts_of(action), present_source()};
     }
-    Value::Array operator()(const RemoveCluster& action) const {
+    Value::Array operator()(RemoveCluster action) const {
+        action.waits_for_expiry = false;  // That wait precedes the plan.
         const Value keys = array_of(plan_.seen.keys, [](const auto& key) { return key.first; });
         const Value objects = array_of(plan_.seen.objects.value_or(std::vector<std::string>()));
         return {"remove", facts_of(action), keys, objects};
@@ -149,7 +160,7 @@ Value cluster_facts(const OperationPlan& plan) {
 }
 
 Value action_facts(const OperationPlan& plan) {
-    return std::visit(ActionFacts(plan), without_accepted_risks(plan.action));
+    return std::visit(ActionFacts(plan), plan.action);
 }
 
 std::string fingerprint(const Value& facts) {

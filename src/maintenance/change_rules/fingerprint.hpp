@@ -14,8 +14,7 @@ inline constexpr const char* k_approves_nothing = "none";
 /// The identity of the cluster, its leader, the pause and a scheduled switchover.
 Value cluster_facts(const OperationPlan& plan);
 
-/// The kind of the action, its arguments, and the members or settings that it affects. The risks
-/// that it accepts are left out, because an approval covers the warnings themselves.
+/// The kind of the action, its arguments, and the members or settings that it affects.
 Value action_facts(const OperationPlan& plan);
 
 /// Throws Failure if OpenSSL cannot compute it.

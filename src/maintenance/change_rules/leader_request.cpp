@@ -3,6 +3,8 @@
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/json.hpp"
+#include "change_rules/plan.hpp"
+#include "rest/encode.hpp"
 
 #include <string_view>
 
@@ -23,6 +25,34 @@ bool is_idle(std::string_view value) {
 }
 
 }  // namespace
+
+std::string_view to_string(LeaderRequest::Kind kind) noexcept {
+    return kind == LeaderRequest::Kind::failover ? "failover" : "switchover";
+}
+
+const PublishedMember* receiver_of(const OperationPlan& plan) {
+    const auto* failover = std::get_if<Failover>(&plan.action);
+    return failover != nullptr ? plan.seen.find(failover->candidate) : find_leader(plan.seen);
+}
+
+LeaderRequest leader_request(const OperationPlan& plan) {
+    LeaderRequest request{.scope = plan.scope,
+                          .group = plan.group,
+                          .leader = plan.seen.leader,
+                          .candidate = candidate_of(plan)};
+    if (const auto* switchover = std::get_if<Switchover>(&plan.action); switchover == nullptr) {
+        request.kind = LeaderRequest::Kind::failover;
+    } else if (switchover->at) {
+        request.scheduled_at = rest::schedule_text(*switchover->at);
+    }
+    if (const auto key = plan.seen.keys.find("failover"); key != plan.seen.keys.end()) {
+        request.replaces = key->second.revision;
+    }
+    if (const PublishedMember* receiver = receiver_of(plan)) {
+        request.api = receiver->api;
+    }
+    return request;
+}
 
 /// Without a candidate, patronictl sends null.
 http_protocol::Request to_http(const LeaderRequest& request, bool old) {

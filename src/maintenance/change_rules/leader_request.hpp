@@ -67,6 +67,10 @@ struct LeaderResult : Outcome {
 /// "switchover", "failover".
 std::string_view to_string(LeaderRequest::Kind kind) noexcept;
 
+/// Any member accepts the request. A switchover goes to the leader, which must be running; a
+/// failover to the candidate, because the leader may be hung. nullptr: it has no member key.
+const PublishedMember* receiver_of(const OperationPlan& plan);
+
 /// For a plan that `changes_leader`.
 LeaderRequest leader_request(const OperationPlan& plan);
 

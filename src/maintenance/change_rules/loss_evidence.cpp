@@ -27,7 +27,7 @@ LossEvidence::LossEvidence(const OperationPlan& plan, const std::optional<WalPos
         }
         last_position_ = std::max(last_position_, old->position);
         can_shut_down_ = publishes_shutdown_position(*old) &&
-                         (reported || plan.leader_request->kind == LeaderRequest::Kind::switchover);
+                         (reported || std::holds_alternative<Switchover>(plan.action));
     } else if (plan.seen.timeline > 0) {
         timeline_ = plan.seen.timeline;
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "change_rules/member_statuses.hpp"
+#include "change_rules/operation_result.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 

@@ -14,6 +14,24 @@
 
 namespace patroni::change_rules {
 
+bool changes_leader(const OperationPlan& plan) {
+    return std::holds_alternative<Switchover>(plan.action) ||
+           std::holds_alternative<Failover>(plan.action);
+}
+
+std::optional<std::string> candidate_of(const OperationPlan& plan) {
+    if (const auto* failover = std::get_if<Failover>(&plan.action)) {
+        return failover->candidate;
+    }
+    const auto* switchover = std::get_if<Switchover>(&plan.action);
+    return switchover != nullptr ? switchover->candidate : std::nullopt;
+}
+
+bool is_scheduled_switchover(const OperationPlan& plan) {
+    const auto* switchover = std::get_if<Switchover>(&plan.action);
+    return switchover != nullptr && switchover->at;
+}
+
 std::vector<const PublishedMember*> candidates(const Cluster& seen) {
     std::vector<const PublishedMember*> found;
     for (const PublishedMember& member : seen.members) {
@@ -94,7 +112,7 @@ bool has_request(const OperationPlan& plan, const std::string& member) {
 
 /// A member key expires one ttl after Patroni has stopped. In Kubernetes, a pod keeps its entry
 /// forever, so there only a leader proves that the cluster is running.
-void plan_action(PlanDraft& plan, const RemoveCluster& action) {
+void plan_action(PlanDraft& plan, const RemoveCluster& /*action*/) {
     if (plan.seen.path.empty()) {
         return refuse(plan, Reason::bad_request, "this needs the DCS, but the source is not a DCS");
     }
@@ -116,7 +134,7 @@ void plan_action(PlanDraft& plan, const RemoveCluster& action) {
                  ? "its leader is " + in_quotes(*plan.seen.leader)
                  : "it has member keys, which expire one ttl after Patroni has stopped") +
             ". Running members write their keys again";
-        if (!action.anyway) {
+        if (!plan.accept.failed_checks) {
             return refuse(plan, Reason::conditions_not_met, runs + ". Stop Patroni on them first");
         }
         warn(plan, WarningKind::running_cluster, runs);
@@ -125,10 +143,41 @@ void plan_action(PlanDraft& plan, const RemoveCluster& action) {
 
 namespace {
 
+/// Returns the object that `parent` has or would have under this key; nullopt if it has another
+/// value there.
+std::optional<Value> section_of(const Value& parent, std::string_view key) {
+    const Value* section = parent.find(key);
+    if (section == nullptr) {
+        return Value::object();
+    }
+    return section->if_object() != nullptr ? std::optional(*section) : std::nullopt;
+}
+
+/// If the patch contradicts them, the parameters stay, and the plan refuses them.
+void move_parameters_to_patch(ChangeConfig& edit) {
+    if (edit.parameters.empty() || (!edit.patch.is_null() && edit.patch.if_object() == nullptr)) {
+        return;
+    }
+    auto postgres = section_of(edit.patch, "postgresql");
+    auto parameters = postgres ? section_of(*postgres, "parameters") : std::nullopt;
+    if (!postgres || !parameters) {
+        return;
+    }
+    for (auto& [name, value] : std::exchange(edit.parameters, {})) {
+        parameters->set(name, std::move(value));
+    }
+    postgres->set("parameters", *std::move(parameters));
+    if (edit.patch.is_null()) {
+        edit.patch = Value::object();
+    }
+    edit.patch.set("postgresql", *std::move(postgres));
+}
+
 /// The scope of a Citus group ends with its number, which is a separate field of the plan.
-PlanDraft draft_plan(const Cluster& seen, Action action) {
+PlanDraft draft_plan(const Cluster& seen, Action action, AcceptedRisks accept) {
     PlanDraft plan;
     plan.action = std::move(action);
+    plan.accept = accept;
     plan.scope = seen.group ? ClusterName::parse(seen.scope).scope : seen.scope;
     plan.group = seen.group;
     plan.seen = seen;
@@ -136,6 +185,7 @@ PlanDraft draft_plan(const Cluster& seen, Action action) {
     if (auto* edit = std::get_if<ChangeConfig>(&plan.action)) {
         edit->patch = edit->replaces ? setting_checks::config_with_paths(edit->patch, seen.config)
                                      : setting_checks::patch_with_paths(edit->patch, seen.config);
+        move_parameters_to_patch(*edit);
         keep_stored_spelling(edit->patch, seen.config);
     }
     if (seen.keys.empty() && seen.members.empty() && !seen.leader) {
@@ -147,21 +197,20 @@ PlanDraft draft_plan(const Cluster& seen, Action action) {
     }
     if (plan.refusal) {
         plan.warnings.clear();
-        plan.leader_request.reset();
     }
     return plan;
 }
 
 }  // namespace
 
-OperationPlan make_plan(const Cluster& seen, Action action) {
-    PlanDraft draft = draft_plan(seen, std::move(action));
+OperationPlan make_plan(const Cluster& seen, Action action, AcceptedRisks accept) {
+    PlanDraft draft = draft_plan(seen, std::move(action), accept);
     return std::move(static_cast<OperationPlan&>(draft));
 }
 
 /// The same cluster and action give the same warnings, so the plan is made again.
 WarningKinds warning_kinds(const OperationPlan& plan) {
-    WarningKinds kinds = draft_plan(plan.seen, plan.action).kinds;
+    WarningKinds kinds = draft_plan(plan.seen, plan.action, plan.accept).kinds;
     if (const Problem* namesake = find_namesake(plan.seen)) {
         kinds.emplace(namesake->message, WarningKind::silent_namesake);
     }

@@ -10,7 +10,14 @@
 namespace patroni::change_rules {
 
 /// Returns the requests and the risks of an action, or a `refusal` with the reason.
-OperationPlan make_plan(const Cluster& seen, Action action);
+OperationPlan make_plan(const Cluster& seen, Action action, AcceptedRisks accept = {});
+
+/// True for a switchover or failover.
+bool changes_leader(const OperationPlan& plan);
+/// The member that such a plan names as the new leader.
+std::optional<std::string> candidate_of(const OperationPlan& plan);
+/// True for a switchover that has a time.
+bool is_scheduled_switchover(const OperationPlan& plan);
 
 /// Members without `nofailover` or `failover_priority: 0`, except the leader. Sorted by name.
 std::vector<const PublishedMember*> candidates(const Cluster& seen);
@@ -25,8 +32,8 @@ std::vector<const PublishedMember*> leader_first(const Cluster& seen);
 void refuse_ambiguous_names(OperationPlan& plan, Action requested);
 
 /// The user may mean another cluster of the same name, which does not respond. That is a refusal
-/// for a change that can lose data or stop writes, unless `anyway` is set, and otherwise a warning.
-void check_silent_namesake(OperationPlan& plan, bool anyway);
+/// for a change that can lose data or stop writes, unless it is accepted, and otherwise a warning.
+void check_silent_namesake(OperationPlan& plan);
 
 /// Makes `new_leader_alias` match `new_leader`.
 void set_new_leader_alias(Outcome& outcome, const Cluster& seen);

@@ -190,7 +190,7 @@ void warn_of_slot_changes(OperationPlan& plan, const Value& before, const Value&
         warn(plan,
              Finding{.kind = Finding::Kind::risk,
                      .message = "Patroni drops these slots, so their consumers can miss WAL: " +
-                                joined(slots.dropped, ", ", &in_quotes)});
+                                joined(slots.dropped, ", ", &in_quotes), .risk = "dropped_slots"});
     }
     if (!slots.copied.empty() && !candidates(plan.seen).empty()) {
         warn(plan, Finding{.kind = Finding::Kind::not_running,
@@ -316,7 +316,7 @@ void plan_action(PlanDraft& plan, const SetPause& action) {
 }
 
 /// Patroni accepts any value, and reports a wrong one only in its log. So new faults are refused
-/// here, except with `anyway`. A value that makes the configuration unreadable is always refused:
+/// here, unless the run accepts them. A value that makes the configuration unreadable is always refused:
 /// members would ignore most of the settings.
 void plan_action(PlanDraft& plan, const ChangeConfig& action) {
     const std::string unknown = missing_config_reason(plan);
@@ -331,6 +331,10 @@ void plan_action(PlanDraft& plan, const ChangeConfig& action) {
         return refuse(plan, Reason::bad_request,
                       "the patch is not an object. For JSON text, use Value::parse");
     }
+    if (!action.parameters.empty()) {
+        return refuse(plan, Reason::bad_request,
+                      "the patch replaces the section of the parameters. Use only one of the two");
+    }
     const Value before = unknown.empty() ? plan.seen.config : Value::object();
     Value config = action.replaces ? Value::object() : before;
     if (action.patch.if_object() == nullptr ||
@@ -342,7 +346,7 @@ void plan_action(PlanDraft& plan, const ChangeConfig& action) {
     }
     const auto changes = setting_checks::config_changes(before, config);
     const ConfigReview review = review_config(plan.seen, action, before, config);
-    if (!review.faults.empty() && !action.anyway) {
+    if (!review.faults.empty() && !plan.accept.failed_checks) {
         return refuse(plan, Reason::bad_request, joined(review.faults, "; "));
     }
     if (!unknown.empty()) {

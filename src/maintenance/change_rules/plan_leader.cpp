@@ -3,6 +3,7 @@
 #include "change_rules/plan_parts.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "rest/encode.hpp"
+#include "change_rules/leader_request.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -60,34 +61,12 @@ std::string quorum_refusal(const OperationPlan& plan) {
                : std::string();
 }
 
-/// Includes the present leader and the revision of the key `failover`. change_leader writes to the
-/// DCS only if both are still the same.
-LeaderRequest leader_request(const OperationPlan& plan, LeaderRequest::Kind kind,
-                             const std::optional<std::string>& candidate) {
-    LeaderRequest request;
-    request.kind = kind;
-    request.scope = plan.scope;
-    request.group = plan.group;
-    request.leader = plan.seen.leader;
-    request.candidate = candidate;
-    if (const auto key = plan.seen.keys.find("failover"); key != plan.seen.keys.end()) {
-        request.replaces = key->second.revision;
-    }
-    return request;
-}
-
-/// Any member accepts the request. A switchover goes to the leader, which must be running; a
-/// failover to the candidate, because the leader may be hung.
-void set_request(OperationPlan& plan, LeaderRequest request, std::string summary) {
-    const bool is_failover = request.kind == LeaderRequest::Kind::failover;
-    const PublishedMember* receiver =
-        plan.seen.find(is_failover ? *request.candidate : *plan.seen.leader);
-    request.api = receiver ? receiver->api : std::nullopt;
+void set_request(OperationPlan& plan, std::string summary) {
+    const LeaderRequest request = leader_request(plan);
     if (request.api) {
-        plan.requests.push_back(
-            {receiver->name, *request.api, "POST /" + std::string(to_string(request.kind))});
+        plan.requests.push_back({receiver_of(plan)->name, *request.api,
+                                 "POST /" + std::string(to_string(request.kind))});
     }
-    plan.leader_request = std::move(request);
     plan.summary = std::move(summary);
 }
 
@@ -151,10 +130,7 @@ void plan_action(PlanDraft& plan, const Switchover& action) {
     if (plan.refusal) {
         return;
     }
-    LeaderRequest request = leader_request(plan, LeaderRequest::Kind::switchover, action.candidate);
-    if (action.at) {
-        request.scheduled_at = rest::schedule_text(*action.at);
-    } else {
+    if (!action.at) {
         warn_of_leader_restart(plan);
     }
     if (plan.seen.scheduled_switchover) {
@@ -162,8 +138,8 @@ void plan_action(PlanDraft& plan, const Switchover& action) {
              "it replaces the switchover that is scheduled at " +
                  shown_word(plan.seen.scheduled_switchover->at));
     }
-    const std::string when = action.at ? " at " + *request.scheduled_at : std::string();
-    set_request(plan, std::move(request),
+    const std::string when = action.at ? " at " + rest::schedule_text(*action.at) : std::string();
+    set_request(plan,
                 "switch over from " + in_quotes(*plan.seen.leader) + " to " +
                     (action.candidate ? in_quotes(*action.candidate)
                                       : std::string("the healthiest candidate")) +
@@ -186,7 +162,7 @@ void plan_action(PlanDraft& plan, const Failover& action) {
         return;
     }
     if (!is_synchronous(plan, action.candidate)) {
-        if (!action.accept_asynchronous) {
+        if (!plan.accept.asynchronous) {
             return refuse(
                 plan, Reason::candidate_not_sync,
                 in_quotes(action.candidate) +
@@ -206,7 +182,7 @@ void plan_action(PlanDraft& plan, const Failover& action) {
         warn(plan, WarningKind::ignored_failover,
              reason + "It ignores the failover while it is running");
     }
-    set_request(plan, leader_request(plan, LeaderRequest::Kind::failover, action.candidate),
+    set_request(plan,
                 "fail over to " + in_quotes(action.candidate));
 }
 

@@ -26,7 +26,7 @@ Outcome mismatch(Reason reason, const std::string& change) {
 
 std::optional<Outcome> find_mismatch(const OperationPlan& plan, Cluster now) {
     // The caller may have edited the plan, so both sides are planned again.
-    OperationPlan before = make_plan(plan.seen, plan.action);
+    OperationPlan before = make_plan(plan.seen, plan.action, plan.accept);
     if (now.leader && now.leader != plan.seen.leader) {
         return mismatch(Reason::leader_mismatch, leader_text(now) + " now");
     }
@@ -47,14 +47,14 @@ std::optional<Outcome> find_mismatch(const OperationPlan& plan, Cluster now) {
     if (!now.initialize || !plan.seen.initialize) {
         now.initialize = plan.seen.initialize;
     }
-    const OperationPlan fresh = make_plan(now, plan.action);
+    const OperationPlan fresh = make_plan(now, plan.action, plan.accept);
     if (fresh.refusal && !before.refusal) {
         return mismatch(fresh.refusal->reason, fresh.refusal->message);
     }
     // The lock of a failed leader can end at any moment. A failover or a restart is still wanted.
     if (now.leader != plan.seen.leader) {
         before.seen.leader.reset();
-        before = make_plan(before.seen, plan.action);
+        before = make_plan(before.seen, plan.action, plan.accept);
     }
     if (cluster_facts(fresh) != cluster_facts(before) ||
         action_facts(fresh) != action_facts(before)) {

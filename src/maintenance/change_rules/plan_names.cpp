@@ -44,7 +44,6 @@ void withdraw(OperationPlan& plan, std::string message) {
     refuse(plan, Reason::bad_request, std::move(message));
     plan.summary.clear();
     plan.warnings.clear();
-    plan.leader_request.reset();
 }
 
 }  // namespace
@@ -84,7 +83,7 @@ const Problem* find_namesake(const Cluster& seen) {
     return found != seen.problems.end() ? &*found : nullptr;
 }
 
-void check_silent_namesake(OperationPlan& plan, bool anyway) {
+void check_silent_namesake(OperationPlan& plan) {
     const Problem* namesake = find_namesake(plan.seen);
     if (namesake == nullptr || plan.refusal) {
         return;
@@ -94,7 +93,7 @@ void check_silent_namesake(OperationPlan& plan, bool anyway) {
                          std::holds_alternative<ReloadMembers>(action) ||
                          std::holds_alternative<CancelRestarts>(action) ||
                          std::holds_alternative<CancelScheduledSwitchover>(action);
-    if (anyway || is_mild) {
+    if (plan.accept.failed_checks || is_mild) {
         return plan.warnings.push_back(namesake->message);
     }
     withdraw(plan, namesake->message + ". To change this cluster, use --anyway");

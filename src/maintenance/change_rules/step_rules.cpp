@@ -62,20 +62,12 @@ Outcome worst_outcome(const std::vector<RequestResult>& steps) {
         }
     }
     const auto has_changed = [](const RequestResult& step) {
-        return step.outcome && has_had_effect(*step.outcome);
+        return step.outcome && step.outcome->has_had_effect();
     };
     if (has_failed(worst) && std::ranges::any_of(steps, has_changed)) {
         worst.kind = OutcomeKind::incomplete;
     }
     return worst;
-}
-
-bool has_had_effect(const Outcome& outcome) {
-    const bool is_accepted =
-        outcome.kind == OutcomeKind::done || outcome.kind == OutcomeKind::scheduled;
-    const bool was_needed =
-        outcome.reason != Reason::nothing_to_do && outcome.reason != Reason::conditions_not_met;
-    return (is_accepted && was_needed) || outcome.kind == OutcomeKind::incomplete;
 }
 
 bool has_failed(const Outcome& outcome) {

@@ -21,9 +21,7 @@ inline bool replaces_config(const OperationPlan& plan) {
 /// rejected, unknown. There must be at least one step.
 Outcome worst_outcome(const std::vector<RequestResult>& steps);
 
-/// True if the change is known to have altered the cluster, completely or in part.
-bool has_had_effect(const Outcome& outcome);
-/// True if it is known not to be carried out completely, so there is no effect to wait for.
+/// True if the change is known not to be carried out completely, so there is no effect to wait for.
 bool has_failed(const Outcome& outcome);
 
 /// True after a failed restart or reinitialization. Its reason, such as a wrong setting, could

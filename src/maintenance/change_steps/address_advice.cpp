@@ -6,6 +6,9 @@
 #include <algorithm>
 
 namespace patroni::change_steps {
+
+using change_rules::OperationResult;
+
 namespace {
 
 bool has_unreached_member(const Result<OperationResult>& sent) {

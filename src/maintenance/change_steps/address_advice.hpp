@@ -2,6 +2,7 @@
 #pragma once
 
 #include "change_steps/session.hpp"
+#include "change_rules/operation_result.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 
@@ -11,7 +12,7 @@ namespace patroni::change_steps {
 
 /// Reads a status if a request has not reached its member, and the task has not read one.
 void check_addresses(Session& session, const std::string& cluster,
-                     const Result<OperationResult>& sent);
+                     const Result<change_rules::OperationResult>& sent);
 
 void add_address_advice(const Session& session, std::string& message);
 void add_address_advice(const Session& session, ChangeReport& report);

@@ -257,8 +257,8 @@ bool is_checked_twice(const OperationPlan& plan, std::chrono::seconds notice) {
     return notice > cluster_settings::loop_wait(plan.seen.config) + k_second_check_time;
 }
 
-Announcement::Announcement(Session& session, ChangeReport& report)
-    : session_(session), report_(report), checked_(report.plan) {
+Announcement::Announcement(Session& session, ChangeReport& report, std::string approved_marks)
+    : session_(session), report_(report), checked_(report.plan), approved_marks_(std::move(approved_marks)) {
     OperationPlan& plan = report.plan;
     StepLoop& loop = session.loop();
     const auto notice = notice_for(plan, *loop.options().announce);
@@ -268,7 +268,6 @@ Announcement::Announcement(Session& session, ChangeReport& report)
         restart->how.schedule = at;
     } else if (auto* switchover = std::get_if<Switchover>(&plan.action)) {
         switchover->at = at;
-        plan.leader_request->scheduled_at = to_iso(at);
         checked_.seen.scheduled_switchover.reset();  // The announcement replaces it.
     }
     loop.report_state("announced for " + to_iso(at));
@@ -340,10 +339,10 @@ bool Announcement::withdraw_if_check_fails() {
 /// Returns why the change must not happen; nullopt if nothing speaks against it.
 std::optional<std::string> Announcement::check_again(Cluster now) {
     const RunOptions& options = session_.loop().options();
-    OperationPlan plan = change_rules::make_plan(now, checked_.action);
+    OperationPlan plan = change_rules::make_plan(now, checked_.action, checked_.accept);
     plan.scope = checked_.scope;
     plan.refusal = change_rules::find_mismatch(checked_, std::move(now));
-    change_rules::check_silent_namesake(plan, options.anyway);
+    change_rules::check_silent_namesake(plan);
     if (!plan.refusal) {
         plan_announcement(plan, *options.announce);
     }
@@ -353,7 +352,7 @@ std::optional<std::string> Announcement::check_again(Cluster now) {
     if (plan.refusal) {
         return plan.refusal->message;
     }
-    return circumstances_of(plan).find_new(circumstances_of(checked_).marks());
+    return circumstances_of(plan).find_new(circumstances_of(checked_).marks() + approved_marks_);
 }
 
 void Announcement::withdraw() {

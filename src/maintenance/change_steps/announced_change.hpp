@@ -32,7 +32,8 @@ class Announcement {
 public:
     /// Sets the time of the change in `report.plan`, counted from now. If the plan
     /// `is_checked_twice`, it must have passed `run_checks`.
-    Announcement(Session& session, ChangeReport& report);
+    /// Warnings with the `approved_marks` of the task do not withdraw the change.
+    Announcement(Session& session, ChangeReport& report, std::string approved_marks);
 
     /// After the request, waits until the change has happened or is no longer scheduled. It is
     /// withdrawn if its second check fails.
@@ -51,6 +52,7 @@ private:
     Session& session_;
     ChangeReport& report_;
     OperationPlan checked_;  ///< The plan without its time.
+    std::string approved_marks_;
 };
 
 }  // namespace patroni::change_steps

@@ -6,6 +6,8 @@
 #include "cluster_settings/member_tags.hpp"
 #include "requests/request_budget.hpp"
 #include "rest/command_outcome.hpp"
+#include "change_rules/leader_request.hpp"
+#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <map>
@@ -57,11 +59,10 @@ public:
 private:
     using Members = std::vector<const PublishedMember*>;
 
-    bool is_scheduled() const { return plan_.leader_request->scheduled_at.has_value(); }
+    bool is_scheduled() const { return change_rules::is_scheduled_switchover(plan_); }
 
     bool accepts_unseen_primary() const {
-        const auto* switchover = std::get_if<Switchover>(&plan_.action);
-        return switchover != nullptr && switchover->accept_data_loss && requests_.has_dcs() &&
+        return std::holds_alternative<Switchover>(plan_.action) && plan_.accept.data_loss && requests_.has_dcs() &&
                plan_.seen.paused != true;
     }
 
@@ -78,7 +79,7 @@ private:
             target_ = *result_.primary;
             return true;
         }
-        if (plan_.leader_request->kind == LeaderRequest::Kind::failover) {
+        if (std::holds_alternative<Failover>(plan_.action)) {
             return false;
         }
         const auto published = std::max(primary_->position, plan_.seen.leader_lsn);
@@ -227,7 +228,7 @@ private:
             return;
         }
         refuse(Reason::candidate_behind,
-               "a " + std::string(to_string(plan_.leader_request->kind)) + " could lose commits: " +
+               "a " + std::string(to_string(change_rules::leader_request(plan_).kind)) + " could lose commits: " +
                    lag + ". Check the replication connection, even if its state is streaming");
     }
 

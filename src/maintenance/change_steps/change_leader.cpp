@@ -7,6 +7,10 @@
 #include <utility>
 
 namespace patroni::change_steps {
+
+using change_rules::LeaderRequest;
+using change_rules::LeaderResult;
+
 namespace {
 
 using std::chrono::milliseconds;

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "change_steps/requests.hpp"
+#include "change_rules/leader_request.hpp"
 
-#include <patroni/leader_change.hpp>
 #include <patroni/types/capability.hpp>
 
 #include <chrono>
@@ -10,7 +10,7 @@
 namespace patroni::change_steps {
 
 /// `POST /switchover` or `POST /failover`.
-const Capability& call_of(const LeaderRequest& request);
+const Capability& call_of(const change_rules::LeaderRequest& request);
 
 /// Carries out a switchover or a failover. The request goes to a member's REST API, as in
 /// patronictl. If there is no response, the cluster is read again, and the request is written to
@@ -19,7 +19,7 @@ const Capability& call_of(const LeaderRequest& request);
 ///
 /// `timeout` is for the member. An Error means that the task was cancelled before anything was
 /// sent.
-Result<LeaderResult> change_leader(Requests& requests, const LeaderRequest& request,
+Result<change_rules::LeaderResult> change_leader(Requests& requests, const change_rules::LeaderRequest& request,
                                    std::chrono::milliseconds timeout);
 
 }  // namespace patroni::change_steps

@@ -26,13 +26,16 @@
 #include <utility>
 
 namespace patroni::change_steps {
+
+using change_rules::OperationResult;
+
 namespace {
 
 using std::chrono::steady_clock;
 
 /// The source of a standby cluster keeps all commits.
 bool can_lose_commits_now(const OperationPlan& plan) {
-    return plan.leader_request && !plan.leader_request->scheduled_at && !plan.seen.standby_cluster;
+    return change_rules::changes_leader(plan) && !change_rules::is_scheduled_switchover(plan) && !plan.seen.standby_cluster;
 }
 
 /// For a leader change that Patroni has reported as failed.
@@ -86,7 +89,7 @@ Result<OperationPlan> Changer::plan(const std::string& scope, std::optional<int>
                                          "use that DCS as the source";
         }
     }
-    change_rules::check_silent_namesake(*planned, run_options().anyway);
+    change_rules::check_silent_namesake(*planned);
     if (run_options().announce) {
         plan_announcement(*planned, *run_options().announce);
     }
@@ -113,10 +116,10 @@ Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, Oper
     return one;
 }
 
-Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& partner) {
+Result<void> Changer::check(ChangeReport& report) {
     OperationPlan& plan = report.plan;
     check_approval(plan, change_rules::action_facts(plan));
-    auto checked = run_checks(session_, plan, partner);
+    auto checked = run_checks(session_, plan);
     if (!checked) {
         return std::move(checked).error();
     }
@@ -130,11 +133,13 @@ Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& pa
 std::string Changer::make_fingerprint(const OperationPlan& plan, const Value& task) {
     // A new option does not compile until it is named here. Add it to the facts if it changes what
     // is done to the cluster.
-    const auto& [timeout, dry_run, waits, announce, anyway, approved_plans, stop, on_progress] =
-        run_options();
+    const auto& [scope, timeout, accept, dry_run, waits, announce, approved_plans, stop,
+                 on_progress] = run_options();
+    // The first two always come with a warning, which an approval covers by itself.
+    const auto& [data_loss, downtime, asynchronous, failed_checks] = accept;
     const std::int64_t notice = announce.value_or(std::chrono::seconds(-1)).count();
     return change_rules::fingerprint(
-        Value::Array{change_rules::cluster_facts(plan), task, notice, anyway});
+        Value::Array{change_rules::cluster_facts(plan), task, notice, asynchronous, failed_checks});
 }
 
 bool Changer::is_approved(const OperationPlan& plan, const Value& task) {
@@ -172,6 +177,7 @@ void Changer::check_circumstances(OperationPlan& plan,
         plan.refusal = change_rules::mismatch(Reason::conflict, *news);
     }
     fingerprint += circumstances.marks();
+    starts_[plan.seen.scope] = {.plan = plan, .marks = approved_marks + circumstances.marks()};
 }
 
 std::string Changer::fingerprint_for(const OperationPlan& plan) const {
@@ -193,7 +199,7 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
         return std::vector{std::move(refusal)};
     }
     const auto files =
-        check_files_before(plan, now, session_.login(plan.scope), run_options().anyway);
+        check_files_before(plan, now, session_.login(plan.scope), run_options().accept.failed_checks);
     if (find_refusal(files) != nullptr) {
         return files;
     }
@@ -238,14 +244,14 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     catch_up_.reset();
     last_seen_ = nullptr;
     std::optional<PlanWatch> watch;
-    if (options.waits && requests.has_dcs() && (plan.leader_request || options.on_progress)) {
+    if (options.waits && requests.has_dcs() && (change_rules::changes_leader(plan) || options.on_progress)) {
         watch.emplace(requests, plan, [&](const Cluster* before, const Cluster& now) {
             on_cluster(before, now, loss);
         });
     }
     std::optional<Announcement> announcement;
     if (options.announce) {
-        announcement.emplace(session_, report);
+        announcement.emplace(session_, report, starts_[plan.seen.scope].marks);
     }
 
     auto result = send(plan);
@@ -365,16 +371,37 @@ void Changer::on_cluster(const Cluster* before, const Cluster& now,
     }
 }
 
-/// A step relies on the checks of its task, unless its second check needs a first one to compare.
+/// The first of the two checks of an announced step. Like the second one, it stops the step for a
+/// warning that is new since the task was planned.
+Result<void> Changer::check_step(OperationPlan& plan) {
+    loop().begin_change();
+    TaskStart& start = starts_[plan.seen.scope];
+    const auto expected = circumstances_at_start(session_, plan, start.plan);
+    if (!expected) {
+        return expected.error();
+    }
+    start.marks += expected->marks();
+    auto checked = run_checks(session_, plan);
+    if (!checked) {
+        return std::move(checked).error();
+    }
+    catch_up_ = std::move(checked->catch_up);
+    // Earlier steps restart members, so only the warnings count.
+    const change_rules::Circumstances now(findings_of(plan), change_rules::warning_kinds(plan),
+                                          std::nullopt, {});
+    if (const auto news = now.find_new(start.marks); news && !plan.refusal) {
+        plan.refusal = change_rules::mismatch(Reason::conflict, *news);
+    }
+    return {};
+}
+
+/// A step relies on the checks of its task, unless it is checked again during its notice.
 Result<OperationResult> Changer::execute_step(ChangeReport& report, std::vector<Finding> accepted) {
     if (const auto& notice = run_options().announce;
         notice && is_checked_twice(report.plan, *notice)) {
-        loop().begin_change();
-        auto checked = run_checks(session_, report.plan);
-        if (!checked) {
+        if (auto checked = check_step(report.plan); !checked) {
             return std::move(checked).error();
         }
-        catch_up_ = std::move(checked->catch_up);
     }
     return execute_checked(report, std::move(accepted));
 }
@@ -402,14 +429,14 @@ ChangeReport Changer::run_step(const std::string& cluster, const std::string& me
     }
     report.fingerprint = fingerprint_for(report.plan);
     loop().report(
-        {.kind = Progress::Kind::step, .cluster = cluster, .member = member, .step = report});
+        {.kind = Progress::Kind::step, .scope = cluster, .member = member, .step = report});
     return report;
 }
 
 ChangeReport Changer::report_step(const std::string& cluster, const std::string& member,
                                   ChangeReport step) {
     loop().report({.kind = step.error ? Progress::Kind::refused : Progress::Kind::step,
-                   .cluster = cluster,
+                   .scope = cluster,
                    .member = member,
                    .step = step});
     return step;

@@ -6,6 +6,7 @@
 #include "change_steps/loss_check.hpp"
 #include "change_steps/plan_watch.hpp"
 #include "change_steps/session.hpp"
+#include "change_rules/operation_result.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 
@@ -35,17 +36,17 @@ public:
     /// Returns the plan for one of the members that `all` restarts: a random one, or the one that
     /// was approved.
     Result<OperationPlan> plan_any_restart(const std::string& cluster, OperationPlan all);
-    /// Runs all checks of `report.plan`, and sets the fingerprint. See `Change::partner`.
-    Result<void> check(ChangeReport& report, const std::optional<Seeds>& partner = std::nullopt);
+    /// Runs all checks of `report.plan`, and sets the fingerprint.
+    Result<void> check(ChangeReport& report);
     /// Starts the time limit again. From now on, only the tasks that were checked so far are
     /// approved.
     void on_confirmed();
     /// Carries out `report.plan` and waits for the result, which is in `report`. Returns the
     /// responses. An Error means that nothing was sent.
-    Result<OperationResult> execute(ChangeReport& report);
+    Result<change_rules::OperationResult> execute(ChangeReport& report);
     /// The same after it has observed what works, so that `conclude` can judge the effect.
     /// `accepted` has the findings that the user has seen.
-    Result<OperationResult> execute_checked(ChangeReport& report, std::vector<Finding> accepted);
+    Result<change_rules::OperationResult> execute_checked(ChangeReport& report, std::vector<Finding> accepted);
     /// Completes the report of a single change: its refusal, or what is still wrong after it.
     void conclude(const std::string& cluster, ChangeReport& report);
 
@@ -74,14 +75,21 @@ public:
                                                  const std::vector<std::string>& restarted);
 
 private:
+    /// What was approved in one cluster.
+    struct TaskStart {
+        OperationPlan plan;
+        std::string marks;  ///< Of its Circumstances.
+    };
+
     StepLoop& loop() { return session_.loop(); }
     const RunOptions& run_options() { return session_.loop().options(); }
     std::string make_fingerprint(const OperationPlan& plan, const Value& task);
     std::string fingerprint_for(const OperationPlan& plan) const;
+    Result<void> check_step(OperationPlan& plan);
     Result<void> await_candidate(OperationPlan& plan);
-    Result<OperationResult> execute_step(ChangeReport& report, std::vector<Finding> accepted);
-    Result<OperationResult> send(const OperationPlan& plan);
-    void verify(ChangeReport& report, const OperationResult& result, const PlanWatch* watch);
+    Result<change_rules::OperationResult> execute_step(ChangeReport& report, std::vector<Finding> accepted);
+    Result<change_rules::OperationResult> send(const OperationPlan& plan);
+    void verify(ChangeReport& report, const change_rules::OperationResult& result, const PlanWatch* watch);
     void on_cluster(const Cluster* before, const Cluster& now, std::optional<LossCheck>& loss);
 
     // change_result.cpp
@@ -99,6 +107,7 @@ private:
     std::optional<ClusterStatus> status_after_;  ///< What `check_result` has read.
     std::vector<std::string> approved_ = run_options().approved_plans;  ///< Empty: any task.
     std::map<std::string, std::string> fingerprints_;                   ///< By cluster.
+    std::map<std::string, TaskStart> starts_;  ///< By cluster.
     std::optional<change_rules::CatchUp> catch_up_;  ///< nullopt if there is no recent one.
     std::optional<bool> loses_wal_;                  ///< See `SiteCheck::loses_wal`.
 };

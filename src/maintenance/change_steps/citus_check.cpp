@@ -8,6 +8,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "doctor/server_reader.hpp"
 #include "postgres/row_reader.hpp"
+#include "change_rules/plan.hpp"
 
 #include <algorithm>
 
@@ -15,7 +16,7 @@ namespace patroni::change_steps {
 namespace {
 
 bool changes_worker(const OperationPlan& plan) {
-    return plan.leader_request && plan.group.value_or(0) > 0;
+    return change_rules::changes_leader(plan) && plan.group.value_or(0) > 0;
 }
 
 std::string coordinator_of(const OperationPlan& plan) {
@@ -88,7 +89,7 @@ std::vector<Finding> check_coordinator(Session& session, const OperationPlan& pl
                      "Citus its new primary. Repair " +
                          in_quotes(coordinator->scope) + " first: " + leader.error().message);
     const bool is_failover = std::holds_alternative<Failover>(plan.action);
-    if (is_failover || session.loop().options().anyway || may_be_running(*coordinator)) {
+    if (is_failover || session.loop().options().accept.failed_checks || may_be_running(*coordinator)) {
         finding.severity = Finding::Severity::doubt;
     }
     return {std::move(finding)};

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "change_rules/plan_parts.hpp"
 #include "change_steps/stalled_replicas.hpp"
+#include "change_rules/plan.hpp"
 
 namespace patroni::change_steps {
 namespace {
@@ -25,7 +26,7 @@ std::vector<Finding> check_stopped_members(const OperationPlan& plan, const Clus
 
 std::vector<Finding> check_next_primary(const OperationPlan& plan, const ClusterStatus& now,
                                         const CommitPath& commits) {
-    const auto& named = plan.leader_request->candidate;
+    const auto named = change_rules::candidate_of(plan);
     const MemberHealth* next = named ? now.find(*named) : now.heir();
     if (next == nullptr) {
         return {};
@@ -64,12 +65,12 @@ Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPl
     const bool stops_members = std::holds_alternative<RestartMembers>(plan.action) ||
                                std::holds_alternative<ReinitializeMembers>(plan.action);
     const CommitPath commits = report::commit_path(now, plan.seen.config);
-    if (!commits.can_stay_blocked() || (!stops_members && !plan.leader_request)) {
+    if (!commits.can_stay_blocked() || (!stops_members && !change_rules::changes_leader(plan))) {
         return std::vector<Finding>();
     }
     if (!now.primary) {
         const bool gets_primary =
-            plan.leader_request && now.leader() == nullptr && !plan.seen.standby_cluster;
+            change_rules::changes_leader(plan) && now.leader() == nullptr && !plan.seen.standby_cluster;
         return gets_primary ? check_next_primary(plan, now, commits) : std::vector<Finding>();
     }
     const auto stalled = find_stalled(requests, now, [](const MemberHealth&) { return true; });

@@ -43,14 +43,14 @@ void Drainer::refuse(const DrainedMember& old, const std::string& reason) {
     ChangeReport step;
     step.error = session_.loop().is_stopped()
                      ? cancelled_early()
-                     : refused(escape_untrusted(old.cluster) + ": " + reason);
-    report_.steps.push_back(changer_.report_step(old.cluster, old.member, std::move(step)));
+                     : refused(escape_untrusted(old.scope) + ": " + reason);
+    report_.steps.push_back(changer_.report_step(old.scope, old.member, std::move(step)));
     set_failed();
 }
 
 void Drainer::replace(DrainedMember& old) {
     // Another switchover may be in progress.
-    const auto now = session_.settle(old.cluster, [](const ClusterStatus& seen) {
+    const auto now = session_.settle(old.scope, [](const ClusterStatus& seen) {
         const auto leader = advice::check_leader(seen);
         return leader ? std::nullopt : std::optional(leader.error().message);
     });
@@ -63,9 +63,9 @@ void Drainer::replace(DrainedMember& old) {
     if (!now->is_led_by(old.member)) {
         session_.loop().report(
             {.kind = Progress::Kind::skipped,
-             .message = escape_untrusted(old.cluster + ": " + now->leader()->name) +
+             .message = escape_untrusted(old.scope + ": " + now->leader()->name) +
                         " is already the leader",
-             .cluster = old.cluster,
+             .scope = old.scope,
              .member = old.member});
         old.was_replaced = true;
         return await_replica(old);
@@ -76,7 +76,7 @@ void Drainer::replace(DrainedMember& old) {
     }
     report_.has_synchronous_cluster = report_.has_synchronous_cluster || now->sync.has_value();
     const ChangeReport& step = report_.steps.emplace_back(changer_.run_step(
-        old.cluster, old.member, Switchover{.leader = old.member, .candidate = candidate->name}));
+        old.scope, old.member, Switchover{.leader = old.member, .candidate = candidate->name}));
     if (!step.succeeded()) {
         old.was_replaced =
             step.outcome && (step.outcome->as_asked() || step.outcome->reason == Reason::data_lost);
@@ -94,12 +94,12 @@ Result<MemberHealth> Drainer::find_candidate(const DrainedMember& old, const Clu
     auto candidate = advice::choose_candidate(
         now, [&](const MemberHealth& member) { return member.name == old.candidate; });
     if (!candidate) {
-        candidate = await_other_candidate(old.cluster);
+        candidate = await_other_candidate(old.scope);
     }
     // The switchover restarts the old leader with its pending settings. They can be the reason why
     // another member is down.
     const auto down = std::ranges::find_if(now.members, [&](const MemberHealth& other) {
-        return other.has_reason(problem_kind::not_running) && !host_->has(old.cluster, other);
+        return other.has_reason(problem_kind::not_running) && !host_->has(old.scope, other);
     });
     if (candidate && now.leader()->pending_restart == true && down != now.members.end()) {
         const std::string name = escape_untrusted(down->name);
@@ -125,13 +125,13 @@ void Drainer::await_replica(const DrainedMember& old) {
         }
         return escape_untrusted(old.member) + " is not a replica yet";
     };
-    const auto now = session_.await(old.cluster, missing);
+    const auto now = session_.await(old.scope, missing);
     const MemberHealth* member = now ? now->find(old.member) : nullptr;
     if (member != nullptr && !has_failed(*member)) {
         return;
     }
     const std::string begin =
-        escape_untrusted(old.cluster + ": " + old.member) + " is no longer the leader, but ";
+        escape_untrusted(old.scope + ": " + old.member) + " is no longer the leader, but ";
     if (!now && now.error().kind == ErrorKind::cancelled) {
         report_.problems.push_back(
             make_warning(Finding::Kind::not_checked, old.member,

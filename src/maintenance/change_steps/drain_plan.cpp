@@ -25,7 +25,7 @@ constexpr std::chrono::milliseconds k_quorum_timeout{6000};
 
 /// The messages of several clusters appear together.
 std::string about(const DrainedMember& local, const std::string& text) {
-    return escape_untrusted(local.cluster) + ": " + text;
+    return escape_untrusted(local.scope) + ": " + text;
 }
 
 /// Reads the configuration only if the leader has a synchronous standby that Patroni has not
@@ -74,7 +74,7 @@ void Drainer::check_source() {
                          "the leader of " + observe::some_scopes(host_->unlisted_leaders()) +
                              " was not found, and may be on " + host_->name() +
                              ". Check that registrator lists it");
-        if (!session_.loop().options().anyway) {
+        if (!session_.loop().options().accept.failed_checks) {
             finding.severity = Finding::Severity::refusal;
         }
         report_.findings.push_back(std::move(finding));
@@ -110,16 +110,16 @@ void Drainer::check_quorum() {
     const auto forecast =
         forecast_quorum(session_.seeds(), {addresses.begin(), addresses.end()},
                         {.timeout = std::min(session_.request_timeout(), k_quorum_timeout),
-                         .log = log_of(session_.client_options())});
+                         .log = session_.client_options().log});
     if (forecast.state == State::unaffected) {
         return;
     }
     Finding finding = make_warning(Finding::Kind::dcs_quorum, "",
                                    "while " + host_->name() + " is down, " + forecast.message);
+    finding.stops_cluster = forecast.state == State::lost && host_->has_managed_neighbours();
     if (forecast.state == State::kept) {
         finding.severity = Finding::Severity::note;
-    } else if (forecast.state == State::lost && host_->has_managed_neighbours() &&
-               !session_.loop().options().anyway) {
+    } else if (finding.stops_cluster && !session_.loop().options().accept.downtime) {
         finding.severity = Finding::Severity::refusal;
         finding.message +=
             ". Patroni then demotes the primaries. Repair or add a node of etcd first, or pause "
@@ -131,7 +131,7 @@ void Drainer::check_quorum() {
 void Drainer::check_clusters() {
     std::set<std::string> refused;
     for (DrainedMember& member : report_.members) {
-        if (refused.contains(member.cluster)) {
+        if (refused.contains(member.scope)) {
             continue;
         }
         try {
@@ -140,7 +140,7 @@ void Drainer::check_clusters() {
             member.error = failure.error();
         }
         if (member.error || find_refusal(member.findings) != nullptr) {
-            refused.insert(member.cluster);
+            refused.insert(member.scope);
             set_failed();
         } else {
             member.can_be_replaced = member.is_leader;
@@ -154,12 +154,12 @@ void Drainer::check_cluster(DrainedMember& local) {
     if (session_.loop().is_stopped()) {
         throw Failure(cancelled_early());
     }
-    const ClusterStatus now = session_.status(local.cluster).value();
+    const ClusterStatus now = session_.status(local.scope).value();
     // Patroni can neither switch over, nor replace a synchronous standby, nor register a member
     // after its reboot.
     if (const ClusterProblem* alarm = advice::find_dcs_alarm(now)) {
         const std::string text = about(local, alarm->message);
-        if (local.is_leader || !options.anyway) {
+        if (local.is_leader || !options.accept.failed_checks) {
             local.findings.push_back(make_refusal(Finding::Kind::dcs_unreachable, "", text));
             return;
         }
@@ -194,7 +194,7 @@ void Drainer::check_cluster(DrainedMember& local) {
         check_switchover(local, now);
     } else {
         append(local.findings,
-               check_files_of({local.member}, now, session_.login(local.cluster), options.anyway));
+               check_files_of({local.member}, now, session_.login(local.scope), options.accept.failed_checks));
     }
 }
 
@@ -203,14 +203,14 @@ void Drainer::check_cluster(DrainedMember& local) {
 /// failover candidate.
 bool Drainer::is_led_elsewhere(const DrainedMember& local, const ClusterStatus& now) const {
     const MemberHealth* holder = now.find(now.lock_holder.value_or(""));
-    return !local.is_leader && holder != nullptr && !host_->has(local.cluster, *holder) &&
+    return !local.is_leader && holder != nullptr && !host_->has(local.scope, *holder) &&
            now.verdict == Verdict::unknown &&
            std::ranges::none_of(now.members, advice::is_responding);
 }
 
 /// Returns the refusal if there is no candidate.
 std::optional<Finding> Drainer::choose_candidate(DrainedMember& local) {
-    const auto candidate = await_other_candidate(local.cluster);
+    const auto candidate = await_other_candidate(local.scope);
     const std::string from = about(local, "from " + escape_untrusted(local.member));
     if (!candidate) {
         const std::string& reason = candidate.error().message;
@@ -227,7 +227,7 @@ std::optional<Finding> Drainer::choose_candidate(DrainedMember& local) {
 
 void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus& now) {
     std::vector<Finding>& findings = local.findings;
-    const auto is_local = [&](const MemberHealth& one) { return host_->has(local.cluster, one); };
+    const auto is_local = [&](const MemberHealth& one) { return host_->has(local.scope, one); };
     const std::string while_down = "while " + host_->name() + " is down";
     const std::string leader = local.is_leader ? local.candidate : now.leader()->name;
     const auto is_copy = [&](const MemberHealth& member) {
@@ -240,7 +240,7 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     const auto is_missing = [&](const std::string& name) {
         return is_local(*now.find(name)) || stalled.contains(name);
     };
-    const report::CommitPath commits = read_commit_path(changer_, local.cluster, now);
+    const report::CommitPath commits = read_commit_path(changer_, local.scope, now);
     if (!commits.with_primary(leader).without(is_missing).is_open()) {
         findings.push_back(
             blocked_commits(Finding::Severity::refusal, about(local, while_down), commits));
@@ -296,9 +296,11 @@ void Drainer::check_limits(DrainedMember& local, const ClusterStatus& now) {
 /// An approval does not fix the candidate, which is chosen again when the switchover begins.
 void Drainer::check_switchover(DrainedMember& local, const ClusterStatus& now) {
     const Switchover switchover{.leader = local.member, .candidate = local.candidate};
-    OperationPlan plan = changer_.plan(local.cluster, switchover).value();
-    changer_.check_approval(plan, Value::Array{"drain", task_.host});
-    append(local.findings, changer_.preview_step(local.cluster, now, plan).value());
+    OperationPlan plan = changer_.plan(local.scope, switchover).value();
+    plan.status = now;
+    // The quorum is no warning of a cluster, so the approval must name that risk itself.
+    changer_.check_approval(plan, Value::Array{"drain", task_.host, plan.accept.downtime});
+    append(local.findings, changer_.preview_step(local.scope, now, plan).value());
     if (find_refusal(local.findings) != nullptr) {
         return;
     }

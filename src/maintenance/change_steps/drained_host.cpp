@@ -29,7 +29,7 @@ bool has_unlisted_leader(const ClusterStatus& cluster) {
 }  // namespace
 
 DrainedHost::DrainedHost(Session& session, Drain task, std::string named)
-    : task_(std::move(task)), named_(std::move(named)) {
+    : task_(std::move(task)), scope_(session.loop().options().scope), named_(std::move(named)) {
     session.use_member_names();
     std::string node_error;
     if (session.seeds().kind == Seeds::Kind::kubernetes) {
@@ -64,7 +64,7 @@ bool DrainedHost::is_named(const std::string& cluster) const {
 
 /// Old members do not report their cluster.
 bool DrainedHost::is_selected(const std::string& cluster) const {
-    return (cluster.empty() || selects_cluster(task_.cluster, cluster)) &&
+    return (cluster.empty() || selects_cluster(scope_, cluster)) &&
            (!task_.group || ClusterName::parse(cluster).group == task_.group);
 }
 
@@ -172,7 +172,7 @@ void DrainedHost::add_reported_members(const StatusReport& report) {
             const bool is_leader =
                 cluster.is_led_by(member.name) || cluster.lock_holder == member.name;
             if (has(cluster.scope, member)) {
-                add({.cluster = cluster.scope,
+                add({.scope = cluster.scope,
                      .member = member.name,
                      .is_leader = is_leader,
                      .alias = member.discovered.alias},
@@ -191,10 +191,10 @@ void DrainedHost::add(DrainedMember member, const std::optional<Origin>& api,
     if (const auto published = published_postgres(api, postgres)) {
         addresses_.insert(published->host);
     }
-    if (is_selected(member.cluster)) {
+    if (is_selected(member.scope)) {
         members_.push_back(std::move(member));
     } else if (member.is_leader) {
-        skipped_.insert(member.cluster);
+        skipped_.insert(member.scope);
     }
 }
 

@@ -61,6 +61,7 @@ private:
              const std::optional<HostPort>& postgres);
 
     Drain task_;
+    std::string scope_;  ///< Limits the drain; empty: all clusters.
     std::string named_;
     std::set<std::string> hosts_of_member_;  ///< Of the member `task_.host` in the named cluster.
     /// REST APIs of the members on the node `task_.host`, or with that name in registrator.

@@ -11,6 +11,7 @@
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
 #include "report/commit_path.hpp"
+#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -24,8 +25,8 @@ using std::chrono::steady_clock;
 
 /// False for a change that happens later, or that touches no PostgreSQL.
 bool acts_now(const OperationPlan& plan) {
-    if (plan.leader_request) {
-        return !plan.leader_request->scheduled_at;
+    if (change_rules::changes_leader(plan)) {
+        return !change_rules::is_scheduled_switchover(plan);
     }
     if (const auto* restart = std::get_if<RestartMembers>(&plan.action)) {
         return !restart->how.schedule;
@@ -116,10 +117,10 @@ EffectCheck::EffectCheck(Session& session, const OperationPlan& plan, std::vecto
       accepted_(std::move(accepted)) {
     const ServerLogin login = session_.login(cluster_);
     if (!session_.loop().options().waits || !acts_now(plan) ||
-        !(plan.leader_request || may_need_standby(plan) || login.is_possible())) {
+        !(change_rules::changes_leader(plan) || may_need_standby(plan) || login.is_possible())) {
         return;
     }
-    checks_commits_ = plan.leader_request.has_value();
+    checks_commits_ = change_rules::changes_leader(plan);
     const auto before = plan.status ? Result<ClusterStatus>(*plan.status)
                                     : session_.status(cluster_, k_status_timeout, &plan.seen);
     if (!before) {
@@ -127,7 +128,7 @@ EffectCheck::EffectCheck(Session& session, const OperationPlan& plan, std::vecto
     }
     had_commits_ = can_commit(*before);
     checks_commits_ = checks_commits_ || (had_commits_ && may_need_standby(plan));
-    had_follower_ = plan.leader_request && expects_follower(*before);
+    had_follower_ = change_rules::changes_leader(plan) && expects_follower(*before);
     if (login.is_possible()) {
         std::set<std::string> members;
         for (const MemberHealth& member : before->members) {

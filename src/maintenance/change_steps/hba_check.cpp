@@ -68,7 +68,7 @@ Result<void> check_hba(Session& session, OperationPlan& plan) {
         }
     }
     std::vector<Finding> findings = hba_lockouts(edit);
-    if (action->anyway || session.loop().options().anyway) {
+    if (plan.accept.failed_checks) {
         for (Finding& finding : findings) {
             finding.severity = Finding::Severity::warning;
         }

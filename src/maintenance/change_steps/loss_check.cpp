@@ -29,7 +29,7 @@ LossCheck::LossCheck(Requests& requests, const OperationPlan& plan,
       plan_(plan),
       old_primary_(reported ? change_rules::replaced_primary(plan.seen) : nullptr),
       evidence_(plan, reported),
-      timer_(requests.loop().runtime().impl().context) {
+      timer_(impl_of(requests.loop().runtime()).context) {
     if (old_primary_ != nullptr) {
         poll_later();
     }

@@ -1,6 +1,5 @@
 #include "change_rules/fingerprint.hpp"
 #include "change_rules/plan.hpp"
-#include "change_rules/step_rules.hpp"
 #include "change_steps/address_advice.hpp"
 #include "change_steps/announced_change.hpp"
 #include "change_steps/drain.hpp"
@@ -12,6 +11,8 @@
 #include "entry_points/runtime_impl.hpp"
 #include "entry_points/user_callback.hpp"
 #include "monitor/monitor_impl.hpp"
+#include "change_steps/removal_plan.hpp"
+#include "change_steps/plan_checks.hpp"
 
 #include <patroni/maintenance.hpp>
 
@@ -20,6 +21,8 @@
 #include <optional>
 #include <set>
 #include <utility>
+#include <concepts>
+#include <type_traits>
 
 namespace patroni {
 namespace change_steps {
@@ -47,38 +50,48 @@ bool ask_user(Changer& changer, const Dialog<Report>& dialog, const Report& repo
     return true;
 }
 
-ChangeReport checked_plan(Changer& changer, const Change& task) {
+const std::string& scope_of(Changer& changer) {
+    return changer.session().loop().options().scope;
+}
+
+ChangeReport checked_plan(Changer& changer, const Action& action) {
+    const std::string& scope = scope_of(changer);
+    const auto* removal = std::get_if<RemoveCluster>(&action);
     ChangeReport report;
-    report.plan = changer.plan(task.cluster, task.action).value();
-    change_rules::refuse_ambiguous_names(report.plan, task.action);
-    if (task.restarts_any) {
-        report.plan = changer.plan_any_restart(task.cluster, std::move(report.plan)).value();
+    report.plan =
+        (removal != nullptr ? plan_removal(changer, scope, *removal) : changer.plan(scope, action))
+            .value();
+    change_rules::refuse_ambiguous_names(report.plan, action);
+    if (const auto* restart = std::get_if<RestartMembers>(&action);
+        restart != nullptr && restart->restarts_any) {
+        report.plan = changer.plan_any_restart(scope, std::move(report.plan)).value();
     }
-    changer.check(report, task.partner).value();
+    changer.check(report).value();
     add_address_advice(changer.session(), report);
     return report;
 }
 
-ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seeds*/) {
+ChangeReport carry_out(Changer& changer, const Action& action, const Dialog<ChangeReport>& dialog,
+                       const Seeds& /*seeds*/) {
     const RunOptions& options = changer.session().loop().options();
-    if (options.announce && !can_be_announced(task.action)) {
+    if (options.announce && !can_be_announced(action)) {
         refuse_task("only a switchover or restart without a time of its own can be announced");
     }
-    ChangeReport report = checked_plan(changer, task);
-    if (ask_user(changer, task.dialog, report, !report.plan.refusal)) {
-        report = checked_plan(changer, task);
+    ChangeReport report = checked_plan(changer, action);
+    if (ask_user(changer, dialog, report, !report.plan.refusal)) {
+        report = checked_plan(changer, action);
     }
     if (!report.plan.refusal && !options.dry_run) {
         changer.execute_checked(report, report.plan.findings).value();
     }
-    changer.conclude(task.cluster, report);
+    changer.conclude(options.scope, report);
     add_address_advice(changer.session(), report);
     return report;
 }
 
 /// For a RollingRestarter or a Drainer.
 template <class Steps, class Task, class... More>
-typename Task::Report carry_out_steps(Changer& changer, const Task& task, const More&... more) {
+typename Task::Report carry_out_steps(Changer& changer, const Task& task, const Dialog<typename Task::Report>& dialog, const More&... more) {
     std::optional<Steps> steps(std::in_place, changer, task, more...);
     steps->plan().value();
     const auto report = [&] {
@@ -86,14 +99,14 @@ typename Task::Report carry_out_steps(Changer& changer, const Task& task, const 
         add_address_advice(changer.session(), current);
         return current;
     };
-    if (ask_user(changer, task.dialog, report(), steps->has_work())) {
+    if (ask_user(changer, dialog, report(), steps->has_work())) {
         steps.emplace(changer, task, more...);
         steps->plan().value();
     }
     steps->execute();
     auto result = report();
     const auto has_changed = [](const ChangeReport& step) {
-        return step.outcome && change_rules::has_had_effect(*step.outcome);
+        return step.outcome && step.outcome->has_had_effect();
     };
     if (result.outcome == OutcomeKind::rejected && std::ranges::any_of(result.steps, has_changed)) {
         result.outcome = OutcomeKind::incomplete;
@@ -102,36 +115,39 @@ typename Task::Report carry_out_steps(Changer& changer, const Task& task, const 
 }
 
 RollingRestartReport carry_out(Changer& changer, const RollingRestart& task,
-                               const Seeds& /*seeds*/) {
-    return carry_out_steps<RollingRestarter>(changer, task);
+                               const Dialog<RollingRestartReport>& dialog, const Seeds& /*seeds*/) {
+    return carry_out_steps<RollingRestarter>(changer, task, dialog);
 }
 
-DrainReport carry_out(Changer& changer, const Drain& task, const Seeds& seeds) {
-    const std::string& named = task.cluster.empty() ? seeds.scope : task.cluster;
-    return carry_out_steps<Drainer>(changer, task, named);
+DrainReport carry_out(Changer& changer, const Drain& task, const Dialog<DrainReport>& dialog,
+                      const Seeds& seeds) {
+    const std::string& named = scope_of(changer).empty() ? seeds.scope : scope_of(changer);
+    return carry_out_steps<Drainer>(changer, task, dialog, named);
 }
 
-ClusterStatus carry_out(Changer& changer, const WaitFor& task, const Seeds& /*seeds*/) {
+ClusterStatus carry_out(Changer& changer, const WaitFor& task,
+                        const Dialog<ClusterStatus>& /*dialog*/, const Seeds& /*seeds*/) {
     return wait_for(changer, task).value();
 }
 
-MemberHealth carry_out(Changer& changer, const ChooseCandidate& task, const Seeds& /*seeds*/) {
+MemberHealth carry_out(Changer& changer, const ChooseCandidate& task,
+                       const Dialog<MemberHealth>& /*dialog*/, const Seeds& /*seeds*/) {
     changer.session().use_member_names();
-    return changer.session().await_candidate(task.cluster, task.filter).value();
+    return changer.session().await_candidate(scope_of(changer), task.filter).value();
 }
 
-/// Returns the seeds for a task, and completes its cluster.
+/// Returns the seeds for a task, and completes its scope.
 template <class Task>
-Seeds choose_scope(Seeds seeds, Task& task) {
-    if (task.cluster.empty()) {
-        task.cluster = seeds.scope;
+Seeds choose_scope(Seeds seeds, const Task& /*task*/, std::string& scope) {
+    if (scope.empty()) {
+        scope = seeds.scope;
     }
     return seeds;
 }
 
-/// A drain is about all clusters of a DCS.
-Seeds choose_scope(Seeds seeds, Drain& /*task*/) {
-    if (is_store(seeds.kind)) {
+/// A drain is about all clusters of a DCS or of registrator.
+Seeds choose_scope(Seeds seeds, const Drain& /*task*/, std::string& /*scope*/) {
+    if (is_store(seeds.kind) || seeds.kind == Seeds::Kind::registrator) {
         seeds.scope.clear();
     }
     return seeds;
@@ -139,14 +155,14 @@ Seeds choose_scope(Seeds seeds, Drain& /*task*/) {
 
 /// A change needs the members' own reports, and reads a partner only for its checks.
 template <class Task>
-Session::Options session_options(const Task& task, const MaintenanceOptions& options,
+Session::Options session_options(const Task& /*task*/, const std::string& scope, const MaintenanceOptions& options,
                                  WaitMemory& memory) {
-    return {.maintenance = memory.with_monitor(options, task.cluster)};
+    return {.maintenance = memory.with_monitor(options, scope)};
 }
 
-Session::Options session_options(const WaitFor& task, const MaintenanceOptions& options,
+Session::Options session_options(const WaitFor& task, const std::string& scope, const MaintenanceOptions& options,
                                  WaitMemory& memory) {
-    Session::Options session{.maintenance = memory.attach(options, task.cluster),
+    Session::Options session{.maintenance = memory.attach(options, scope),
                              .accepts_published = task.accepts_published};
     if (task.state == WaitFor::State::healthy) {
         session.partners = {.are_read = true, .known = options.known_partners};
@@ -154,23 +170,40 @@ Session::Options session_options(const WaitFor& task, const MaintenanceOptions& 
     return session;
 }
 
-/// Throws Failure.
+template <class Task, class Report>
+void forget_removed(const Task& /*task*/, const Report& /*report*/, WaitMemory& /*memory*/) {}
+
+void forget_removed(const Action& action, const ChangeReport& report, WaitMemory& memory) {
+    if (std::holds_alternative<RemoveCluster>(action) && report.succeeded()) {
+        memory.forget_cluster(cluster_of(report.plan));
+    }
+}
+
+/// All actions share one instance of the templates here.
 template <class Task>
-typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& options,
-                               WaitMemory& memory, Task task, RunOptions run_options) {
+using Stored = std::conditional_t<std::same_as<typename Task::Report, ChangeReport>, Action, Task>;
+
+/// Throws Failure.
+template <class Task, class Report>
+Report run_task(const Seeds& seeds, const MaintenanceOptions& options, WaitMemory& memory,
+                const Task& task, RunOptions run_options, const Dialog<Report>& dialog) {
     if (run_options.announce && !run_options.waits) {
         refuse_task("an announced change must be awaited: set RunOptions::waits");
     }
     if (run_options.stop.stop_requested()) {
         throw Failure(cancelled_early());
     }
-    const Seeds read_seeds = choose_scope(seeds, task);
-    Session::Options of_session = session_options(task, options, memory);
+    const Seeds read_seeds = choose_scope(seeds, task, run_options.scope);
+    Session::Options of_session = session_options(task, run_options.scope, options, memory);
     of_session.run = std::move(run_options);
     Session session(read_seeds, std::move(of_session));
     Changer changer(session);
     try {
-        return carry_out(changer, task, seeds);
+        Report report = carry_out(changer, task, dialog, seeds);
+        if (!session.loop().options().dry_run) {
+            forget_removed(task, report, memory);
+        }
+        return report;
     } catch (const Failure& failure) {
         Error error = failure.error();
         add_address_advice(session, error.message);
@@ -185,10 +218,6 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
 std::string_view to_string(Progress::Kind kind) noexcept {
     constexpr std::array<std::string_view, 4> k_names{"state", "skipped", "step", "refused"};
     return k_names[static_cast<std::size_t>(kind)];
-}
-
-Action detail::default_action() {
-    return Switchover{};
 }
 
 std::vector<std::string> StepsReport::fingerprints() const {
@@ -213,30 +242,34 @@ public:
           options_(std::move(options)),
           memory_(seeds_.kind, std::move(of_monitor)) {
         if (runtime_ != nullptr) {
-            refuse_if_inherited(runtime_->impl().owner());
+            refuse_if_inherited(impl_of(*runtime_).owner());
         }
     }
 
     const OwningProcess& owner() const noexcept { return owner_; }
 
-    template <class Task>
-    typename Task::Report run(Task task, RunOptions options) {
+    template <class Task, class Report>
+    Report run(const Task& task, RunOptions options, const Dialog<Report>& dialog) {
         refuse_if_inherited(owner_);
-        return change_steps::run_task(seeds_, options_, memory_, std::move(task),
-                                      std::move(options));
+        return change_steps::run_task(seeds_, options_, memory_, task, std::move(options), dialog);
     }
 
-    bool forget(std::string_view member, std::string_view scope) {
+    void forget_cluster(std::string_view scope) {
+        refuse_if_inherited(owner_);
+        memory_.forget_cluster(scope.empty() ? seeds_.scope : std::string(scope));
+    }
+
+    bool forget_member(std::string_view member, std::string_view scope) {
         refuse_if_inherited(owner_);
         Seeds seeds = seeds_;
         if (!scope.empty()) {
             seeds.scope = scope;
         }
-        return memory_.forget(seeds, options_, member);
+        return memory_.forget_member(seeds, options_, member);
     }
 
-    template <class Task, class Report = typename Task::Report>
-    Operation start(Task task, RunOptions options, Callback<void(Result<Report>)> done) {
+    template <class Task, class Report>
+    Operation start(Task task, RunOptions options, Callback<void(Result<Report>)> done, Dialog<Report> dialog) {
         refuse_if_inherited(owner_);
         refuse_if_empty(done);
         if (runtime_ == nullptr) {
@@ -250,8 +283,8 @@ public:
         return threads_.start<Report>(
             thread,
             [this, connection = std::move(connection), task = std::move(task),
-             options = std::move(options)] {
-                return change_steps::run_task(seeds_, connection, memory_, task, options);
+             options = std::move(options), dialog = std::move(dialog)] {
+                return change_steps::run_task(seeds_, connection, memory_, task, options, dialog);
             },
             user_callback(*runtime_, std::move(done)));
     }
@@ -292,33 +325,51 @@ Maintenance& Maintenance::operator=(Maintenance&& other) noexcept {
     return *this;
 }
 
-bool Maintenance::forget(std::string_view member, std::string_view scope) {
-    return impl_->forget(member, scope);
+bool Maintenance::forget_member(std::string_view member, std::string_view scope) {
+    return impl_->forget_member(member, scope);
+}
+
+void Maintenance::forget_cluster(std::string_view scope) {
+    impl_->forget_cluster(scope);
 }
 
 template <class Task>
-typename Task::Report Maintenance::run(Task task, RunOptions options) {
-    return impl_->run(std::move(task), std::move(options));
+typename Task::Report Maintenance::run(Task task, RunOptions options,
+                                       Dialog<typename Task::Report> dialog) {
+    return impl_->run(change_steps::Stored<Task>(std::move(task)), std::move(options), dialog);
 }
 
 template <class Task>
 Operation Maintenance::start(Task task, RunOptions options,
-                             Callback<void(Result<typename Task::Report>)> done) {
-    return impl_->start(std::move(task), std::move(options), std::move(done));
+                             Callback<void(Result<typename Task::Report>)> done,
+                             Dialog<typename Task::Report> dialog) {
+    return impl_->start(change_steps::Stored<Task>(std::move(task)), std::move(options),
+                        std::move(done), std::move(dialog));
 }
 
-template ChangeReport Maintenance::run(Change, RunOptions);
-template RollingRestartReport Maintenance::run(RollingRestart, RunOptions);
-template DrainReport Maintenance::run(Drain, RunOptions);
-template ClusterStatus Maintenance::run(WaitFor, RunOptions);
-template MemberHealth Maintenance::run(ChooseCandidate, RunOptions);
+// NOLINTBEGIN(bugprone-macro-parentheses): the argument is a type.
+#define PATRONI_TASK(Task) \
+    template Task::Report Maintenance::run(Task, RunOptions, Dialog<Task::Report>); \
+    template Operation Maintenance::start(Task, RunOptions, Callback<void(Result<Task::Report>)>, Dialog<Task::Report>)
+// NOLINTEND(bugprone-macro-parentheses)
 
-template Operation Maintenance::start(Change, RunOptions, Callback<void(Result<ChangeReport>)>);
-template Operation Maintenance::start(RollingRestart, RunOptions,
-                                      Callback<void(Result<RollingRestartReport>)>);
-template Operation Maintenance::start(Drain, RunOptions, Callback<void(Result<DrainReport>)>);
-template Operation Maintenance::start(WaitFor, RunOptions, Callback<void(Result<ClusterStatus>)>);
-template Operation Maintenance::start(ChooseCandidate, RunOptions,
-                                      Callback<void(Result<MemberHealth>)>);
+PATRONI_TASK(Switchover);
+PATRONI_TASK(Failover);
+PATRONI_TASK(CancelScheduledSwitchover);
+PATRONI_TASK(RestartMembers);
+PATRONI_TASK(CancelRestarts);
+PATRONI_TASK(ReinitializeMembers);
+PATRONI_TASK(ReloadMembers);
+PATRONI_TASK(SetPause);
+PATRONI_TASK(ChangeConfig);
+PATRONI_TASK(DemoteCluster);
+PATRONI_TASK(PromoteCluster);
+PATRONI_TASK(RemoveCluster);
+PATRONI_TASK(RollingRestart);
+PATRONI_TASK(Drain);
+PATRONI_TASK(WaitFor);
+PATRONI_TASK(ChooseCandidate);
+
+#undef PATRONI_TASK
 
 }  // namespace patroni

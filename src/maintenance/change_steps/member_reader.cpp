@@ -184,7 +184,7 @@ Cluster read_from_members(const Seeds& seeds, const Discovery& known, const Memb
     using Clusters = std::vector<Cluster>;
     const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
     MemberReads reads{.known = known};
-    CallLoop loop(nullptr, {.log = log_of(options)});
+    CallLoop loop(nullptr, {.log = options.log});
     auto clusters = loop.block<Clusters>(
         timeout, [&](std::chrono::milliseconds, Callback<void(Result<Clusters>)> done) {
             loop.begin<Clusters>(std::move(done), [&](Callback<void(Result<Clusters>)> next) {

@@ -12,6 +12,7 @@
 #include "change_steps/server_files.hpp"
 #include "change_steps/site_check.hpp"
 #include "codec/store_alarm.hpp"
+#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -26,7 +27,7 @@ using std::chrono::steady_clock;
 /// Most of a task's time is for the members that carry out the change.
 milliseconds status_timeout(const OperationPlan& plan, const RunOptions& options) {
     const bool has_slow_requests =
-        plan.leader_request || (!plan.one_is_enough && !plan.requests.empty());
+        change_rules::changes_leader(plan) || (!plan.one_is_enough && !plan.requests.empty());
     if (!options.timeout || !has_slow_requests) {
         return k_status_timeout;
     }
@@ -56,8 +57,7 @@ void check_dcs_alarm(Requests& requests, OperationPlan& plan) {
 
 /// A container can run without a member key: it has lost its DCS, or uses another one.
 void check_containers(Session& session, OperationPlan& plan) {
-    const auto* removal = std::get_if<RemoveCluster>(&plan.action);
-    if (removal == nullptr || removal->anyway || plan.refusal ||
+    if (!std::holds_alternative<RemoveCluster>(plan.action) || plan.accept.failed_checks || plan.refusal ||
         session.seeds().kind != Seeds::Kind::registrator) {
         return;
     }
@@ -84,8 +84,8 @@ void note_unchecked_password(Session& session, OperationPlan& plan) {
 /// Those that the plan restarts, rebuilds or promotes.
 std::vector<std::string> affected_members(const OperationPlan& plan) {
     std::vector<std::string> names;
-    if (plan.leader_request && plan.leader_request->candidate) {
-        names.push_back(*plan.leader_request->candidate);
+    if (const auto candidate = change_rules::candidate_of(plan)) {
+        names.push_back(*candidate);
     }
     if (std::holds_alternative<RestartMembers>(plan.action) ||
         std::holds_alternative<ReinitializeMembers>(plan.action)) {
@@ -129,9 +129,16 @@ Result<void> check_members(Session& session, OperationPlan& plan) {
     return loop.interruption();
 }
 
+std::optional<Seeds> partner_of(const OperationPlan& plan) {
+    if (const auto* demotion = std::get_if<DemoteCluster>(&plan.action)) {
+        return demotion->partner;
+    }
+    const auto* promotion = std::get_if<PromoteCluster>(&plan.action);
+    return promotion != nullptr ? promotion->partner : std::nullopt;
+}
+
 /// Returns `SiteCheck::loses_wal`.
-Result<std::optional<bool>> check_other_site(Session& session, OperationPlan& plan,
-                                             const std::optional<Seeds>& partner) {
+Result<std::optional<bool>> check_other_site(Session& session, OperationPlan& plan) {
     if (plan.refusal || !moves_writes(plan)) {
         return std::optional<bool>();
     }
@@ -147,7 +154,7 @@ Result<std::optional<bool>> check_other_site(Session& session, OperationPlan& pl
                                     to_line(now.error()))});
         return std::optional<bool>();
     }
-    auto checked = check_sites(session, plan, *now, partner);
+    auto checked = check_sites(session, plan, *now, partner_of(plan));
     if (!checked) {
         return std::move(checked).error();
     }
@@ -163,7 +170,7 @@ std::string cluster_of(const OperationPlan& plan) {
 
 Result<std::optional<change_rules::CatchUp>> check_replication(Session& session,
                                                                OperationPlan& plan) {
-    if (plan.refusal || !plan.leader_request) {
+    if (plan.refusal || !change_rules::changes_leader(plan)) {
         return std::optional<change_rules::CatchUp>();
     }
     const StepLoop& loop = session.loop();
@@ -179,8 +186,7 @@ Result<std::optional<change_rules::CatchUp>> check_replication(Session& session,
     return std::optional(*std::move(result));
 }
 
-Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
-                                const std::optional<Seeds>& partner) {
+Result<CheckResults> run_checks(Session& session, OperationPlan& plan) {
     change_rules::refuse_unless_accepted(plan);
     check_dcs_alarm(session.requests(), plan);
     check_containers(session, plan);
@@ -190,7 +196,7 @@ Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
     if (plan.status && !plan.refusal) {
         change_rules::add_findings(plan,
                                    check_files_before(plan, *plan.status, session.login(plan.scope),
-                                                      session.loop().options().anyway));
+                                                      session.loop().options().accept.failed_checks));
     }
     if (plan.status && !plan.refusal) {
         auto findings = check_commits(session.requests(), plan, *plan.status);
@@ -203,7 +209,7 @@ Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
         return std::move(checked).error();
     }
     change_rules::add_findings(plan, check_coordinator(session, plan));
-    auto loses_wal = check_other_site(session, plan, partner);
+    auto loses_wal = check_other_site(session, plan);
     if (!loses_wal) {
         return std::move(loses_wal).error();
     }
@@ -218,6 +224,24 @@ Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
 change_rules::Circumstances circumstances_of(const OperationPlan& plan) {
     return {findings_of(plan), change_rules::warning_kinds(plan), plan.status,
             affected_members(plan)};
+}
+
+Result<change_rules::Circumstances> circumstances_at_start(Session& session,
+                                                           const OperationPlan& step,
+                                                           const OperationPlan& task) {
+    OperationPlan then = change_rules::make_plan(task.seen, step.action, step.accept);
+    if (then.refusal) {
+        then = step;  // An earlier step has made it possible.
+    }
+    if (task.status) {
+        auto of_commits = check_commits(session.requests(), then, *task.status);
+        if (!of_commits) {
+            return std::move(of_commits).error();
+        }
+        change_rules::add_findings(then, change_rules::check_change(then, *task.status, true));
+        change_rules::add_findings(then, *std::move(of_commits));
+    }
+    return circumstances_of(then);
 }
 
 }  // namespace patroni::change_steps

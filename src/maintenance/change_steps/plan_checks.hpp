@@ -20,8 +20,7 @@ struct CheckResults {
 std::string cluster_of(const OperationPlan& plan);
 
 /// Adds the findings of all checks to the plan, up to the first refusal. See `Change::partner`.
-Result<CheckResults> run_checks(Session& session, OperationPlan& plan,
-                                const std::optional<Seeds>& partner = std::nullopt);
+Result<CheckResults> run_checks(Session& session, OperationPlan& plan);
 
 /// The last of these checks: waits until the candidate has caught up. nullopt if the plan is no
 /// leader change, or was refused before.
@@ -30,5 +29,11 @@ Result<std::optional<change_rules::CatchUp>> check_replication(Session& session,
 
 /// For a plan after `run_checks`.
 change_rules::Circumstances circumstances_of(const OperationPlan& plan);
+
+/// The warnings that a step would have had in the cluster on which its task was planned. They are
+/// the price of that task, and no news.
+Result<change_rules::Circumstances> circumstances_at_start(Session& session,
+                                                           const OperationPlan& step,
+                                                           const OperationPlan& task);
 
 }  // namespace patroni::change_steps

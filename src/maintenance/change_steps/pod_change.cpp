@@ -8,6 +8,7 @@
 #include "codec/kubectl.hpp"
 #include "codec/pod_text.hpp"
 #include "rest/command_outcome.hpp"
+#include "change_rules/plan.hpp"
 
 #include <patroni/types/capability.hpp>
 
@@ -18,6 +19,9 @@
 #include <utility>
 
 namespace patroni::change_steps {
+
+using change_rules::OperationResult;
+
 namespace {
 
 using Words = std::vector<std::string>;
@@ -235,7 +239,7 @@ Result<Outcome> patronictl_outcome(const OperationPlan& plan, const std::string&
     }
     const bool is_restart = std::holds_alternative<RestartMembers>(plan.action);
     if (const auto response = quoted_response(output);
-        response && (plan.leader_request || is_restart)) {
+        response && (change_rules::changes_leader(plan) || is_restart)) {
         return rest::outcome_of(*find_capability("POST", is_restart ? "/restart" : "/switchover"),
                                 *response);
     }
@@ -267,7 +271,7 @@ Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult
                                       const Seeds& seeds, std::chrono::steady_clock::time_point end,
                                       const std::stop_token& stop) {
     OperationResult result;
-    if (plan.one_is_enough || plan.leader_request || plan.requests.empty()) {
+    if (plan.one_is_enough || change_rules::changes_leader(plan) || plan.requests.empty()) {
         auto outcome = run_in_pod(plan, "", seeds, end, stop);
         if (!outcome) {
             return std::move(outcome).error();

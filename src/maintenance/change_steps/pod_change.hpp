@@ -3,6 +3,8 @@
 // allow pods/exec, but not pods/proxy. So patronictl makes the change in a pod.
 #pragma once
 
+#include "change_rules/operation_result.hpp"
+
 #include <patroni/maintenance_tasks.hpp>
 #include <patroni/outcome.hpp>
 #include <patroni/seeds.hpp>
@@ -17,7 +19,7 @@
 namespace patroni::change_steps {
 
 /// True if the change was not made for lack of credentials or a permission, which a pod may have.
-bool needs_pod(const OperationPlan& plan, const Result<OperationResult>& result,
+bool needs_pod(const OperationPlan& plan, const Result<change_rules::OperationResult>& result,
                const Seeds& seeds);
 
 /// Returns the command of patronictl. `member` is for actions that each member gets. nullopt:
@@ -31,7 +33,7 @@ Result<Outcome> patronictl_outcome(const OperationPlan& plan, const std::string&
 
 /// Makes the part of the change that `refused` has not made. A stop ends kubectl, so the outcome
 /// for that member is `unknown`. An Error means that patronictl was not started.
-Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult refused,
+Result<change_rules::OperationResult> change_in_pod(const OperationPlan& plan, change_rules::OperationResult refused,
                                       const Seeds& seeds, std::chrono::steady_clock::time_point end,
                                       const std::stop_token& stop);
 

@@ -25,7 +25,7 @@ std::string groups_of(const std::vector<Cluster>& clusters) {
 bool needs_versions(const Action& action) {
     const auto* change = std::get_if<ChangeConfig>(&action);
     return change != nullptr &&
-           (change->patch.is_null() || change->patch.find("postgresql") != nullptr);
+           (change->patch.is_null() || !change->parameters.empty() || change->patch.find("postgresql") != nullptr);
 }
 
 /// The DCS does not have the versions of PostgreSQL.
@@ -65,7 +65,7 @@ Result<OperationPlan> read_plan(Requests& requests, const std::string& scope,
     if (requests.loop().is_cancelled()) {
         return requests.loop().interruption();
     }
-    OperationPlan plan = change_rules::make_plan(seen, std::move(action));
+    OperationPlan plan = change_rules::make_plan(seen, std::move(action), requests.loop().options().accept);
     if (!group && !groups.empty() && needs_group(plan)) {
         plan.refusal = rest::rejected_outcome(
             Reason::no_cluster,

@@ -70,12 +70,12 @@ rest::MemberAccess member_access(const MemberOptions& options, const RequestLimi
 Requests::Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits,
                    Discovery known)
     : loop_(loop),
-      calls_(&loop.runtime(), {.log = log_of(options)}),
+      calls_(&loop.runtime(), {.log = options.log}),
       seeds_(std::move(seeds)),
       member_reads_{.known = std::move(known), .is_for_change = true},
       limits_(std::move(limits)),
       access_(member_access(options, limits_)),
-      store_options_{.writable = true, .log = log_of(options)} {
+      store_options_{.writable = true, .log = options.log} {
     if (is_store(seeds_.kind)) {
         store_.emplace(loop.runtime(), seeds_, store_options_);
     }
@@ -88,7 +88,7 @@ void Requests::prepare_for(const Action& action) {
 
 Result<void> Requests::find_keys(const std::string& scope) {
     const auto is_wanted = [this](const Cluster& cluster) {
-        const std::string& chosen = seeds_.system_identifier;
+        const std::string& chosen = seeds_.registrator_options.system_identifier;
         return !cluster.keys.empty() && (chosen.empty() || cluster.initialize == chosen);
     };
     std::optional<Store> found;

@@ -27,7 +27,7 @@ constexpr std::chrono::milliseconds k_probe_timeout{1000};
 /// A member in crash recovery needs up to 1.7 s.
 constexpr std::chrono::milliseconds k_member_poll_timeout{2000};
 
-/// The limits of single requests. Only Operations has options for them.
+/// The limits of single requests.
 struct RequestLimits {
     std::chrono::milliseconds store_timeout{10'000};
     std::chrono::milliseconds member_timeout{0};  ///< 0: the default of each request.

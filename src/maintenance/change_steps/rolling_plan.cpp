@@ -108,9 +108,9 @@ void RollingRestarter::read_cluster() {
         }
         return escape_untrusted(member->name) + " is " + member->state;
     };
-    before_ = session_.settle(report_.cluster, missing).value();
-    if (report_.cluster.empty()) {
-        report_.cluster = before_.scope;
+    before_ = session_.settle(report_.scope, missing).value();
+    if (report_.scope.empty()) {
+        report_.scope = before_.scope;
     }
     for (const MemberHealth& member : before_.members) {
         if (!member.discovered.alias.empty()) {
@@ -127,7 +127,7 @@ void RollingRestarter::check_remembered() {
         }
         const std::string problem =
             escape_untrusted(member.name) + " was seen earlier, but is missing now";
-        if (!session_.loop().options().anyway) {
+        if (!session_.loop().options().accept.failed_checks) {
             report_.findings.push_back(make_refusal(Finding::Kind::not_responding, member.name,
                                                     problem + k_stops_second_member +
                                                         "Check it first, or use --anyway. " +
@@ -153,7 +153,7 @@ void RollingRestarter::check_responses() {
     // Registrator removes a container before its member key expires.
     const auto unlisted =
         std::ranges::find(before_.problems, problem_kind::unlisted_member, &ClusterProblem::kind);
-    if (unlisted != before_.problems.end() && !session_.loop().options().anyway) {
+    if (unlisted != before_.problems.end() && !session_.loop().options().accept.failed_checks) {
         report_.findings.push_back(make_refusal(Finding::Kind::not_responding, unlisted->member,
                                                 escape_untrusted(unlisted->member) + " " +
                                                     unlisted->message + ". It may be down" +
@@ -205,7 +205,7 @@ void RollingRestarter::check_leader() {
 
 void RollingRestarter::select_members() {
     const RestartMembers requested{task_.which, task_.how};
-    restart_ = changer_.plan(report_.cluster, requested).value();
+    restart_ = changer_.plan(report_.scope, requested).value();
     change_rules::refuse_ambiguous_names(restart_, requested);
     drop_downtime(restart_);
     if (restart_.refusal && restart_.refusal->reason != Reason::nothing_to_do) {
@@ -237,6 +237,7 @@ void RollingRestarter::check_approval() {
 }
 
 void RollingRestarter::check_circumstances() {
+    restart_.status = before_;
     changer_.check_circumstances(restart_,
                                  {report_.findings, warning_kinds_, before_, report_.members});
     if (restart_.refusal) {
@@ -257,7 +258,7 @@ void RollingRestarter::check_other_replicas() {
     };
     ClusterStatus now = before_;
     if (missing(now)) {
-        now = session_.settle(report_.cluster, missing).value();
+        now = session_.settle(report_.scope, missing).value();
     }
     for (const MemberHealth& member : now.members) {
         if (is_lost_replica(member)) {
@@ -276,7 +277,7 @@ bool RollingRestarter::is_lost_replica(const MemberHealth& member) const {
 
 /// A delayed replica does not stream after a restart or a switchover until its delay has passed.
 bool RollingRestarter::is_needed(const MemberHealth& member) const {
-    return !cluster_settings::may_be_delayed(member.tags) && !session_.loop().options().anyway;
+    return !cluster_settings::may_be_delayed(member.tags) && !session_.loop().options().accept.failed_checks;
 }
 
 void RollingRestarter::add_lost_replica(const MemberHealth& member, const std::string& problem) {
@@ -319,7 +320,7 @@ void RollingRestarter::choose_candidate() {
     if (report_.members.back() != report_.old_leader || is_leader_first_) {
         return;
     }
-    if (const auto candidate = session_.await_candidate(report_.cluster)) {
+    if (const auto candidate = session_.await_candidate(report_.scope)) {
         report_.candidate = candidate->name;
     } else {
         report_.findings.push_back(make_refusal(Finding::Kind::no_candidate, report_.old_leader,
@@ -329,7 +330,7 @@ void RollingRestarter::choose_candidate() {
 
 void RollingRestarter::check_files() {
     append(report_.findings, check_files_before(restart_, before_, session_.login(restart_.scope),
-                                                session_.loop().options().anyway));
+                                                session_.loop().options().accept.failed_checks));
 }
 
 void RollingRestarter::find_risks() {
@@ -375,17 +376,17 @@ void RollingRestarter::find_risks() {
     if (commits.mode() == report::CommitPath::Mode::named && !report_.candidate.empty() &&
         !commits.with_primary(report_.candidate).is_open()) {
         findings.push_back(blocked_commits(
-            session_.loop().options().anyway ? Finding::Severity::warning
+            session_.loop().options().accept.failed_checks ? Finding::Severity::warning
                                              : Finding::Severity::refusal,
             "when " + escape_untrusted(report_.candidate) + " is the primary", commits));
         findings.back().member = report_.candidate;
     }
     append(findings, change_rules::maintenance_risks(before_, session_.has_dcs()));
     if (!report_.candidate.empty()) {
-        auto switchover = changer_.plan(report_.cluster, switchover_to(report_.candidate)).value();
+        auto switchover = changer_.plan(report_.scope, switchover_to(report_.candidate)).value();
         warning_kinds_.merge(change_rules::warning_kinds(switchover));
         append(findings,
-               changer_.preview_step(report_.cluster, before_, std::move(switchover)).value());
+               changer_.preview_step(report_.scope, before_, std::move(switchover)).value());
     }
 }
 

@@ -43,7 +43,7 @@ void RollingRestarter::execute() {
             return describe_stop();
         }
     }
-    if (auto pending = changer_.find_pending_restarts(report_.cluster, report_.members)) {
+    if (auto pending = changer_.find_pending_restarts(report_.scope, report_.members)) {
         report_.problems.push_back(*std::move(pending));
         report_.outcome = OutcomeKind::rejected;
     }
@@ -62,7 +62,7 @@ void RollingRestarter::plan_steps() {
 
 bool RollingRestarter::run_step(const std::string& member, Action action) {
     report_.steps.push_back(
-        changer_.run_step(report_.cluster, member, std::move(action), report_.findings));
+        changer_.run_step(report_.scope, member, std::move(action), report_.findings));
     return report_.steps.back().succeeded();
 }
 
@@ -95,10 +95,10 @@ bool RollingRestarter::restart(const std::string& name) {
 bool RollingRestarter::replace_leader() {
     const std::string& leader = report_.old_leader;
     ChangeReport step;
-    const auto candidate = session_.await_candidate(report_.cluster);
+    const auto candidate = session_.await_candidate(report_.scope);
     if (!candidate) {
         step.error = candidate.error();
-        report_.steps.push_back(changer_.report_step(report_.cluster, leader, std::move(step)));
+        report_.steps.push_back(changer_.report_step(report_.scope, leader, std::move(step)));
         return false;
     }
     if (!run_step(leader, switchover_to(candidate->name))) {
@@ -112,11 +112,11 @@ bool RollingRestarter::replace_leader() {
         return restart(leader);
     }
     step.plan.action = restart_of(leader);
-    step.plan.scope = report_.cluster;
+    step.plan.scope = report_.scope;
     step.plan.summary = "restart " + in_quotes(leader);
     step.outcome.emplace().kind = OutcomeKind::done;
     step.outcome->message = "restarted by the switchover";
-    report_.steps.push_back(changer_.report_step(report_.cluster, leader, std::move(step)));
+    report_.steps.push_back(changer_.report_step(report_.scope, leader, std::move(step)));
     return true;
 }
 
@@ -126,7 +126,7 @@ bool RollingRestarter::await_healthy(const std::string& name) {
     if (!is_healthy(before_, name) && report_.remaining.empty()) {
         return true;
     }
-    const auto now = session_.await(report_.cluster, [&](const ClusterStatus& cluster) {
+    const auto now = session_.await(report_.scope, [&](const ClusterStatus& cluster) {
         return has_recovered(cluster, name) ? std::nullopt
                                             : std::optional(member_problem(cluster, name));
     });
@@ -159,7 +159,7 @@ bool RollingRestarter::check_receiving(const std::string& name, const ClusterSta
 
 /// nullopt: the start of PostgreSQL is unknown.
 std::optional<bool> RollingRestarter::was_restarted(const std::string& name) {
-    const auto now = session_.status(report_.cluster);
+    const auto now = session_.status(report_.scope);
     const MemberHealth* member = now ? now->find(name) : nullptr;
     const MemberHealth* before = before_.find(name);
     if (member == nullptr || before == nullptr || !member->postmaster_start_time ||
@@ -187,7 +187,7 @@ void RollingRestarter::describe_stop() {
     report_.outcome = may_still_restart ? OutcomeKind::unknown : OutcomeKind::rejected;
     const ChangeReport& last = report_.steps.back();
     const bool had_bad_effect = last.problem && last.outcome && last.outcome->as_asked();
-    const auto now = session_.status(report_.cluster);
+    const auto now = session_.status(report_.scope);
     const MemberHealth* member = now ? now->find(restarting_) : nullptr;
     const MemberHealth* before = before_.find(restarting_);
     const auto add = [&](const std::string& text) -> Finding& {

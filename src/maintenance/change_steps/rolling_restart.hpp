@@ -16,7 +16,7 @@ class RollingRestarter {
 public:
     RollingRestarter(Changer& changer, RollingRestart task)
         : changer_(changer), session_(changer.session()), task_(std::move(task)) {
-        report_.cluster = task_.cluster;
+        report_.scope = session_.loop().options().scope;
     }
 
     /// Sets the members and the findings of the report. A refusal is one of them.

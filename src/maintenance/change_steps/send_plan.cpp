@@ -10,11 +10,15 @@
 #include "codec/member_decoder.hpp"
 #include "rest/command_outcome.hpp"
 #include "rest/failure_page.hpp"
+#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace patroni::change_steps {
+
+using change_rules::OperationResult;
+
 namespace {
 
 using std::chrono::milliseconds;
@@ -87,7 +91,7 @@ public:
             result_.outcome = *std::move(refusal);
             return std::move(result_);
         }
-        if (plan_.leader_request) {
+        if (change_rules::changes_leader(plan_)) {
             return send_leader_change();
         }
         if (std::holds_alternative<RemoveCluster>(plan_.action)) {
@@ -142,9 +146,10 @@ private:
                 return std::move(result_);
             }
         }
-        const Capability& call = call_of(*plan_.leader_request);
+        const auto request = change_rules::leader_request(plan_);
+        const Capability& call = call_of(request);
         auto changed =
-            change_leader(requests_, *plan_.leader_request,
+            change_leader(requests_, request,
                           std::min(requests_.member_timeout(call.timeout), max_response_time()));
         if (!changed) {
             return std::move(changed).error();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "change_steps/requests.hpp"
+#include "change_rules/operation_result.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 
@@ -15,6 +16,6 @@ namespace patroni::change_steps {
 /// If no member responds, a switchover or a failover goes through the DCS (`change_leader`), and a
 /// scheduled switchover is cancelled there. A ChangeConfig is written there without members. An
 /// Error means that nothing was sent.
-Result<OperationResult> send_plan(Requests& requests, const OperationPlan& plan);
+Result<change_rules::OperationResult> send_plan(Requests& requests, const OperationPlan& plan);
 
 }  // namespace patroni::change_steps

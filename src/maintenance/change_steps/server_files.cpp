@@ -6,6 +6,7 @@
 #include "doctor/server_reader.hpp"
 #include "postgres/server_login.hpp"
 #include "server_files/start_faults.hpp"
+#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -71,7 +72,7 @@ FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& n
 
 std::vector<std::string> restarted_members(const OperationPlan& plan, const ClusterStatus& now) {
     std::vector<std::string> names;
-    if (plan.leader_request && now.leader() != nullptr) {
+    if (change_rules::changes_leader(plan) && now.leader() != nullptr) {
         names.push_back(now.leader()->name);
     }
     if (std::holds_alternative<RestartMembers>(plan.action)) {
@@ -87,7 +88,8 @@ Finding warning_of(const DoctorFinding& risk) {
             .member = risk.member,
             .message = shown_word(risk.member) + " " + risk.cause +
                        (risk.evidence.empty() ? "" : ": " + risk.evidence) + ". " + risk.effect +
-                       ". " + risk.remedy};
+                       ". " + risk.remedy,
+ .risk = risk.kind};
 }
 
 std::vector<Finding> check_servers(const doctor::AffectedMembers& members, const ClusterStatus& now,
@@ -125,8 +127,8 @@ std::vector<Finding> check_files_of(const std::vector<std::string>& members,
 std::vector<Finding> check_files_before(const OperationPlan& plan, const ClusterStatus& now,
                                         const ServerLogin& login, bool anyway) {
     doctor::AffectedMembers members{restarted_members(plan, now)};
-    if (plan.leader_request) {
-        const auto& candidate = plan.leader_request->candidate;
+    if (change_rules::changes_leader(plan)) {
+        const auto candidate = change_rules::candidate_of(plan);
         members.promoted = candidate ? now.find(*candidate) : now.heir();
     }
     return check_servers(members, now, plan.seen.config, login,

@@ -1,14 +1,19 @@
 #include "change_steps/server_starts.hpp"
 
+#include "change_rules/plan.hpp"
+
 #include <algorithm>
 #include <vector>
 
 namespace patroni::change_steps {
 
+using change_rules::OperationResult;
+
+
 ServerStarts::ServerStarts(const OperationPlan& plan, const OperationResult& sent,
                            const std::optional<Timestamp>& primary_started)
     : plan_(plan) {
-    if (plan.leader_request && plan.seen.leader) {
+    if (change_rules::changes_leader(plan) && plan.seen.leader) {
         starts_[*plan.seen.leader] = primary_started;
     }
     if (std::holds_alternative<RestartMembers>(plan.action)) {

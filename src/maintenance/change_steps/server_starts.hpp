@@ -2,6 +2,7 @@
 #pragma once
 
 #include "change_steps/requests.hpp"
+#include "change_rules/operation_result.hpp"
 
 #include <map>
 #include <optional>
@@ -15,7 +16,7 @@ class ServerStarts {
 public:
     /// For a leader change, `primary_started` is that of the server that it replaces. For a
     /// restart, the starts are in the steps of `sent`.
-    ServerStarts(const OperationPlan& plan, const OperationResult& sent,
+    ServerStarts(const OperationPlan& plan, const change_rules::OperationResult& sent,
                  const std::optional<Timestamp>& primary_started);
 
     /// Queries the members. False if one of them has stopped since, or if that is unknown.

@@ -1,7 +1,6 @@
 #include "change_steps/session.hpp"
 
 #include "base/logging.hpp"
-#include "base/refused.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "discovery/missing_cluster.hpp"
 #include "observe/published_addresses.hpp"
@@ -40,11 +39,22 @@ Error interrupted(const std::string& last) {
                  .message = last.empty() ? "interrupted" : "interrupted; now: " + last};
 }
 
+/// The Error of an expired wait that has never read a status. A source that cannot be read keeps
+/// its own.
+Error without_status(Error error) {
+    if (error.kind == ErrorKind::not_found) {
+        error.kind = ErrorKind::timeout;
+        error.message.insert(0, "the cluster has not appeared in time: ");
+        error.delivery = Delivery::not_sent;
+    }
+    return error;
+}
+
 ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accepts_published,
                                   PartnerOptions partners) {
     return {.client = {.member_tls = options.member.tls,
                        .known = options.known,
-                       .log = log_of(options.member),
+                       .log = options.member.log,
                        .accepts_published = accepts_published,
                        .partners = std::move(partners)},
             .load_known = options.load_known,
@@ -74,12 +84,17 @@ bool awaits_synchronous(const ClusterStatus& cluster, const advice::MemberFilter
 
 }  // namespace
 
+Error expired_wait(const std::string& last) {
+    return Error{.kind = ErrorKind::timeout,
+                 .message = "the time limit has passed; now: " + last,
+                 .delivery = Delivery::answered};
+}
+
 Session::Session(const Seeds& seeds, Options options)
-    : loop_(std::move(options.run), std::move(options.runtime)),
+    : loop_(std::move(options.run)),
       given_seeds_(seeds),
       seeds_(seeds),
       options_(std::move(options.maintenance)),
-      limits_(std::move(options.limits)),
       reading_(reading_of(options_, options.accepts_published, std::move(options.partners))) {
     if (const auto timeout = loop_.options().timeout) {
         limits_.store_timeout = std::min(*timeout, limits_.store_timeout);
@@ -231,8 +246,7 @@ Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& 
             return interrupted(last);
         }
         if (loop_.is_cancelled() || left.count() <= 0) {
-            return last.empty() ? *std::move(read_error)
-                                : refused("the time limit has passed; now: " + last);
+            return last.empty() ? without_status(*std::move(read_error)) : expired_wait(last);
         }
         if (is_first_error || steady_clock::now() >= next_progress) {
             next_progress = steady_clock::now() + StepLoop::k_progress_interval;

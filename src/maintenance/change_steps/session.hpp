@@ -21,16 +21,18 @@ namespace patroni::change_steps {
 /// headline of the cluster says it. nullopt: nothing.
 using Missing = std::function<std::optional<std::string>(const ClusterStatus&)>;
 
+/// The Error of a wait whose time has passed. Its delivery is `answered`, because it has read the
+/// `last` state.
+Error expired_wait(const std::string& last);
+
 /// One task's access to the clusters of a source. All functions block.
 class Session {
 public:
     struct Options {
         MaintenanceOptions maintenance = {};
         RunOptions run = {};
-        RequestLimits limits = {};
         bool accepts_published = false;              ///< See `ClientOptions::accepts_published`.
         PartnerOptions partners = {};                ///< For each status.
-        std::shared_ptr<Runtime> runtime = nullptr;  ///< See `StepLoop`.
     };
 
     Session(const Seeds& seeds, Options options);
@@ -62,7 +64,7 @@ public:
     Result<ClusterStatus> status(const std::string& cluster,
                                  std::chrono::milliseconds limit = k_status_timeout,
                                  const Cluster* published = nullptr);
-    /// Reads the status repeatedly until nothing is missing. Error `conflict` at the time limit,
+    /// Reads the status repeatedly until nothing is missing. Error `timeout` at the time limit,
     /// and `cancelled` after a stop.
     Result<ClusterStatus> await(const std::string& cluster, const Missing& missing);
     /// The same for a short time, by default what replicas need to connect to a new leader. Returns

@@ -165,10 +165,10 @@ private:
     void refuse(Finding::Kind kind, std::string message, Harm harm = Harm::loss) {
         Finding finding = make_warning(kind, "", std::move(message));
         finding.loses_data = harm == Harm::loss;
-        const bool is_overridden = session_.loop().options().anyway;
-        if (!is_overridden && finding.loses_data) {
-            change_rules::refuse_unless_accepted(finding, plan_.action);
-        } else if (!is_overridden) {
+        finding.stops_cluster = harm == Harm::downtime;
+        if (finding.loses_data) {
+            change_rules::refuse_unless_accepted(finding, plan_.accept);
+        } else if (!plan_.accept.downtime) {
             finding.severity = Finding::Severity::refusal;
             finding.message += ", or make the change anyway";
         }

@@ -24,10 +24,8 @@ StepLoop::Waiting::Waiting(StepLoop& loop, std::string what) : loop_(loop) {
     loop_.next_progress_ = steady_clock::now() + k_progress_interval;
 }
 
-StepLoop::StepLoop(RunOptions options, std::shared_ptr<Runtime> runtime)
-    : options_(std::move(options)),
-      runtime_(runtime ? std::move(runtime) : std::make_shared<Runtime>()) {
-    runtime_->impl().awaits_logins = true;
+StepLoop::StepLoop(RunOptions options) : options_(std::move(options)) {
+    impl_of(*runtime_).awaits_logins = true;
     if (options_.timeout == milliseconds(0)) {
         options_.timeout.reset();
     }
@@ -42,7 +40,7 @@ void StepLoop::sleep(milliseconds time) {
 
 void StepLoop::sleep_until(const std::function<bool()>& is_over, milliseconds limit) {
     bool has_passed = false;
-    transport::LoopTimer timer(runtime_->impl().context);
+    transport::LoopTimer timer(impl_of(*runtime_).context);
     timer.start(limit, [&] {
         has_passed = true;
         wake();

@@ -36,8 +36,7 @@ public:
         StepLoop& loop_;
     };
 
-    /// Without a `runtime`, it has one of its own. No other thread may use it meanwhile.
-    explicit StepLoop(RunOptions options, std::shared_ptr<Runtime> runtime = nullptr);
+    explicit StepLoop(RunOptions options);
 
     Runtime& runtime() { return *runtime_; }
     const RunOptions& options() const { return options_; }
@@ -111,7 +110,7 @@ private:
     void explain_timeout(Error& error) const;
 
     RunOptions options_;
-    std::shared_ptr<Runtime> runtime_;
+    std::unique_ptr<Runtime> runtime_ = std::make_unique<Runtime>();
     Time begun_ = std::chrono::steady_clock::now();
     Time change_begun_ = begun_;
     std::chrono::seconds notice_{};

@@ -9,7 +9,7 @@
 namespace patroni::change_steps {
 
 TaskThread::TaskThread(Runtime& runtime, const std::stop_token& stop)
-    : runtime_(runtime), pending_(runtime.impl().context), on_stop_(stop, [this] { cancel(); }) {
+    : runtime_(runtime), pending_(impl_of(runtime).context), on_stop_(stop, [this] { cancel(); }) {
     pending_.start(k_longest_timeout, [] {});
 }
 

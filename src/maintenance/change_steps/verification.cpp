@@ -15,6 +15,9 @@
 #include <utility>
 
 namespace patroni::change_steps {
+
+using change_rules::OperationResult;
+
 namespace {
 
 using std::chrono::milliseconds;

@@ -157,12 +157,12 @@ std::optional<std::string> missing_health(const ClusterStatus& cluster, Session&
     // Such a program does not read the cache of patctl.
     if (missing && !session.options().load_known &&
         change_rules::may_have_removed_member(cluster, report)) {
-        *missing += ". In C++, call Maintenance::forget";
+        *missing += ". In C++, call Maintenance::forget_member";
     }
     return missing;
 }
 
-Missing condition_of_state(const WaitFor& task, Changer& changer) {
+Missing condition_of_state(const WaitFor& task, Changer& changer, const std::string& cluster) {
     switch (task.state) {
         case WaitFor::State::healthy:
             return [&changer](const ClusterStatus& now) {
@@ -170,7 +170,7 @@ Missing condition_of_state(const WaitFor& task, Changer& changer) {
             };
         case WaitFor::State::config_applied:
             changer.session().use_member_names();
-            return ConfigApplied(changer, task.cluster);
+            return ConfigApplied(changer, cluster);
         case WaitFor::State::member_state:
             return [&task](const ClusterStatus& now) {
                 return missing_state(now, task.member, task.member_state);
@@ -181,8 +181,8 @@ Missing condition_of_state(const WaitFor& task, Changer& changer) {
     return change_rules::missing_primary;
 }
 
-Missing condition_of(const WaitFor& task, Changer& changer) {
-    return [&task, of_state = condition_of_state(task, changer)](const ClusterStatus& now) {
+Missing condition_of(const WaitFor& task, Changer& changer, const std::string& cluster) {
+    return [&task, of_state = condition_of_state(task, changer, cluster)](const ClusterStatus& now) {
         if (auto missing = of_state(now)) {
             return missing;
         }
@@ -192,7 +192,7 @@ Missing condition_of(const WaitFor& task, Changer& changer) {
 
 /// Returns the groups of a Citus cluster, the coordinator last. For a member, only its own.
 std::vector<std::string> groups_to_await(Session& session, const WaitFor& task) {
-    const auto clusters = session.requests().read_groups(task.cluster);
+    const auto clusters = session.requests().read_groups(session.loop().options().scope);
     std::vector<std::string> groups;
     if (!clusters) {
         return groups;
@@ -213,15 +213,14 @@ Result<ClusterStatus> wait_for(Changer& changer, const WaitFor& task) {
     if (auto checked = check_member_state(task); !checked) {
         return std::move(checked).error();
     }
-    auto reached = changer.session().await(task.cluster, condition_of(task, changer));
+    const std::string& cluster = changer.session().loop().options().scope;
+    auto reached = changer.session().await(cluster, condition_of(task, changer, cluster));
     if (reached || reached.error().kind != ErrorKind::config || !changer.session().has_dcs()) {
         return reached;
     }
     // The name may be that of a Citus cluster. The result is the status of its coordinator.
     for (const std::string& group : groups_to_await(changer.session(), task)) {
-        WaitFor of_group = task;
-        of_group.cluster = group;
-        reached = changer.session().await(group, condition_of(of_group, changer));
+        reached = changer.session().await(group, condition_of(task, changer, group));
         if (!reached) {
             break;
         }

@@ -62,7 +62,7 @@ bool WaitMemory::forget(const Seeds& seeds, MaintenanceOptions options, std::str
     options = attach(std::move(options), seeds.scope);
     Client client(
         seeds,
-        {.member_tls = options.member.tls, .known = options.known, .log = log_of(options.member)});
+        {.member_tls = options.member.tls, .known = options.known, .log = options.member.log});
     if (options.load_known) {
         client.remember(options.load_known(seeds));
     }

@@ -83,7 +83,7 @@ TEST_F(RemovalWithRegistrator, WarnsIfTheContainersAreUnknown) {
 
 TEST_F(RemovalWithRegistrator, KeepsTheKeysOfANamesake) {
     leave_keys(SimulatedStore::etcd3);
-    seeds_.system_identifier = "7003";
+    seeds_.registrator_options.system_identifier = "7003";
     EXPECT_TRUE(remove("old").plan.refusal);
     EXPECT_TRUE(has_keys(SimulatedStore::etcd3));
 }

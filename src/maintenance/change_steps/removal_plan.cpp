@@ -1,0 +1,66 @@
+#include "change_steps/removal_plan.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "change_rules/plan.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "rest/command_outcome.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace patroni::change_steps {
+namespace {
+
+constexpr std::chrono::seconds k_expiry_interval{1};
+
+bool has_member_keys(const Result<OperationPlan>& plan) {
+    return plan && plan->refusal && plan->refusal->reason == Reason::conditions_not_met;
+}
+
+bool has_responding_member(Session& session, const OperationPlan& plan) {
+    const auto members = change_rules::leader_first(plan.seen);
+    if (!session.requests().poll(plan, members, k_probe_timeout).empty()) {
+        return true;
+    }
+    if (session.seeds().kind != Seeds::Kind::registrator) {
+        return false;
+    }
+    // The keys can have addresses that only the containers reach.
+    const auto now = session.status(plan.scope);
+    return now && std::ranges::any_of(now->members, advice::is_responding);
+}
+
+}  // namespace
+
+Result<OperationPlan> plan_removal(Changer& changer, const std::string& cluster,
+                                   const RemoveCluster& task) {
+    auto plan = changer.plan(cluster, task);
+    if (!task.waits_for_expiry || !has_member_keys(plan)) {
+        return plan;
+    }
+    StepLoop& loop = changer.session().loop();
+    // A member that this host cannot reach renews its key. A DCS can also delete a key late.
+    const auto renewed_at =
+        std::chrono::steady_clock::now() + 2 * cluster_settings::ttl(plan->seen.config);
+    const std::string state = "no member is responding, but their keys have not expired yet";
+    bool is_reported = false;
+    while (has_member_keys(plan) && std::chrono::steady_clock::now() < renewed_at &&
+           !has_responding_member(changer.session(), *plan)) {
+        if (!std::exchange(is_reported, true)) {
+            loop.report_state("waiting: " + state);
+        }
+        loop.sleep(k_expiry_interval);
+        plan = changer.plan(cluster, task);
+        if (loop.has_timed_out()) {
+            return expired_wait(state + ". Nothing was changed");
+        }
+    }
+    if (plan && plan->refusal && plan->refusal->reason == Reason::no_cluster) {
+        plan->refusal =
+            rest::rejected_outcome(Reason::nothing_to_do, "all keys of the cluster have expired");
+    }
+    return plan;
+}
+
+}  // namespace patroni::change_steps
