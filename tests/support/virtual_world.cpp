@@ -114,7 +114,7 @@ void VirtualWorld::run_until(Duration time) {
 VirtualClient& VirtualWorld::add_client() {
     VirtualClient& client = clients_.emplace_back();
     client.number = static_cast<int>(clients_.size()) - 1;
-    client_of_loop_[&client.runtime.impl().context] = &client;
+    client_of_loop_[&impl_of(client.runtime).context] = &client;
     return client;
 }
 

@@ -5,7 +5,7 @@
 namespace patroni {
 
 DcsCredentials DcsCredentials::of(const Seeds& seeds) {
-    return {seeds.user, seeds.password, seeds.token, seeds.auth_data};
+    return {seeds.user, seeds.password, seeds.token, seeds.zookeeper_options.auth_data};
 }
 
 bool operator==(const DcsCredentials& left, const DcsCredentials& right) {

@@ -218,9 +218,9 @@ Result<Seeds> with_query(Seeds seeds, std::string_view query) {
         const std::string_view value =
             parameter.substr(std::min(name.size() + 1, parameter.size()));
         if (name == "system_identifier" && parse_integer<std::uint64_t>(value)) {
-            seeds.system_identifier = value;
+            seeds.registrator_options.system_identifier = value;
         } else if (name == "members" && (value == "http" || value == "https")) {
-            seeds.members_use_tls = value == "https";
+            seeds.registrator_options.members_use_tls = value == "https";
         } else if (!is_read_option(name)) {
             return config_error(
                 "registrator: only ?members=https and ?system_identifier=NUMBER can follow the "
@@ -320,8 +320,8 @@ Result<Seeds> Seeds::registrator(std::string_view url) {
     if (!seeds) {
         return seeds;
     }
-    seeds->registry = known->registry;
-    seeds->directory = *std::move(directory);
+    seeds->registrator_options.registry = known->registry;
+    seeds->registrator_options.directory = *std::move(directory);
     if (query == std::string_view::npos) {
         return seeds;
     }
@@ -355,7 +355,7 @@ Result<Seeds> Seeds::zookeeper(std::string_view hosts, std::string_view scope) {
     auto seeds = parse_list(Kind::zookeeper, hosts.substr(0, slash), k_zookeeper_port, "zookeeper");
     if (seeds) {
         seeds->scope = scope;
-        seeds->chroot = chroot;
+        seeds->zookeeper_options.chroot = chroot;
     }
     return seeds;
 }

@@ -20,17 +20,17 @@ std::string source_name(const Seeds& source) {
         {"node", kubernetes.node},
         {"labels", joined(kubernetes.labels, ",",
                           [](const auto& label) { return label.first + "=" + label.second; })},
-        {"datacenter", source.datacenter},
-        {"members", source.members_use_tls ? "https" : ""},
-        {"srv-suffix", source.srv_suffix},
-        {"exhibitors", joined(source.exhibitors, ",", &Origin::text)},
+        {"datacenter", source.consul_options.datacenter},
+        {"members", source.registrator_options.members_use_tls ? "https" : ""},
+        {"srv-suffix", source.etcd_options.srv_suffix},
+        {"exhibitors", joined(source.zookeeper_options.exhibitors, ",", &Origin::text)},
         {"server-name", source.tls.server_name},
         {"proxy", source.endpoints.empty() || !source.endpoints.front().way
                       ? ""
                       : source.endpoints.front().way->text()}};
     std::string name = std::string(to_string(source.kind)) + " " +
-                       joined(source.endpoints, ",", &Origin::text) + " " + source.srv_domain +
-                       " " + source.chroot + " " + source.directory + " " + source.name_space +
+                       joined(source.endpoints, ",", &Origin::text) + " " + source.etcd_options.srv_domain +
+                       " " + source.zookeeper_options.chroot + " " + source.registrator_options.directory + " " + source.name_space +
                        " " + source.scope;
     for (const auto& [what, value] : parts) {
         name += value.empty() ? "" : " " + std::string(what) + "=" + value;

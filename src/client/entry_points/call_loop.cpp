@@ -27,9 +27,9 @@ CallLoop::CallLoop(Runtime* runtime, transport::HttpClient::Options options) try
     : own_(runtime == nullptr ? std::make_unique<Runtime>() : nullptr),
       runtime_(runtime == nullptr ? *own_ : *runtime),
       options_(std::move(options)) {
-    refuse_if_inherited(runtime_.impl().owner());
+    refuse_if_inherited(impl_of(runtime_).owner());
     if (own_) {
-        own_->impl().awaits_logins = true;
+        impl_of(*own_).awaits_logins = true;
     }
     options_.log.write = user_callback(runtime_, std::move(options_.log.write));
     // Asio opens its file descriptors with the first timer. Fail here, not within a call.
@@ -77,7 +77,7 @@ CallLoop::Turn::~Turn() {
 }
 
 boost::asio::io_context& CallLoop::context() const {
-    return runtime_.impl().context;
+    return impl_of(runtime_).context;
 }
 
 void CallLoop::require_runtime() const {

@@ -128,7 +128,7 @@ T CallLoop::block(std::chrono::milliseconds timeout, Start start,
         if (reset) {
             reset();
         }
-        runtime_.impl().forget_exceptions();
+        impl_of(runtime_).forget_exceptions();
     }
     interrupted_ = true;
     const auto answer = std::make_shared<std::optional<Result<T>>>();

@@ -17,7 +17,7 @@ namespace patroni {
 class [[gnu::visibility("hidden")]] Client::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, ClientOptions options)
-        : loop_(runtime, {.max_connections = options.max_connections, .log = log_of(options)}),
+        : loop_(runtime, {.max_connections = options.max_connections, .log = options.log}),
           roster_(std::make_shared<roster::Roster>(roster::adopt(options.known, seeds.kind))),
           reader_(loop_, std::move(seeds), std::move(options), roster_) {
         if (reader_.seeds().endpoints.empty() && !dcs::must_find_endpoints(reader_.seeds())) {

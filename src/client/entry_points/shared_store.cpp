@@ -151,24 +151,21 @@ private:
 /// here.
 bool is_same_store(const Seeds& left, const Seeds& right) {
     const auto fields = [](const Seeds& seeds) {
-        const auto& [kind, registry, endpoints, directory, name_space, scope, user, password, token,
-                     datacenter, chroot, auth_data, acl, srv_domain, srv_suffix, exhibitors,
-                     exhibitor_poll_interval, exhibitor_names_tls, found_with_tls, kubernetes, tls,
-                     uses_proxies, system_identifier, members_use_tls, addresses, credential_file] =
-            seeds;
-        const auto& [labels, scope_label, uses_endpoints, token_file, token_command,
-                     token_environment, through_api_server, path, login, login_place, node, context,
-                     kubeconfig, uses_kubectl, selector, impersonation] = kubernetes;
+        const auto& [kind, endpoints, scope, name_space, addresses, user, password, token, credential_file, tls, etcd, consul, zookeeper, kubernetes, registrator] = seeds;
+        const auto& [uses_proxies, srv_domain, srv_suffix, srv_with_tls] = etcd;
+        const auto& [datacenter] = consul;
+        const auto& [chroot, auth_data, acl, exhibitors, exhibitor_poll_interval, exhibitor_with_tls] = zookeeper;
+        const auto& [labels, scope_label, uses_endpoints, selector, node, token_file, token_command, token_environment, impersonation, login, login_place, path, through_api_server, uses_kubectl, context, kubeconfig] = kubernetes;
         return std::tie(kind, endpoints, name_space, user, password.reveal(), token.reveal(),
                         datacenter, chroot, acl, srv_domain, srv_suffix, exhibitors,
-                        exhibitor_poll_interval, exhibitor_names_tls, found_with_tls, labels,
+                        exhibitor_poll_interval, srv_with_tls, exhibitor_with_tls, labels,
                         scope_label, uses_endpoints, token_file, token_command, token_environment,
                         through_api_server, path, node, uses_kubectl, selector, impersonation, tls,
                         uses_proxies);
     };
     return fields(left) == fields(right) &&
            (left.credential_file == nullptr) == (right.credential_file == nullptr) &&
-           std::ranges::equal(left.auth_data, right.auth_data, [](const auto& a, const auto& b) {
+           std::ranges::equal(left.zookeeper_options.auth_data, right.zookeeper_options.auth_data, [](const auto& a, const auto& b) {
                return a.first == b.first && a.second.reveal() == b.second.reveal();
            });
 }
@@ -176,7 +173,7 @@ bool is_same_store(const Seeds& left, const Seeds& right) {
 }  // namespace
 
 Result<std::unique_ptr<dcs::Backend>> open_store(CallLoop& loop, const Seeds& seeds) {
-    auto& runtime = loop.runtime().impl();
+    auto& runtime = impl_of(loop.runtime());
     std::erase_if(runtime.stores, [](const auto& store) { return store.expired(); });
     std::shared_ptr<SharedStore> store;
     for (auto known = runtime.stores.begin(); known != runtime.stores.end() && !store; ++known) {

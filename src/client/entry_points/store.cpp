@@ -46,6 +46,23 @@ bool has_plain_parts(std::string_view path) {
     }
 }
 
+void check_prefix(std::string_view prefix) {
+    if (!prefix.starts_with('/') || !prefix.ends_with('/')) {
+        refuse("a prefix must begin and end with a slash");
+    }
+}
+
+using KeysByName = std::map<std::string, StoredKey>;
+
+KeysByName keys_by_name(dcs::Snapshot snapshot) {
+    KeysByName keys;
+    for (auto& entry : snapshot.entries) {
+        keys.insert_or_assign(std::move(entry.key),
+                              StoredKey{std::move(entry.value), entry.revision});
+    }
+    return keys;
+}
+
 bool is_written_by_members(std::string_view key) {
     return key.ends_with("/leader") || key.find("/members/") != std::string_view::npos;
 }
@@ -87,6 +104,17 @@ public:
                         }
                         done(discovery::clusters_of_snapshot(seeds_.name_space, scope,
                                                              *std::move(snapshot)));
+                    });
+    }
+
+    Operation snapshot(std::string prefix, std::chrono::milliseconds timeout,
+                       Callback<void(Result<KeysByName>)> done) {
+        return read(std::move(prefix), timeout,
+                    [done = std::move(done)](Result<dcs::Snapshot> snapshot) mutable {
+                        if (!snapshot) {
+                            return done(std::move(snapshot).error());
+                        }
+                        done(keys_by_name(*std::move(snapshot)));
                     });
     }
 
@@ -137,7 +165,7 @@ public:
         }
         auto& runtime = loop_.runtime();
         auto watch = std::make_shared<StoreWatcher>(
-            runtime.impl().context, loop_.alive(),
+            impl_of(runtime).context, loop_.alive(),
             discovery::ClusterMirror(seeds_.name_space, std::string(scope), options.raw,
                                      backend_->removal_hold()),
             options.silence, user_callback(runtime, std::move(on_event)));
@@ -277,19 +305,18 @@ std::vector<Cluster> Store::clusters(std::string_view scope, std::chrono::millis
 /// Without the last slash, "/service/demo" would also match "/service/demo2".
 std::map<std::string, StoredKey> Store::snapshot(std::string_view prefix,
                                                  std::chrono::milliseconds timeout) {
-    if (!prefix.starts_with('/') || !prefix.ends_with('/')) {
-        refuse("a prefix must begin and end with a slash");
-    }
-    auto snapshot = impl_->block<dcs::Snapshot>(
-        timeout, [&](std::chrono::milliseconds left, Callback<void(Result<dcs::Snapshot>)> done) {
-            impl_->read(std::string(prefix), left, std::move(done));
+    check_prefix(prefix);
+    return impl_->block<KeysByName>(
+        timeout, [&](std::chrono::milliseconds left, Callback<void(Result<KeysByName>)> done) {
+            impl_->snapshot(std::string(prefix), left, std::move(done));
         });
-    std::map<std::string, StoredKey> keys;
-    for (auto& entry : snapshot.entries) {
-        keys.insert_or_assign(std::move(entry.key),
-                              StoredKey{std::move(entry.value), entry.revision});
-    }
-    return keys;
+}
+
+Operation Store::start_snapshot(std::string_view prefix, std::chrono::milliseconds timeout,
+                                Callback<void(Result<KeysByName>)> done) {
+    impl_->loop().check_start(done);
+    check_prefix(prefix);
+    return impl_->snapshot(std::string(prefix), timeout, std::move(done));
 }
 
 Fleet Store::fleet(std::chrono::milliseconds timeout) {

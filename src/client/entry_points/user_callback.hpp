@@ -27,7 +27,7 @@ Function user_callback(Runtime& runtime, Function function) {
     if (!function) {
         return function;
     }
-    return [impl = &runtime.impl(), function = std::move(function)](auto&&... arguments) mutable {
+    return [impl = &impl_of(runtime), function = std::move(function)](auto&&... arguments) mutable {
         Runtime::Impl& loop = *impl;  // The function may destroy this closure.
         try {
             function(std::forward<decltype(arguments)>(arguments)...);

@@ -9,7 +9,7 @@
 namespace patroni {
 
 std::vector<Seeds> stores_beside(Seeds registrator, std::string scope) {
-    const bool is_etcd = registrator.registry == Seeds::Registry::etcd2;
+    const bool is_etcd = registrator.registrator_options.registry == Seeds::Registry::etcd2;
     registrator.kind = is_etcd ? Seeds::Kind::etcd2 : Seeds::Kind::consul;
     registrator.scope = std::move(scope);
     std::vector<Seeds> all{registrator};

@@ -38,7 +38,7 @@ public:
         : monitor_(monitor),
           source_(std::move(source)),
           environment_(std::move(environment)),
-          timer_(runtime.impl().context) {}
+          timer_(impl_of(runtime).context) {}
 
     void on_event(const std::shared_ptr<const Topology>& now) {
         if (now->members.empty()) {

@@ -272,8 +272,8 @@ void MemberWatcher::make_report() {
 }
 
 void MemberWatcher::on_report(const ObservedClusters& report) {
-    if (seeds_.scope.empty() && !seeds_.system_identifier.empty()) {
-        seeds_.scope = only_scope_with(seeds_.system_identifier, report);
+    if (seeds_.scope.empty() && !seeds_.registrator_options.system_identifier.empty()) {
+        seeds_.scope = only_scope_with(seeds_.registrator_options.system_identifier, report);
     }
     error_.reset();
     doubt_.reset();
@@ -334,7 +334,7 @@ bool MemberWatcher::on_namesakes(const Name& name, const observe::Namesakes& nam
     }
     cluster.addresses = addresses_of(namesakes, list_->spare_seeds());
     observe::ClusterChoice& choice =
-        clusters_.choices.try_emplace(name, seeds_.system_identifier).first->second;
+        clusters_.choices.try_emplace(name, seeds_.registrator_options.system_identifier).first->second;
     const ObservedCluster* observed = choice.choose(namesakes);
     cluster.live.set_outlived(choice.is_outlived());
     if (observed == nullptr && !choice.refusal()) {
@@ -419,7 +419,7 @@ std::string MemberWatcher::why_missing(const ObservedClusters& report) const {
     }
     const std::string& identifier = choice != clusters_.choices.end()
                                         ? choice->second.system_identifier()
-                                        : seeds_.system_identifier;
+                                        : seeds_.registrator_options.system_identifier;
     if (!identifier.empty()) {
         return "the source has no cluster with the system identifier " + shown_word(identifier) +
                ". If that cluster was replaced, " + observe::k_replaced_cluster_remedy;

@@ -59,9 +59,9 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     : source_{seeds, options.member_tls},
       own_(runtime == nullptr ? std::make_unique<Runtime>() : nullptr),
       runtime_(runtime == nullptr ? *own_ : *runtime),
-      loop_(&runtime_, {.log = log_until(user_detached(), log_of(options))}) {
+      loop_(&runtime_, {.log = log_until(user_detached(), options.log)}) {
     if (own_) {
-        own_->impl().awaits_logins = true;
+        impl_of(*own_).awaits_logins = true;
     }
     store_ = store_of(loop_, seeds);
     watcher_ = std::make_shared<ClusterWatcher>(
@@ -74,7 +74,7 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
         std::make_shared<monitor::IdentityChecks>(loop_.http().context(), watcher_, loop_.log());
     status_calls_ = std::make_shared<monitor::StatusCalls>(
         loop_, watcher_->dispatcher(), store_.get(), source_.seeds, source_.member_tls, roster());
-    if (options.log.is_enabled(LogLevel::warning)) {  // A trace is only about requests.
+    if (options.log.is_enabled(LogLevel::warning)) {
         const Log log = log_until(user_detached(), options.log);
         watcher_->add(
             user_callback(runtime_, ClusterWatcher::Listener(std::bind_front(log_event, log))));
@@ -92,7 +92,7 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     notice_log_ = std::make_shared<monitor::NoticeLog>(warnings);
     post([warnings](ClusterWatcher& watcher) { watcher.start(warnings); });
     if (own_) {
-        own_->impl().on_discarded_exception = [this, is_logging = false]() mutable {
+        impl_of(*own_).on_discarded_exception = [this, is_logging = false]() mutable {
             // The log itself may throw, which leads here again.
             if (!std::exchange(is_logging, true)) {
                 write_log(loop_.log(), LogLevel::warning,
@@ -112,7 +112,7 @@ Monitor::Impl::~Impl() {
         thread_.join();
     }
     if (own_) {
-        own_->impl().on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
+        impl_of(*own_).on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
     }
     status_calls_.reset();
     identity_checks_->stop();
@@ -125,7 +125,7 @@ void Monitor::Impl::destroy(Impl* impl) {
     abandon_if_inherited(owned);
     // Unlike a Monitor, a pool may be destroyed while another thread runs the user's loop.
     if (owned && !impl->own_ && impl->user_detached_.stop_requested()) {
-        impl->runtime_.impl().destroy_later(std::move(owned));
+        impl_of(impl->runtime_).destroy_later(std::move(owned));
     }
 }
 

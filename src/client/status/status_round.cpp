@@ -505,11 +505,11 @@ Result<StatusReport> StatusRound::make_report() {
     StatusReport report =
         report::assemble_report(members_.discovery(), members_.observations(), overviews_,
                                 {.has_other_clusters = found.has_other_clusters(),
-                                 .system_identifier = seeds_.system_identifier});
-    if (report.clusters.empty() && !seeds_.system_identifier.empty()) {
-        report.problems.push_back({std::string(to_string(ErrorKind::not_found)), seeds_.directory,
+                                 .system_identifier = seeds_.registrator_options.system_identifier});
+    if (report.clusters.empty() && !seeds_.registrator_options.system_identifier.empty()) {
+        report.problems.push_back({std::string(to_string(ErrorKind::not_found)), seeds_.registrator_options.directory,
                                    "no cluster there is known to have the system identifier " +
-                                       seeds_.system_identifier +
+                                       seeds_.registrator_options.system_identifier +
                                        ". To see all clusters, omit it"});
     }
     if (unread_alarms_ && memory_->alarm == StoreAlarm::none && !report.is_remembered) {

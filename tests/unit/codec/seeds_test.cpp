@@ -104,7 +104,7 @@ TEST(Seeds, APathIsNoUrl) {
 
 TEST(Seeds, RegistratorUrls) {
     const auto seeds = Seeds::registrator("etcd://127.0.0.1:2379/dingo-postgresql95-8008").value();
-    EXPECT_EQ(seeds.directory, "/dingo-postgresql95-8008");
+    EXPECT_EQ(seeds.registrator_options.directory, "/dingo-postgresql95-8008");
     EXPECT_EQ(seeds.endpoints.at(0).text(), "http://127.0.0.1:2379");
     EXPECT_EQ(Seeds::registrator("etcd://h/a/b//").value().directory, "/a/b");
     EXPECT_THAT(endpoints(Seeds::registrator("etcd://a,b:1,[::1]:2/d")),
@@ -205,8 +205,8 @@ TEST(RegistratorUrl, EachFormHasOneMeaning) {
             SCOPED_TRACE(url);
             const Seeds seeds = parse(url).value();
             EXPECT_EQ(seeds.kind, Seeds::Kind::registrator);
-            EXPECT_EQ(seeds.directory, "/s/pg-8008");
-            EXPECT_FALSE(seeds.members_use_tls);
+            EXPECT_EQ(seeds.registrator_options.directory, "/s/pg-8008");
+            EXPECT_FALSE(seeds.registrator_options.members_use_tls);
             EXPECT_THAT(endpoints(seeds), ElementsAre("http://a:2379", "http://b:2379"));
         }
     }
@@ -218,8 +218,8 @@ TEST(RegistratorUrl, HasTlsCredentialsAndOptions) {
         Seeds::from_url("https://u:p%2Fw@a,b/v2/keys/pg?members=https&system_identifier=7").value();
     EXPECT_THAT(endpoints(seeds), ElementsAre("https://a:2379", "https://b:2379"));
     EXPECT_EQ(seeds.password.reveal(), "p/w");
-    EXPECT_TRUE(seeds.members_use_tls);
-    EXPECT_EQ(seeds.system_identifier, "7");
+    EXPECT_TRUE(seeds.registrator_options.members_use_tls);
+    EXPECT_EQ(seeds.registrator_options.system_identifier, "7");
 }
 
 TEST(RegistratorUrl, RefusesWhatItWouldMisread) {

@@ -51,7 +51,7 @@ Violations check_selection(const World& world, std::size_t cluster) {
     }
     for (const auto& [other, plan] : world.clusters()) {
         if (other != cluster && plan.scope == scope) {
-            seeds.system_identifier = World::system_identifier(cluster);
+            seeds.registrator_options.system_identifier = World::system_identifier(cluster);
         }
     }
 

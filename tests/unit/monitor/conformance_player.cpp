@@ -83,7 +83,7 @@ Error error_of_word(const Value& failure) {
 }  // namespace
 
 ConformancePlayer::ConformancePlayer(std::uint32_t seed)
-    : world_(seed), http_(client_.runtime.impl().context) {
+    : world_(seed), http_(impl_of(client_.runtime).context) {
     world_.set_wall(Timestamp::parse("2030-01-01T00:00:00Z")->time.value());
 }
 

@@ -155,7 +155,7 @@ TEST(MonitorSelect, UnreachableMembersAreNoSecondCluster) {
     Simulator sim;
     sim.add_cluster({});
     Seen refused("refused");
-    Monitor monitor{listed(sim, {"pg1", "pg2", "pg3"}), {.trace = refused.trace()}};
+    Monitor monitor{listed(sim, {"pg1", "pg2", "pg3"}), {.log = refused.log()}};
     EXPECT_EQ(monitor.select().member.name, "pg1");
     for (const char* name : {"pg1", "pg2", "pg3"}) {
         sim.fault(name, Fault::refuse());
@@ -247,7 +247,7 @@ TEST(MonitorSelect, CanBeCancelled) {
     sim.kill("pg1");
     Seen asked(sim.api("pg1").text());  // Only a selection queries it.
     Runtime runtime;
-    Monitor monitor{runtime, etcd_of(sim), {.trace = asked.trace()}};
+    Monitor monitor{runtime, etcd_of(sim), {.log = asked.log()}};
     std::optional<Result<Selection>> answer;
     auto operation = monitor.start_select({}, seconds(30), [&](Result<Selection> result) {
         answer = std::move(result);
@@ -270,7 +270,7 @@ TEST(MonitorSelect, BlockedCallEndsWithItsMonitor) {
     sim.add_cluster({});
     sim.kill("pg1");
     Seen asked(sim.api("pg1").text());
-    auto monitor = std::make_unique<Monitor>(etcd_of(sim), MonitorOptions{.trace = asked.trace()});
+    auto monitor = std::make_unique<Monitor>(etcd_of(sim), MonitorOptions{.log = asked.log()});
     auto waiting = std::async(std::launch::async, [&monitor = *monitor] {
         return failure_of([&] { monitor.select({}, seconds(30)); }).kind;
     });
