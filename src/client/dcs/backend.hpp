@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/known_store.hpp"
 #include "dcs/watch_event.hpp"
 #include "transport/http_client.hpp"
 
