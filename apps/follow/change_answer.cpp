@@ -21,24 +21,20 @@ bool is_success(const Outcome& outcome) {
     return outcome.kind == OutcomeKind::done || outcome.kind == OutcomeKind::scheduled;
 }
 
-bool is_change(const Outcome& outcome) {
-    return is_success(outcome) && outcome.reason != patroni::Reason::nothing_to_do;
-}
-
 bool has_succeeded(const Step& step) {
     return step.outcome && is_success(*step.outcome);
 }
 
-bool is_change_done(const Step& step) {
-    return step.outcome && is_change(*step.outcome);
-}
-
-bool is_request_done(const patroni::OperationResult::Step& request) {
-    return request.outcome && is_change(*request.outcome);
-}
-
 bool has_changed(const Step& step) {
-    return is_change_done(step) || (step.outcome && step.outcome->kind == OutcomeKind::incomplete);
+    return step.outcome && step.outcome->has_had_effect();
+}
+
+bool is_change_done(const Step& step) {
+    return has_succeeded(step) && has_changed(step);
+}
+
+bool is_request_done(const patroni::RequestResult& request) {
+    return request.outcome && is_success(*request.outcome) && request.outcome->has_had_effect();
 }
 
 std::vector<std::string> warnings_of(const CommandResult& command) {

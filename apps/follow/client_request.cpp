@@ -247,9 +247,9 @@ ClientRequest parse_question(Fields& fields) {
         return Known{};
     }
     if (ask == "forget") {
-        return Forget{.member = fields.text("member", true),
-                      .scope = fields.text("scope"),
-                      .group = fields.group()};
+        return ForgetMember{.member = fields.text("member", true),
+                            .scope = fields.text("scope"),
+                            .group = fields.group()};
     }
     if (ask == "forget_cluster") {
         return ForgetCluster{fields.nonempty_text("scope")};

@@ -49,13 +49,13 @@ struct Observe {
 struct Status {};
 /// `known_to_json`, for `--known-file`.
 struct Known {};
-/// `Client::forget`, after a new status.
-struct Forget {
+/// `Monitor::forget_member`, after a new status.
+struct ForgetMember {
     std::string member;
     std::string scope;
     std::optional<int> group;
 };
-/// `Monitor::forget`.
+/// `Monitor::forget_cluster`.
 struct ForgetCluster {
     std::string scope;
 };
@@ -96,8 +96,9 @@ struct Change {
     bool execute = false;
 };
 
-using ClientRequest = std::variant<Select, Report, CheckIdentity, Cancel, Observe, Status, Known,
-                                   Forget, ForgetCluster, Discover, Get, Wait, Record, Change>;
+using ClientRequest =
+    std::variant<Select, Report, CheckIdentity, Cancel, Observe, Status, Known, ForgetMember,
+                 ForgetCluster, Discover, Get, Wait, Record, Change>;
 
 /// Sets `id` as soon as it is known, even if the rest is invalid.
 patroni::Result<ClientRequest> parse_request(std::string_view line, patroni::Value& id);

@@ -3,7 +3,7 @@
 #include "base/named_file.hpp"
 #include "base/text.hpp"
 #include "client_config/known_members.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "daemon_support/listener.hpp"
 #include "daemon_support/process.hpp"
 #include "daemon_support/systemd.hpp"
@@ -105,7 +105,7 @@ void serve_socket(Followed& followed, const std::string& address, Terminal& term
     patroni::daemon_support::prepare_process();
     SocketClients clients(followed);
     patroni::daemon_support::Listener listener(
-        followed.runtime.impl().context,
+        impl_of(followed.runtime).context,
         [&](const std::string& line) { terminal.err("patctl: " + line + "\n"); });
     listener.open(patroni::daemon_support::parse_listen_address(address).value(), k_owner_and_group)
         .value();
@@ -129,7 +129,7 @@ void warn_of_missing_cluster(patroni::Monitor& monitor, Terminal& terminal) {
 int follow(const Options& options, const patctl::ResolvedSource& source, Terminal& terminal) {
     const patroni::Descriptor input = patroni::daemon_support::take_standard_input();
     patroni::Runtime runtime;
-    runtime.impl().awaits_logins = true;
+    impl_of(runtime).awaits_logins = true;
     const patctl::StopSignals signals(
         runtime, [&] { runtime.stop(); }, patctl::k_grace_of_change,
         patctl::StopSignals::Hangup::stops);
@@ -140,13 +140,13 @@ int follow(const Options& options, const patctl::ResolvedSource& source, Termina
     const auto warn = [&](const patroni::LogEvent& event) {
         terminal.err("patctl: warning: " + event.message + "\n");  // print_warning would keep it.
     };
-    followed.monitor.impl()->set_identity_log({patroni::LogLevel::warning, warn});
-    followed.monitor.impl()->watcher().set_warning_log({patroni::LogLevel::warning, warn});
+    impl_of(followed.monitor)->set_identity_log({patroni::LogLevel::warning, warn});
+    impl_of(followed.monitor)->watcher().set_warning_log({patroni::LogLevel::warning, warn});
     patroni::keep_known_members(runtime, followed.monitor, source.seeds, terminal.environment);
-    patroni::transport::LoopTimer first_member_timer(runtime.impl().context);
+    patroni::transport::LoopTimer first_member_timer(impl_of(runtime).context);
     first_member_timer.start(k_first_member_wait,
                              [&] { warn_of_missing_cluster(followed.monitor, terminal); });
-    followed.monitor.impl()->start_events([&](const patroni::TopologyEvent& event) {
+    impl_of(followed.monitor)->start_events([&](const patroni::TopologyEvent& event) {
         if (!event.now->members.empty()) {
             first_member_timer.stop();
         }
@@ -181,22 +181,21 @@ patroni::Result<Options> with_credentials(Options options) {
 }
 
 /// A file that does not exist is that of a first run. Throws Failure (config).
-patroni::Discovery known_members(const Options& options, const patroni::Seeds& seeds,
-                                 const Terminal& terminal) {
-    patroni::Discovery cached =
-        patroni::client_config::load_known_members(seeds, terminal.environment);
+patroni::Known known_members(const Options& options, const patroni::Seeds& seeds,
+                             const Terminal& terminal) {
+    patroni::Known cached = patroni::client_config::load_known_members(seeds, terminal.environment);
     std::error_code failed;
     if (!options.known_file || (!std::filesystem::exists(*options.known_file, failed) && !failed)) {
         return cached;
     }
-    auto saved = patroni::known_from_json(patroni::read_text_file(*options.known_file).value());
+    const auto saved =
+        patroni::known_from_json(patroni::read_text_file(*options.known_file).value());
     if (!saved) {
         throw patroni::Failure(patctl::misuse("--known-file " +
                                               patroni::in_quotes(*options.known_file) + ": " +
                                               saved.error().message));
     }
-    return to_public(patroni::roster::merge(to_roster_state(*std::move(saved)),
-                                            to_roster_state(std::move(cached))));
+    return to_known(patroni::roster::merge(to_roster_state(*saved), to_roster_state(cached)));
 }
 
 int follow_source(const Options& options, Terminal& terminal) {

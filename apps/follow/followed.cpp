@@ -1,7 +1,7 @@
 #include "follow/followed.hpp"
 
 #include "client_config/known_members.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "monitor/monitor_impl.hpp"
 
 #include <utility>
@@ -13,7 +13,7 @@ patroni::MonitorOptions with_access(patroni::MonitorOptions options,
                                     const patroni::ClientOptions& access) {
     options.member_tls = access.member_tls;
     options.known = access.known;
-    options.trace = access.trace;
+    options.log = access.log;
     return options;
 }
 
@@ -28,14 +28,14 @@ Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
       monitor(loop, source.seeds, with_access(std::move(options), source.client)),
       records(monitor, source.client),
       commands(loop, with_memory(program), environment) {
-    monitor.impl()->set_status_options(source.client);
+    impl_of(monitor)->set_status_options(source.client);
 }
 
 void Followed::read_cache() {
     monitor.remember(patroni::client_config::load_known_members(seeds, environment));
 }
 
-bool Followed::forget(const std::string& member, const std::string& cluster) {
+bool Followed::forget_member(const std::string& member, const std::string& cluster) {
     if (!monitor.forget_member(member, cluster)) {
         return false;
     }
@@ -45,8 +45,8 @@ bool Followed::forget(const std::string& member, const std::string& cluster) {
 
 patctl::Options Followed::with_memory(patctl::Options program) {
     if (seeds.kind == patroni::Seeds::Kind::registrator) {
-        program.known_containers = [roster = monitor.impl()->roster()] {
-            return to_public(roster->known());
+        program.known_containers = [roster = impl_of(monitor)->roster()] {
+            return to_known(roster->known());
         };
     }
     return program;

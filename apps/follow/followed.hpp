@@ -22,8 +22,8 @@ struct Followed {
 
     /// Gives `monitor` what other processes have learned, such as a forgotten member.
     void read_cache();
-    /// Also changes the cache, which the changes read. Throws Failure like `Client::forget`.
-    bool forget(const std::string& member, const std::string& cluster);
+    /// Also changes the cache, which the changes read. Throws like `Client::forget_member`.
+    bool forget_member(const std::string& member, const std::string& cluster);
     /// Returns the options for a command, which then knows the containers that `monitor` knows.
     patctl::Options with_memory(patctl::Options program);
 

@@ -40,13 +40,14 @@ constexpr std::size_t k_max_operations = 10'000;
 Follower::Follower(Followed& followed, std::function<void(const std::string&)> print)
     : followed_(followed),
       print_(std::move(print)),
-      heartbeat_timer_(followed.runtime.impl().context),
+      heartbeat_timer_(impl_of(followed.runtime).context),
       on_store_warning_(std::make_shared<patroni::monitor::StoreWarning::Listener>(
           [this](const auto&) { send_heartbeat(); })) {
-    followed_.monitor.impl()->watcher().store_warning().add(on_store_warning_);
+    impl_of(followed_.monitor)->watcher().store_warning().add(on_store_warning_);
     send_heartbeat();
-    events_ = followed_.monitor.impl()->start_events(
-        while_alive([this](const patroni::TopologyEvent& event) { on_event(event); }));
+    events_ = impl_of(followed_.monitor)
+                  ->start_events(while_alive(
+                      [this](const patroni::TopologyEvent& event) { on_event(event); }));
     observe_replicas(true);
 }
 
@@ -66,19 +67,19 @@ void Follower::print(const Value& line) const {
 }
 
 void Follower::send_heartbeat() {
-    followed_.monitor.impl()->watcher().renew_write_permissions();
+    impl_of(followed_.monitor)->watcher().renew_write_permissions();
     const auto permission = write_permission();
     is_permission_suspended_ = permission == std::chrono::milliseconds(0);
     // Without a selection, the client may still have write connections from before a restart.
     print(alive_line(permission.value_or(2 * k_heartbeat),
-                     followed_.monitor.impl()->watcher().store_warning().text(),
+                     impl_of(followed_.monitor)->watcher().store_warning().text(),
                      patroni::wall_now()));
     heartbeat_timer_.start(permission ? k_writer_heartbeat : k_heartbeat,
                            [this] { send_heartbeat(); });
 }
 
 std::optional<std::chrono::milliseconds> Follower::write_permission() const {
-    const patroni::ClusterWatcher& watcher = followed_.monitor.impl()->watcher();
+    const patroni::ClusterWatcher& watcher = impl_of(followed_.monitor)->watcher();
     std::optional<std::chrono::milliseconds> shortest;
     for (const auto& [pool, guard] : guards_) {
         const auto& [scope, group, is_for_writes] = pool;
@@ -184,7 +185,7 @@ void Follower::fail_select(const Value& id, const patroni::Error& error,
 
 void Follower::handle(const Value& id, const Report& report) {
     if (const auto cluster =
-            followed_.monitor.impl()->topology(report.pool.scope, report.pool.group)) {
+            impl_of(followed_.monitor)->topology(report.pool.scope, report.pool.group)) {
         pool_guard(*cluster, report.pool.target)
             .report_error(report.postgres, report.generation, report.sqlstate);
     }
@@ -202,12 +203,12 @@ void Follower::handle(const Value& id, CheckIdentity check) {
         end_operation(id, Value::object());
     };
     operations_.try_emplace(to_json(id));  // It counts, but cannot be cancelled.
-    const auto cluster = followed_.monitor.impl()->topology(check.pool.scope, check.pool.group);
-    followed_.monitor.impl()->start_identity_check(
-        {.pool = std::move(check.pool),
-         .postgres = patroni::with_ip(cluster.get(), check.postgres),
-         .system_identifier = std::move(check.system_identifier)},
-        while_alive(on_result));
+    const auto cluster = impl_of(followed_.monitor)->topology(check.pool.scope, check.pool.group);
+    impl_of(followed_.monitor)
+        ->start_identity_check({.pool = std::move(check.pool),
+                                .postgres = patroni::with_ip(cluster.get(), check.postgres),
+                                .system_identifier = std::move(check.system_identifier)},
+                               while_alive(on_result));
 }
 
 void Follower::handle(const Value& id, const Cancel&) {
@@ -266,7 +267,7 @@ void Follower::handle(const Value& id, const Known&) {
     answer(id, Value::object({{"known", patroni::known_to_json(followed_.monitor.known())}}));
 }
 
-void Follower::handle(const Value& id, const Forget& forget) {
+void Follower::handle(const Value& id, const ForgetMember& forget) {
     if (!followed_.change_options) {
         return answer(
             id, patroni::Error{
@@ -285,8 +286,8 @@ void Follower::handle(const Value& id, const Forget& forget) {
             return answer(id, report.error());
         }
         try {
-            answer(id,
-                   Value::object({{"forgotten", followed_.forget(forget.member, cluster.text())}}));
+            answer(id, Value::object({{"forgotten",
+                                       followed_.forget_member(forget.member, cluster.text())}}));
         } catch (const patroni::Failure& failure) {
             answer(id, failure.error());
         }
@@ -304,13 +305,14 @@ void Follower::handle(const Value& id, const ForgetCluster& forget) {
                     .message = "a client of a shared socket cannot end the pools of the others. "
                                "Use the DCS as the source, or restart that process"});
     }
-    followed_.monitor.forget(forget.scope);
+    followed_.monitor.forget_cluster(forget.scope);
     // This runs after the Monitor has forgotten the cluster and sent its events.
-    followed_.monitor.impl()->post(while_alive([this, id, forget](const patroni::ClusterWatcher&) {
-        patroni::client_config::remove_known_cluster(followed_.seeds, forget.scope,
-                                                     followed_.environment);
-        answer(id, Value::object());
-    }));
+    impl_of(followed_.monitor)
+        ->post(while_alive([this, id, forget](const patroni::ClusterWatcher&) {
+            patroni::client_config::remove_known_cluster(followed_.seeds, forget.scope,
+                                                         followed_.environment);
+            answer(id, Value::object());
+        }));
 }
 
 template <class Read>
@@ -395,7 +397,7 @@ std::string Follower::scope_of(const std::string& requested) const {
 
 std::optional<int> Follower::group_of(const std::string& scope,
                                       std::optional<int> requested) const {
-    const auto cluster = followed_.monitor.impl()->topology(scope, requested);
+    const auto cluster = impl_of(followed_.monitor)->topology(scope, requested);
     return cluster ? cluster->group : requested;
 }
 

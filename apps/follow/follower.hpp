@@ -59,7 +59,7 @@ private:
     void handle(const patroni::Value& id, const Observe& observe);
     void handle(const patroni::Value& id, const Status& status);
     void handle(const patroni::Value& id, const Known& known);
-    void handle(const patroni::Value& id, const Forget& forget);
+    void handle(const patroni::Value& id, const ForgetMember& forget);
     void handle(const patroni::Value& id, const ForgetCluster& forget);
     void handle(const patroni::Value& id, Discover discover);
     void handle(const patroni::Value& id, Get get);

@@ -44,9 +44,6 @@ Result<Value> wait_answer(const CommandResult& command) {
     Error error = error_of(command);
     if (error.kind == ErrorKind::conflict) {
         error.kind = ErrorKind::timeout;  // As for a "select" whose time has passed.
-    } else if (error.kind == ErrorKind::not_found) {
-        error.kind = ErrorKind::timeout;
-        error.message.insert(0, "the cluster has not appeared in time: ");
     }
     return error;
 }

@@ -10,7 +10,7 @@
 namespace follow {
 
 RecordQueue::RecordQueue(patroni::Monitor& monitor, const patroni::ClientOptions& options)
-    : runtime_(monitor.impl()->runtime()), reader_(*monitor.impl(), {.trace = options.trace}) {}
+    : runtime_(impl_of(monitor)->runtime()), reader_(*impl_of(monitor), {.log = options.log}) {}
 
 void RecordQueue::add(Record record, Done done) {
     auto waiting = reads_ | std::views::drop(1);

@@ -125,7 +125,7 @@ SocketClients::~SocketClients() {
 
 void SocketClients::add(patroni::Descriptor connection) {
     const auto client = std::make_shared<Connection>(
-        *this, patroni::daemon_support::socket_of(followed_.runtime.impl().context,
+        *this, patroni::daemon_support::socket_of(impl_of(followed_.runtime).context,
                                                   std::move(connection)));
     clients_.insert(client);
     client->start();

@@ -24,7 +24,7 @@ int run_dcs_dump(const Options& options, Terminal& terminal) {
     const std::string kind(to_string(seeds.kind));
     const std::string endpoint = seeds.endpoints.empty() ? "" : seeds.endpoints.front().text();
     try {
-        patroni::Store store(std::move(seeds), {.trace = source->client.trace});
+        patroni::Store store(std::move(seeds), {.log = source->client.log});
         const std::string prefix = store.path(scope);
         const auto keys = store.snapshot(prefix, options.timeout);
         if (keys.empty()) {

@@ -69,12 +69,11 @@ int run_discover(const Options& options, Terminal& terminal) {
     }
     const auto format = options.format_for(terminal.out_is_terminal);
     const std::string kind(to_string(source->seeds.kind));
-    source->client.reports_only_scope = source->seeds.kind == patroni::Seeds::Kind::registrator;
     try {
         patroni::Client client(source->seeds, std::move(source->client));
         auto discovery = client.discover(options.timeout);
         if (source->seeds.kind == patroni::Seeds::Kind::registrator &&
-            (options.scope || !source->seeds.system_identifier.empty())) {
+            (options.scope || !source->seeds.registrator_options.system_identifier.empty())) {
             keep_placed_containers(discovery, status_of_scope(client, options));
         }
         // A source that is no DCS can list several clusters.

@@ -202,12 +202,12 @@ int run_dsn(const Options& options, Terminal& terminal) {
     const auto cluster = patroni::ClusterName::parse(*name);
     seeds.scope = cluster.scope;
     auto known = load_known_members(seeds, terminal.environment);
-    if (known.members.empty() && seeds.scope == source.seeds.scope) {
+    if (known.empty() && seeds.scope == source.seeds.scope) {
         known = source.client.known;  // It has the member of the configuration file.
     }
     patroni::Monitor monitor(seeds, {.member_tls = source.client.member_tls,
                                      .known = std::move(known),
-                                     .trace = source.client.trace});
+                                     .log = source.client.log});
     const auto source_error = watch_source(monitor);
     Options wanted = options;
     if (source.pod) {

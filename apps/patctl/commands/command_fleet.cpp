@@ -27,7 +27,7 @@ int run_fleet(const Options& options, Terminal& terminal) {
     }
     const std::string kind(to_string(source->seeds.kind));
     try {
-        patroni::Store store(std::move(source->seeds), {.trace = source->client.trace});
+        patroni::Store store(std::move(source->seeds), {.log = source->client.log});
         const auto fleet = store.fleet(options.timeout);
         terminal.out(render::fleet_text(fleet, kind, format));
         if (!is_document(format)) {

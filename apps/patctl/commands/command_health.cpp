@@ -205,7 +205,7 @@ int run_health(const Options& options, Terminal& terminal) {
     const ChosenMember& chosen = *members->named;
     patroni::MemberOptions how;
     how.tls = source->client.member_tls;
-    how.trace = source->client.trace;
+    how.log = source->client.log;
     const auto format = options.format_for(terminal.out_is_terminal);
     try {
         const auto answer = HealthCheckup(chosen, members->of_cluster, how, target, deadline).run();

@@ -148,8 +148,11 @@ void forget_names(const Options& options, ResolvedSource& source, Terminal& term
     } catch (const patroni::Failure&) {
         report = {};  // Known members can be removed without a report.
     }
+    const std::string scope = options.scope.value_or("");
     for (const std::string& name : options.forgotten) {
-        bool is_known = client.forget(name, options.scope.value_or(""));
+        const bool may_be_cluster = scope.empty() || scope == name;
+        bool is_known =
+            client.forget_member(name, scope) || (may_be_cluster && client.forget_cluster(name));
         for (const patroni::ClusterStatus& cluster : report.clusters) {
             if (is_wanted(cluster.scope, options) &&
                 forget_partner(name, cluster, source.seeds, terminal.environment)) {
@@ -346,8 +349,6 @@ int run_status(const Options& options, Terminal& terminal) {
         return report_read_failure(partner.error(), options, terminal);
     }
     source->client.partners.known = load_partnerships(terminal.environment);
-    source->client.reports_only_scope =
-        options.scope && source->seeds.kind == patroni::Seeds::Kind::registrator;
     if (!options.forgotten.empty()) {
         try {
             forget_names(options, *source, terminal);

@@ -8,12 +8,11 @@ namespace {
 
 using patroni::WaitFor;
 
-WaitFor wait_task(const Options& options, const std::string& cluster) {
+WaitFor wait_task(const Options& options) {
     constexpr std::string_view k_member = "member=";
     const std::string& awaited = options.awaited;  // The parser has checked it.
-    WaitFor task{.cluster = cluster,
-                 .accepts_published = options.accepts_published,
-                 .members = options.min_members.value_or(0)};
+    WaitFor task{.members = options.min_members.value_or(0),
+                 .accepts_published = options.accepts_published};
     if (awaited == "ok") {
         task.state = WaitFor::State::healthy;
     } else if (awaited == "config-applied") {
@@ -40,7 +39,7 @@ int run_wait(const Options& options, Terminal& terminal) {
         return report_failure(name.error(), terminal);
     }
     access.use_cache_of_status();
-    const auto cluster = access.run(wait_task(options, *name));
+    const auto cluster = access.run(wait_task(options), *name);
     if (!cluster) {
         return report_failure(cluster.error(), terminal, access.source().advice());
     }

@@ -58,8 +58,8 @@ private:
 std::optional<patroni::Error> watch(ResolvedSource& source, const std::string& scope,
                                     const Options& options, Terminal& terminal) {
     patroni::Runtime runtime;
-    runtime.impl().awaits_logins = true;
-    patroni::Store store(runtime, std::move(source.seeds), {.trace = source.client.trace});
+    impl_of(runtime).awaits_logins = true;
+    patroni::Store store(runtime, std::move(source.seeds), {.log = source.client.log});
     EventPrinter printer(options, terminal, scope);
     std::optional<patroni::Error> end;
     const auto operation =

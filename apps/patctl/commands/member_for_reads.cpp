@@ -36,8 +36,8 @@ patroni::Result<std::string> member_for_reads(const ResolvedSource& source,
                                               std::chrono::milliseconds limit) {
     patroni::Seeds seeds = source.seeds;
     seeds.scope = selector.scope;
-    patroni::Monitor monitor(
-        std::move(seeds), {.member_tls = source.client.member_tls, .trace = source.client.trace});
+    patroni::Monitor monitor(std::move(seeds),
+                             {.member_tls = source.client.member_tls, .log = source.client.log});
     const auto deadline = std::chrono::steady_clock::now() + limit;
     while (true) {
         try {

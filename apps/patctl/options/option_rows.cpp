@@ -36,7 +36,7 @@ constexpr std::string_view k_changes = k_login.substr(10);
 using patroni::Reinitialize;
 using patroni::Restart;
 using patroni::StandbySource;
-using patroni::SwitchLeader;
+using patroni::Switchover;
 using Values = std::vector<std::string>;
 
 // The last value overrides earlier ones.
@@ -286,7 +286,7 @@ constexpr std::array k_rows = {
     Row{&put<&Options::replace_file>,
         {"replace", "--replace", k_text, "replace the whole configuration with a file", "", "FILE",
          k_own, "edit-config"}},
-    Row{&put<&Options::switchover, &SwitchLeader::leader>,
+    Row{&put<&Options::switchover, &Switchover::leader>,
         {"leader", "--leader,--primary", k_text,
          "expected current leader; do nothing if it is another one", "", "NAME", k_own,
          "switchover"}},

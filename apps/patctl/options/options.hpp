@@ -3,7 +3,7 @@
 #include "patctl/options/credentials.hpp"
 #include "patctl/options/grammar.hpp"
 
-#include <patroni/operation_plan.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/types/discovery.hpp>
 #include <patroni/types/result.hpp>
 #include <patroni/types/timestamp.hpp>
@@ -79,7 +79,7 @@ struct ConnectionOptions {
     /// The options for the source and the connection as words for another process, without the URL.
     std::vector<std::string> source_words;
     /// For the commands of `follow`: returns what its Monitor knows about registrator's containers.
-    std::function<patroni::Discovery()> known_containers;
+    std::function<patroni::Known()> known_containers;
 };
 
 /// What a command reads.
@@ -109,8 +109,8 @@ struct QueryOptions {
 
 struct ChangeOptions {
     // The rows of the options write into the library's own types, so a new option needs no field.
-    patroni::SwitchLeader switchover;
-    patroni::FailOver failover;
+    patroni::Switchover switchover;
+    patroni::Failover failover;
     patroni::Restart restart;
     patroni::Reinitialize reinit;
     patroni::StandbySource standby_source;

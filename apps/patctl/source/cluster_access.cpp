@@ -99,10 +99,9 @@ Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
 
 patroni::Client ClusterAccess::client_of(const patroni::Seeds& seeds) const {
     auto options = source_.client;
-    if (auto known = known_members(seeds, options_, terminal_); !known.members.empty()) {
+    if (auto known = known_members(seeds, options_, terminal_); !known.empty()) {
         options.known = std::move(known);
     }
-    options.reports_only_scope = !is_store(seeds.kind);
     return patroni::Client(seeds, std::move(options));
 }
 
@@ -137,9 +136,12 @@ Result<patroni::OperationPlan> ClusterAccess::read_config(const std::string& clu
 }
 
 Result<patroni::OperationPlan> ClusterAccess::preview(const std::string& cluster,
-                                                      patroni::Action action) {
-    const patroni::Change change{.action = std::move(action), .cluster = cluster};
-    auto report = run_with(change, {.timeout = time_left(), .dry_run = true, .stop = stop_token()});
+                                                      patroni::ChangeConfig change) {
+    auto report = run_with(std::move(change), {.scope = cluster,
+                                               .timeout = time_left(),
+                                               .accept = {.failed_checks = options_.anyway},
+                                               .dry_run = true,
+                                               .stop = stop_token()});
     if (!report) {
         return std::move(report).error();
     }
@@ -156,7 +158,7 @@ patroni::Maintenance ClusterAccess::maintenance() {
     const auto load_known = [this](const patroni::Seeds& seeds) {
         return known_members(cached_source_.value_or(seeds), options_, terminal_);
     };
-    const auto save_known = [this](const patroni::Seeds& seeds, const patroni::Discovery& known) {
+    const auto save_known = [this](const patroni::Seeds& seeds, const patroni::Known& known) {
         remember_members(cached_source_.value_or(seeds), known, terminal_);
     };
     const auto check_source = [this](const patroni::Seeds&, const patroni::StatusReport& report) {
@@ -167,21 +169,33 @@ patroni::Maintenance ClusterAccess::maintenance() {
     };
     return patroni::Maintenance(source_.seeds,
                                 {.member = member_options_,
+                                 .superuser = source_.superuser(),
                                  .known = source_.client.known,
                                  .load_known = load_known,
+                                 .save_known = save_known,
                                  .on_status = check_source,
                                  .known_partners = load_partnerships(terminal_.environment),
-                                 .on_partner = remember_partner,
-                                 .save_known = save_known,
-                                 .superuser = source_.superuser()});
+                                 .on_partner = remember_partner});
 }
 
-patroni::RunOptions ClusterAccess::run_options(OnStep on_step) {
-    patroni::RunOptions options{.timeout = time_left(),
+patroni::Error ClusterAccess::error_of_task(patroni::Error error) {
+    const bool is_expired_wait = error.kind == patroni::ErrorKind::timeout &&
+                                 error.delivery == patroni::Delivery::answered &&
+                                 error.endpoint.empty();
+    if (is_expired_wait) {
+        error.kind = patroni::ErrorKind::conflict;
+    }
+    return error;
+}
+
+patroni::RunOptions ClusterAccess::run_options(std::string scope, patroni::AcceptedRisks accept,
+                                               OnStep on_step) {
+    patroni::RunOptions options{.scope = std::move(scope),
+                                .timeout = time_left(),
+                                .accept = accept,
                                 .dry_run = options_.dry_run,
                                 .waits = !options_.no_wait,
                                 .announce = options_.announced,
-                                .anyway = options_.anyway,
                                 .approved_plans = options_.approved_plans,
                                 .stop = stop_token()};
     if (!on_step && !reporter_.shows_progress()) {

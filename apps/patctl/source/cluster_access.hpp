@@ -26,7 +26,7 @@ namespace patctl {
 ///
 ///     ClusterAccess access(options, terminal);
 ///     auto cluster = access.open_cluster();
-///     auto now = access.run(patroni::WaitFor{.cluster = *cluster});
+///     auto now = access.run(patroni::WaitFor{}, *cluster);
 class ClusterAccess {
 public:
     using OnStep = std::function<void(const patroni::Progress&)>;
@@ -53,13 +53,17 @@ public:
     patroni::Result<patroni::OperationPlan> read_config(const std::string& cluster);
     /// Returns the checked plan of a change, without carrying it out.
     patroni::Result<patroni::OperationPlan> preview(const std::string& cluster,
-                                                    patroni::Action action);
+                                                    patroni::ChangeConfig change);
 
     /// Runs a task with the options of the command line. `on_step` gets the progress that is about
     /// its steps.
     template <class Task>
-    patroni::Result<typename Task::Report> run(Task task, OnStep on_step = {}) {
-        return run_with(std::move(task), run_options(std::move(on_step)));
+    patroni::Result<typename Task::Report> run(Task task, std::string scope,
+                                               patroni::AcceptedRisks accept = {},
+                                               patroni::Dialog<typename Task::Report> dialog = {},
+                                               OnStep on_step = {}) {
+        return run_with(std::move(task), run_options(std::move(scope), accept, std::move(on_step)),
+                        std::move(dialog));
     }
     /// Starts the time of --timeout again, for example after an editor.
     void restart_limit() { begun_ = std::chrono::steady_clock::now(); }
@@ -79,18 +83,24 @@ public:
 
 private:
     template <class Task>
-    patroni::Result<typename Task::Report> run_with(Task task, patroni::RunOptions options) {
+    patroni::Result<typename Task::Report> run_with(
+        Task task, patroni::RunOptions options,
+        patroni::Dialog<typename Task::Report> dialog = {}) {
         try {
-            return maintenance().run(std::move(task), std::move(options));
+            return maintenance().run(std::move(task), std::move(options), std::move(dialog));
         } catch (const patroni::Failure& failure) {
-            return failure.error();
+            return error_of_task(failure.error());
         }
     }
+    /// An expired wait becomes a `conflict`, whose exit code differs from that of a server that
+    /// does not respond.
+    static patroni::Error error_of_task(patroni::Error error);
     patroni::Result<void> open();
     patroni::Result<std::string> only_cluster();
     patroni::Client client_of(const patroni::Seeds& seeds) const;
     patroni::Maintenance maintenance();
-    patroni::RunOptions run_options(OnStep on_step);
+    patroni::RunOptions run_options(std::string scope, patroni::AcceptedRisks accept,
+                                    OnStep on_step);
     std::stop_token stop_token() const { return terminal_.stop.value_or(stop_.get_token()); }
     /// nullopt without --timeout.
     std::optional<std::chrono::milliseconds> time_left() const;

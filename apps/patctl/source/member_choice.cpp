@@ -16,7 +16,7 @@ Result<patroni::ChosenMembers> find_members(const ResolvedSource& source, const 
     query.cluster = options.scope.value_or("");
     query.group = options.group;
     query.timeout = options.timeout;
-    query.save_known = [&](const patroni::Discovery& known) {
+    query.save_known = [&](const patroni::Known& known) {
         remember_members(source.seeds, known, terminal);
     };
     return patroni::choose_members(source.seeds, source.client, query);
@@ -48,7 +48,7 @@ Result<patroni::MemberOptions> member_options(const ResolvedSource& source, cons
                                               Terminal& terminal) {
     patroni::MemberOptions result;
     result.tls = source.client.member_tls;
-    result.trace = source.client.trace;
+    result.log = source.client.log;
     if (!options.api_user) {
         if (options.api_password_file) {
             return misuse("--api-password-file needs --api-user");

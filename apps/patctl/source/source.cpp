@@ -1,6 +1,7 @@
 #include "patctl/source/source.hpp"
 
 #include "base/cluster_name.hpp"
+#include "base/logging.hpp"
 #include "base/named_file.hpp"
 #include "base/pem.hpp"
 #include "base/text.hpp"
@@ -9,7 +10,7 @@
 #include "client_config/kubernetes_login.hpp"
 #include "client_config/load.hpp"
 #include "client_config/own_member.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "codec/seeds_url.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
@@ -414,31 +415,29 @@ Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal
     source->client.known = known_members(source->seeds, options, terminal);
     add_own_member(*source);
     if (options.verbosity > 1) {
-        source->client.trace = [&terminal](std::string_view line) {
+        source->client.log = patroni::trace_log([&terminal](std::string_view line) {
             terminal.err("trace: " + std::string(line) + "\n");
-        };
+        });
     }
     return source;
 }
 
-void remember_members(const Seeds& seeds, const patroni::Discovery& known,
-                      const Terminal& terminal) {
+void remember_members(const Seeds& seeds, const patroni::Known& known, const Terminal& terminal) {
     if (!terminal.environment.set(k_known_members)) {
         save_known_members(seeds, known, terminal.environment);
     }
 }
 
-patroni::Discovery known_members(const Seeds& seeds, const Options& options,
-                                 const Terminal& terminal) {
+patroni::Known known_members(const Seeds& seeds, const Options& options, const Terminal& terminal) {
     if (const auto given = terminal.environment.set(k_known_members)) {
-        return patroni::known_from_json(*given).value_or(patroni::Discovery());
+        return patroni::known_from_json(*given).value_or(patroni::Known());
     }
-    patroni::Discovery cached = load_known_members(seeds, terminal.environment);
+    patroni::Known cached = load_known_members(seeds, terminal.environment);
     if (!options.known_containers) {
         return cached;
     }
-    return to_public(patroni::roster::merge(to_roster_state(options.known_containers()),
-                                            to_roster_state(std::move(cached))));
+    return to_known(patroni::roster::merge(to_roster_state(options.known_containers()),
+                                           to_roster_state(cached)));
 }
 
 Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
@@ -484,13 +483,13 @@ Options without_source(Options options) {
 }
 
 void add_own_member(ResolvedSource& source) {
-    auto& known = source.client.known.members;
-    const auto is_forgotten = [](const auto& member) { return memory_of(member).is_forgotten; };
-    if (!source.configured || !std::ranges::all_of(known, is_forgotten)) {
+    patroni::RosterState known = to_roster_state(source.client.known);
+    if (!source.configured || known.expects_members()) {
         return;
     }
     if (auto own = patroni::client_config::own_member(source.configured->configuration)) {
-        known.push_back(*std::move(own));
+        known.members.push_back(to_entry(*std::move(own)));
+        source.client.known = to_known(std::move(known));
     }
 }
 

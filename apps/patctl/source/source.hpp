@@ -49,12 +49,12 @@ void add_own_member(ResolvedSource& source);
 inline constexpr std::string_view k_known_members = "PATCTL_KNOWN_MEMBERS";
 
 /// Saves them in the cache.
-void remember_members(const patroni::Seeds& seeds, const patroni::Discovery& known,
+void remember_members(const patroni::Seeds& seeds, const patroni::Known& known,
                       const Terminal& terminal);
 
 /// Returns the members in the cache, and those that the running program knows.
-patroni::Discovery known_members(const patroni::Seeds& seeds, const Options& options,
-                                 const Terminal& terminal);
+patroni::Known known_members(const patroni::Seeds& seeds, const Options& options,
+                             const Terminal& terminal);
 
 /// For the commands with `--sql`: from the options and the configuration.
 patroni::SqlOptions sql_options(const Options& options, const ResolvedSource& source);

@@ -2,6 +2,7 @@
 
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "codec/roster_types.hpp"
 
 #include <patroni/simulator.hpp>
 
@@ -155,7 +156,7 @@ TEST_F(FollowerTest, AnswersManyQuestionsAboutRecords) {
 TEST_F(FollowerTest, FindsTheOnlyClusterBeforeTheFirstEvent) {
     std::optional<patroni::Result<Value>> config;
     patroni::Monitor monitor(runtime_, patroni::Seeds::etcd3(sim_.etcd().text()).value());
-    patroni::RecordReader reader(*monitor.impl(), {});
+    patroni::RecordReader reader(*impl_of(monitor), {});
     reader.config({}, [&](patroni::Result<Value> result) {
         config = std::move(result);
         runtime_.stop();
@@ -199,7 +200,8 @@ TEST_F(FollowerTest, StartsOverAfterItHasForgottenACluster) {
     follower_->on_line(R"({"id":3,"ask":"forget_cluster","scope":"demo"})");
     EXPECT_EQ(text_field(next("forgotten"), "scope"), "demo");
     EXPECT_EQ(*next("answer").find("id"), Value(3));
-    EXPECT_EQ(followed_->monitor.known().members.size(), 3U) << "the DCS still lists them";
+    EXPECT_EQ(to_roster_state(followed_->monitor.known()).members.size(), 3U)
+        << "the DCS still lists them";
     EXPECT_EQ(*next("answer").find("id"), Value(2)) << "a running read gets its answer";
     const Value selection = object_field(answer(R"({"id":4,"ask":"select"})"), "answer");
     EXPECT_EQ(natural_field(selection, "generation"), 1U);

@@ -1,5 +1,6 @@
 // Commands with hung, slow and wrong servers.
 #include "base/base64.hpp"
+#include "base/logging.hpp"
 #include "support/failure_of.hpp"
 #include "support/scripted_server.hpp"
 #include "unit/patctl/command_line.hpp"
@@ -119,11 +120,11 @@ TEST_F(SlowServers, TheEndpointThatAnsweredIsNamed) {
 TEST_F(SlowServers, MembersWithoutARequestAreNotReported) {
     ClientOptions options;
     // Simulates the time to decode a large response.
-    options.trace = [](std::string_view line) {
+    options.log = trace_log([](std::string_view line) {
         if (line.find("status 200") != std::string_view::npos) {
             std::this_thread::sleep_for(milliseconds(400));
         }
-    };
+    });
     Client client(Seeds::from_url("etcd3://" + sim_.etcd().text() + "/").value(), options);
     const Error error = failure_of([&] { client.status(milliseconds(400)); });
     EXPECT_EQ(error.kind, ErrorKind::timeout);
