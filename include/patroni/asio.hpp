@@ -33,7 +33,8 @@
 ///
 /// ### Threads and lifetime
 /// - Operations may be started from any thread.
-/// - Constructors and destructors wait for the loop's thread. That blocks only while an
+/// - Functions without `async_` send nothing, and are thread-safe too.
+/// - They, constructors and destructors can wait for the loop's thread. That blocks only while an
 ///   AsioMaintenance with a running task is destroyed.
 /// - Destroying an object ends its operations with an Error of kind `cancelled` and delivery
 ///   `may_have_been_sent`.
@@ -68,6 +69,7 @@
 #include <patroni/store.hpp>
 
 #include <chrono>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -103,6 +105,11 @@ public:
     AsioMember(executor_type executor, const AsioLoop& loop, Origin origin,
                MemberOptions options = {})
         : hosted_(std::move(executor), loop.thread_, std::move(origin), std::move(options)) {}
+    /// `url` is `host[:port]` or a URL, as for Member.
+    AsioMember(executor_type executor, const AsioLoop& loop, std::string_view url,
+               MemberOptions options = {})
+        : AsioMember(std::move(executor), loop, parse_origin(url, 8008).value(),
+                     std::move(options)) {}
 
     executor_type get_executor() const noexcept { return hosted_.get_executor(); }
 
@@ -116,6 +123,15 @@ public:
                 return member.start(std::move(request), options, std::move(done));
             },
             std::forward<Token>(token));
+    }
+
+    /// `Member::origin`.
+    Origin origin() const {
+        return hosted_.call([](const Member& member) { return member.origin(); });
+    }
+    /// `Member::version`.
+    std::optional<Version> version() const {
+        return hosted_.call([](const Member& member) { return member.version(); });
     }
 
 private:
@@ -160,6 +176,19 @@ public:
             },
             std::forward<Token>(token));
     }
+
+    /// `Client::status_delay`.
+    std::chrono::milliseconds status_delay() const { return hosted_.shared().status_delay(); }
+    /// `Client::known`.
+    Known known() const { return hosted_.shared().known(); }
+    /// `Client::remember`.
+    void remember(const Known& known) { hosted_.shared().remember(known); }
+    /// `Client::forget_member`.
+    bool forget_member(std::string_view member, std::string_view scope = {}) {
+        return hosted_.shared().forget_member(member, scope);
+    }
+    /// `Client::forget_cluster`.
+    bool forget_cluster(std::string_view scope) { return hosted_.shared().forget_cluster(scope); }
 
 private:
     asio_detail::Hosted<Client> hosted_;
@@ -206,6 +235,18 @@ public:
             std::forward<Token>(token));
     }
 
+    /// `Monitor::start_discover`: void(Result<Discovery>).
+    template <class Token>
+    auto async_discover(std::chrono::milliseconds timeout, Token&& token) {
+        return hosted_.template launch<Discovery>(
+            false,
+            [timeout](asio_detail::EventfulMonitor& object,
+                      Callback<void(Result<Discovery>)> done) {
+                return object.monitor.start_discover(timeout, std::move(done));
+            },
+            std::forward<Token>(token));
+    }
+
     /// The next event of `Monitor::start_events`: void(Result<TopologyEvent>). Only one call may
     /// wait at a time. The first event is `current`. Up to 10,000 events are kept between two
     /// calls. If there are more, the next call gets an Error of kind `limit`, and events start
@@ -226,6 +267,19 @@ public:
         return hosted_.shared().monitor.topology(scope, group);
     }
 
+    /// `Monitor::known`.
+    Known known() const { return hosted_.shared().monitor.known(); }
+    /// `Monitor::remember`.
+    void remember(const Known& known) { hosted_.shared().monitor.remember(known); }
+    /// `Monitor::forget_member`.
+    bool forget_member(std::string_view member, std::string_view scope = {}) {
+        return hosted_.shared().monitor.forget_member(member, scope);
+    }
+    /// `Monitor::forget_cluster`.
+    void forget_cluster(std::string_view scope) { hosted_.shared().monitor.forget_cluster(scope); }
+    /// `Monitor::close`.
+    void close() { hosted_.shared().monitor.close(); }
+
     /// Creates a thread-safe guard for a pool. This monitor or its AsioLoop must outlive it. The
     /// function passed to `on_clear` is called on the loop's thread.
     std::unique_ptr<PoolGuard> guard(Selector selector = {}) {
@@ -235,6 +289,7 @@ public:
 private:
     template <PoolDriver>
     friend class AsioPool;
+    friend class AsioMaintenance;
 
     asio_detail::Hosted<asio_detail::EventfulMonitor> hosted_;
 };
@@ -248,8 +303,18 @@ public:
     /// `executor` calls the handlers that have no executor of their own. Throws like Store.
     AsioStore(executor_type executor, const AsioLoop& loop, Seeds seeds, StoreOptions options = {})
         : hosted_(std::move(executor), loop.thread_, std::move(seeds), std::move(options)) {}
+    /// `source` is the URL of a DCS, as for Store.
+    AsioStore(executor_type executor, const AsioLoop& loop, std::string_view source,
+              StoreOptions options = {})
+        : AsioStore(std::move(executor), loop, Seeds::from_url(source).value(),
+                    std::move(options)) {}
 
     executor_type get_executor() const noexcept { return hosted_.get_executor(); }
+
+    /// `Store::path`.
+    std::string path(std::string_view scope, std::optional<int> group = std::nullopt) const {
+        return hosted_.call([&](const Store& store) { return store.path(scope, group); });
+    }
 
     /// `Store::start_clusters`: void(Result<std::vector<Cluster>>).
     template <class Token>
@@ -259,6 +324,30 @@ public:
             [scope = std::string(scope), timeout](
                 Store& store, Callback<void(Result<std::vector<Cluster>>)> done) {
                 return store.start_clusters(scope, timeout, std::move(done));
+            },
+            std::forward<Token>(token));
+    }
+
+    /// `Store::start_snapshot`: void(Result<std::map<std::string, StoredKey>>).
+    template <class Token>
+    auto async_snapshot(std::string_view prefix, std::chrono::milliseconds timeout, Token&& token) {
+        using Keys = std::map<std::string, StoredKey>;
+        return hosted_.template launch<Keys>(
+            false,
+            [prefix = std::string(prefix), timeout](Store& store,
+                                                    Callback<void(Result<Keys>)> done) {
+                return store.start_snapshot(prefix, timeout, std::move(done));
+            },
+            std::forward<Token>(token));
+    }
+
+    /// `Store::start_fleet`: void(Result<Fleet>).
+    template <class Token>
+    auto async_fleet(std::chrono::milliseconds timeout, Token&& token) {
+        return hosted_.template launch<Fleet>(
+            false,
+            [timeout](Store& store, Callback<void(Result<Fleet>)> done) {
+                return store.start_fleet(timeout, std::move(done));
             },
             std::forward<Token>(token));
     }
@@ -276,6 +365,19 @@ public:
             std::forward<Token>(token));
     }
 
+    /// `Store::start_remove_cluster`: void(Result<StoreOutcome>); see `async_write`.
+    template <class Token>
+    auto async_remove_cluster(std::string_view scope, std::optional<int> group,
+                              std::chrono::milliseconds timeout, Token&& token) {
+        return hosted_.template launch<StoreOutcome>(
+            true,
+            [scope = std::string(scope), group, timeout](
+                Store& store, Callback<void(Result<StoreOutcome>)> done) {
+                return store.start_remove_cluster(scope, group, timeout, std::move(done));
+            },
+            std::forward<Token>(token));
+    }
+
 private:
     asio_detail::Hosted<Store> hosted_;
 };
@@ -289,21 +391,51 @@ public:
     AsioMaintenance(executor_type executor, const AsioLoop& loop, Seeds seeds,
                     MaintenanceOptions options = {})
         : hosted_(std::move(executor), loop.thread_, std::move(seeds), std::move(options)) {}
+    /// `source` is a URL as for Client. Throws Failure (config) if it is invalid.
+    AsioMaintenance(executor_type executor, const AsioLoop& loop, std::string_view source,
+                    MaintenanceOptions options = {})
+        : AsioMaintenance(std::move(executor), loop, Seeds::from_url(source).value(),
+                          std::move(options)) {}
+    /// Shares the source, the memory and the loop of `monitor`, which may be destroyed first.
+    AsioMaintenance(executor_type executor, AsioMonitor& monitor, MaintenanceOptions options = {})
+        : hosted_(std::move(executor), monitor.hosted_, std::move(options)) {}
 
     executor_type get_executor() const noexcept { return hosted_.get_executor(); }
 
-    /// `Maintenance::start`: void(Result<typename Task::Report>).
+    /// `Maintenance::start`: void(Result<typename Task::Report>). The functions of `dialog` run on
+    /// the thread of the task, so they may wait for a user.
     template <class Task, class Token>
-    auto async_run(const Task& task, const RunOptions& options, Token&& token) {
+    auto async_run(const Task& task, const RunOptions& options,
+                   const Dialog<typename Task::Report>& dialog, Token&& token) {
         using Report = typename Task::Report;
         return hosted_.template launch<Report>(
             true,
-            [task = Task(task), options = RunOptions(options)](
+            [task = Task(task), options = RunOptions(options), dialog = Dialog<Report>(dialog)](
                 Maintenance& maintenance, Callback<void(Result<Report>)> done) mutable {
-                return maintenance.start(std::move(task), std::move(options), std::move(done));
+                return maintenance.start(std::move(task), std::move(options), std::move(done),
+                                         std::move(dialog));
             },
             std::forward<Token>(token));
     }
+    /// The same without a dialog.
+    template <class Task, class Token>
+    auto async_run(const Task& task, const RunOptions& options, Token&& token) {
+        return async_run(task, options, {}, std::forward<Token>(token));
+    }
+
+    /// `Maintenance::start_forget_member`: void(Result<bool>).
+    template <class Token>
+    auto async_forget_member(std::string_view member, std::string_view scope, Token&& token) {
+        return hosted_.template launch<bool>(
+            true,
+            [member = std::string(member), scope = std::string(scope)](
+                Maintenance& maintenance, Callback<void(Result<bool>)> done) {
+                return maintenance.start_forget_member(member, scope, std::move(done));
+            },
+            std::forward<Token>(token));
+    }
+    /// `Maintenance::forget_cluster`.
+    void forget_cluster(std::string_view scope) { hosted_.shared().forget_cluster(scope); }
 
 private:
     asio_detail::Hosted<Maintenance> hosted_;

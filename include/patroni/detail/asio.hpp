@@ -276,6 +276,12 @@ public:
                 std::make_unique<Object>(thread_->runtime(), std::forward<Arguments>(arguments)...);
         });
     }
+    /// For an object that uses the Runtime of a Monitor.
+    template <class Source, class Options>
+    Hosted(executor_type executor, const Hosted<Source>& source, Options options)
+        : thread_(source.thread()), executor_(std::move(executor)) {
+        thread_->call([&] { object_ = std::make_unique<Object>(source.shared().monitor, std::move(options)); });
+    }
     Hosted(const Hosted&) = delete;
     Hosted& operator=(const Hosted&) = delete;
     ~Hosted() {
@@ -297,6 +303,14 @@ public:
              start = std::move(start)](Callback<void(Result<T>)> done) mutable {
                 return start(*object, std::move(done));
             });
+    }
+
+    /// Returns `work(object)`, and waits for the loop's thread.
+    template <class Work>
+    auto call(Work work) const {
+        std::invoke_result_t<Work&, Object&> result{};
+        thread_->call([&] { result = work(*object_); });
+        return result;
     }
 
     /// Only for thread-safe objects.
