@@ -194,15 +194,15 @@ TEST(Settings, HostsAreTheFallbackOfSrvRecords) {
         const auto read = store("etcd3: {" + std::string(key) +
                                 ": etcd.example, srv_suffix: blue, "
                                 "hosts: a:1}\n");
-        EXPECT_EQ(read.seeds.srv_domain, "etcd.example");
-        EXPECT_EQ(read.seeds.srv_suffix, "blue");
+        EXPECT_EQ(read.seeds.etcd_options.srv_domain, "etcd.example");
+        EXPECT_EQ(read.seeds.etcd_options.srv_suffix, "blue");
         EXPECT_EQ(read.seeds.endpoints.size(), 1U);
     }
     EXPECT_FALSE(store("etcd3: {srv: d}\n").seeds.found_with_tls);
     EXPECT_TRUE(store("etcd3: {srv: d, protocol: https}\n").seeds.found_with_tls);
     EXPECT_TRUE(store("etcd: {srv: d, cacert: /ca.pem}\n").seeds.found_with_tls);
     EXPECT_THAT(store("etcd3: {srv: etcd.example}\n").seeds.endpoints, IsEmpty());
-    EXPECT_EQ(store("etcd3: {srv: d, proxy: 'http://p:1'}\n").seeds.srv_domain, "");
+    EXPECT_EQ(store("etcd3: {srv: d, proxy: 'http://p:1'}\n").seeds.etcd_options.srv_domain, "");
 }
 
 TEST(Settings, Consul) {
@@ -213,7 +213,7 @@ TEST(Settings, Consul) {
     ASSERT_EQ(read.seeds.endpoints.size(), 1U);
     EXPECT_EQ(read.seeds.endpoints[0].text(), "https://c:8501");
     EXPECT_EQ(read.seeds.token.reveal(), "t0ken");
-    EXPECT_EQ(read.seeds.datacenter, "dc2");
+    EXPECT_EQ(read.seeds.consul_options.datacenter, "dc2");
     EXPECT_EQ(read.seeds.tls.ca_file, "/ca");
     EXPECT_EQ(read.seeds.tls.certificate_file, "/c");
     EXPECT_EQ(read.seeds.tls.key_file, "/k");
@@ -249,14 +249,14 @@ TEST(Settings, ZooKeeper) {
     EXPECT_EQ(seeds.tls.key_file, "/k");
     EXPECT_EQ(seeds.tls.key_password.reveal(), "pw");
     EXPECT_FALSE(seeds.tls.verify);
-    ASSERT_EQ(seeds.auth_data.size(), 1U);
-    EXPECT_EQ(seeds.auth_data[0].first, "digest");
-    EXPECT_EQ(seeds.auth_data[0].second.reveal(), "u:p");
-    EXPECT_THAT(seeds.acl,
+    ASSERT_EQ(seeds.zookeeper_options.auth_data.size(), 1U);
+    EXPECT_EQ(seeds.zookeeper_options.auth_data[0].first, "digest");
+    EXPECT_EQ(seeds.zookeeper_options.auth_data[0].second.reveal(), "u:p");
+    EXPECT_THAT(seeds.zookeeper_options.acl,
                 ElementsAre(std::pair<std::string, std::string>{"x509:CN=admin", "rwcda"},
                             std::pair<std::string, std::string>{"digest:u:x=", "rw"}));
     read = store("zookeeper: {hosts: 'z1,z2:2181/patroni'}\n");
-    EXPECT_EQ(read.seeds.chroot, "/patroni");
+    EXPECT_EQ(read.seeds.zookeeper_options.chroot, "/patroni");
     EXPECT_EQ(read.seeds.endpoints.size(), 2U);
     EXPECT_TRUE(read.seeds.tls.verify);
     EXPECT_TRUE(store("zookeeper: {hosts: z, use_ssl: 'false'}\n", Dialect::patronictl)
@@ -274,11 +274,11 @@ TEST(Settings, ExhibitorInBothPlaces) {
         EXPECT_EQ(read.name, "exhibitor");
         EXPECT_EQ(read.place, "/etc/patroni.yml:1");
         EXPECT_THAT(read.seeds.endpoints, IsEmpty());
-        ASSERT_EQ(read.seeds.exhibitors.size(), 2U);
-        EXPECT_EQ(read.seeds.exhibitors[1].text(), "http://e2:8182");
-        EXPECT_EQ(read.seeds.exhibitor_poll_interval.count(), 60);
+        ASSERT_EQ(read.seeds.zookeeper_options.exhibitors.size(), 2U);
+        EXPECT_EQ(read.seeds.zookeeper_options.exhibitors[1].text(), "http://e2:8182");
+        EXPECT_EQ(read.seeds.zookeeper_options.exhibitor_poll_interval.count(), 60);
     }
-    EXPECT_EQ(store("exhibitor: {hosts: e}\n").seeds.exhibitors[0].text(), "http://e:8181");
+    EXPECT_EQ(store("exhibitor: {hosts: e}\n").seeds.zookeeper_options.exhibitors[0].text(), "http://e:8181");
     EXPECT_TRUE(store("exhibitor: {hosts: e, use_ssl: true}\n").seeds.found_with_tls);
 }
 

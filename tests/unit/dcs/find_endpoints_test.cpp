@@ -34,7 +34,7 @@ protected:
         options.resolver = resolver_;
         http_.emplace(loop_.context, options);
         seeds_.kind = Seeds::Kind::etcd3;
-        seeds_.srv_domain = "example";
+        seeds_.etcd_options.srv_domain = "example";
     }
 
     Result<std::vector<Origin>> find(milliseconds timeout = milliseconds(2000)) {
@@ -55,14 +55,14 @@ protected:
 
 TEST(SrvNames, HavePatronisOrder) {
     Seeds seeds;
-    seeds.srv_domain = "example.com";
-    seeds.srv_suffix = "blue";
+    seeds.etcd_options.srv_domain = "example.com";
+    seeds.etcd_options.srv_suffix = "blue";
     EXPECT_THAT(dcs::srv_names(seeds),
                 ElementsAre("_etcd-client-ssl-blue._tcp.example.com",
                             "_etcd-client-blue._tcp.example.com", "_etcd-ssl-blue._tcp.example.com",
                             "_etcd-blue._tcp.example.com", "_etcd-server-ssl-blue._tcp.example.com",
                             "_etcd-server-blue._tcp.example.com"));
-    seeds.srv_suffix.clear();
+    seeds.etcd_options.srv_suffix.clear();
     EXPECT_EQ(dcs::srv_names(seeds)[3], "_etcd._tcp.example.com");
 }
 
@@ -71,9 +71,9 @@ TEST(FirstEndpoint, NamesTheSource) {
     EXPECT_EQ(dcs::first_endpoint(seeds), "");
     seeds.endpoints = {{false, {"h", 1}}};
     EXPECT_EQ(dcs::first_endpoint(seeds), "http://h:1");
-    seeds.exhibitors = {{false, {"e", 8181}}};
+    seeds.zookeeper_options.exhibitors = {{false, {"e", 8181}}};
     EXPECT_EQ(dcs::first_endpoint(seeds), "http://e:8181");
-    seeds.srv_domain = "example";
+    seeds.etcd_options.srv_domain = "example";
     EXPECT_EQ(dcs::first_endpoint(seeds), "SRV records of example");
 }
 
@@ -121,8 +121,8 @@ TEST_F(FindEndpoints, ASearchCannotDisableTls) {
 
     ScriptedServer exhibitor(
         [](const SeenRequest&) { return http_answer(200, R"({"servers":["z1"],"port":2181})"); });
-    seeds_.srv_domain.clear();
-    seeds_.exhibitors = {{false, exhibitor.address()}};
+    seeds_.etcd_options.srv_domain.clear();
+    seeds_.zookeeper_options.exhibitors = {{false, exhibitor.address()}};
     EXPECT_THAT(texts(find().value()), ElementsAre("https://z1:2181"));
 }
 
@@ -156,8 +156,8 @@ TEST_F(FindEndpoints, AListThatIsNoneOfAStoreIsRefused) {
     ScriptedServer exhibitor([&](const SeenRequest&) {
         return http_answer(200, "{\"servers\":[" + hosts + "],\"port\":2181}");
     });
-    seeds_.srv_domain.clear();
-    seeds_.exhibitors = {{false, exhibitor.address()}};
+    seeds_.etcd_options.srv_domain.clear();
+    seeds_.zookeeper_options.exhibitors = {{false, exhibitor.address()}};
     const auto found = find();
     ASSERT_FALSE(found);
     EXPECT_THAT(found.error().message, HasSubstr("returned 50000 servers"));
@@ -172,12 +172,12 @@ TEST_F(FindEndpoints, ExhibitorsAreTriedInTurn) {
     seeds_ = Seeds();
     seeds_.kind = Seeds::Kind::zookeeper;
     for (const auto* server : {&wrong, &silent, &good}) {
-        seeds_.exhibitors.push_back({false, server->address()});
+        seeds_.zookeeper_options.exhibitors.push_back({false, server->address()});
     }
     EXPECT_THAT(texts(find(milliseconds(600)).value()),
                 ElementsAre("http://z1:2181", "http://z2:2181"));
     EXPECT_THAT(good.targets(), ElementsAre("/exhibitor/v1/cluster/list"));
-    seeds_.exhibitors = {{false, silent.address()}};
+    seeds_.zookeeper_options.exhibitors = {{false, silent.address()}};
     const auto none = find(milliseconds(200));
     ASSERT_FALSE(none);
     EXPECT_EQ(none.error().kind, ErrorKind::timeout);
@@ -187,7 +187,7 @@ TEST_F(FindEndpoints, ExhibitorsAreTriedInTurn) {
 TEST_F(FindEndpoints, TheLimitInTimeHolds) {
     ScriptedServer silent([](const SeenRequest&) { return std::nullopt; });
     seeds_ = Seeds();
-    seeds_.exhibitors = {{false, silent.address()}};
+    seeds_.zookeeper_options.exhibitors = {{false, silent.address()}};
     const auto started = std::chrono::steady_clock::now();
     EXPECT_FALSE(find(milliseconds(150)));
     EXPECT_LT(std::chrono::steady_clock::now() - started, milliseconds(600));
@@ -221,7 +221,7 @@ TEST_F(FindEndpoints, AWatchThatSearchesIsDroppedWithItsStore) {
     for (const auto kind : {Seeds::Kind::etcd3, Seeds::Kind::zookeeper}) {
         seeds_ = Seeds();
         seeds_.kind = kind;
-        seeds_.exhibitors = {{false, closed_port()}};
+        seeds_.zookeeper_options.exhibitors = {{false, closed_port()}};
         auto backend = dcs::make_backend(*http_, seeds_).value();
         std::optional<Result<int>> called;
         int events = 0;
@@ -243,7 +243,7 @@ TEST_F(FindEndpoints, ASearchCanBeCancelled) {
     ScriptedServer silent([](const SeenRequest&) { return std::nullopt; });
     seeds_ = Seeds();
     seeds_.kind = Seeds::Kind::etcd3;
-    seeds_.exhibitors = {{false, silent.address()}};
+    seeds_.zookeeper_options.exhibitors = {{false, silent.address()}};
     auto backend = dcs::make_backend(*http_, seeds_);
     ASSERT_TRUE(backend);
     std::optional<Result<dcs::Snapshot>> slot;

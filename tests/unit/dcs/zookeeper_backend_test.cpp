@@ -209,12 +209,12 @@ TEST(ZookeeperBackendConfig, WhatItCannotUse) {
     Seeds seeds;
     seeds.kind = Seeds::Kind::zookeeper;
     seeds.endpoints = {{false, {"127.0.0.1", 9}}};
-    seeds.auth_data = {{"sasl", Secret("x")}};
+    seeds.zookeeper_options.auth_data = {{"sasl", Secret("x")}};
     EXPECT_EQ(make_backend(http, seeds).error().kind, ErrorKind::unsupported);
-    seeds.auth_data.clear();
-    seeds.acl = {{"digest:patroni:hash", "rwz"}};
+    seeds.zookeeper_options.auth_data.clear();
+    seeds.zookeeper_options.acl = {{"digest:patroni:hash", "rwz"}};
     EXPECT_EQ(make_backend(http, seeds).error().kind, ErrorKind::config);
-    seeds.acl = {{"digest:patroni:hash", "rwcda"}};
+    seeds.zookeeper_options.acl = {{"digest:patroni:hash", "rwcda"}};
     EXPECT_TRUE(make_backend(http, seeds));
 }
 

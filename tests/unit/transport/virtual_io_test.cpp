@@ -54,7 +54,7 @@ protected:
 
     patroni::testing::VirtualWorld world_;
     patroni::testing::VirtualPort& port_ = world_.port({"pg1", 8008});
-    HttpClient http_{world_.add_client().runtime.impl().context};
+    HttpClient http_{impl_of(world_.add_client().runtime).context};
     Call call_;
 };
 
