@@ -8,8 +8,6 @@
 #include "patronictl/schedule.hpp"
 #include "python/python_text.hpp"
 
-#include <patroni/leader_change.hpp>
-
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -19,7 +17,7 @@
 namespace patronictl {
 namespace {
 
-using Kind = patroni::LeaderRequest::Kind;
+using Kind = patroni::change_rules::LeaderRequest::Kind;
 
 /// The command line. The program asks for missing parts.
 struct LeaderChange {
@@ -190,7 +188,7 @@ private:
     /// Sends the request and shows the response. A refusal is printed on standard output with exit
     /// code 0, because scripts expect this of patronictl.
     int execute() {
-        patroni::LeaderRequest request;
+        patroni::change_rules::LeaderRequest request;
         request.kind = wanted_.kind;
         request.scope = wanted_.cluster_name;
         request.group = wanted_.group;
@@ -223,7 +221,7 @@ private:
 
     /// No member responded, so the request was written to the DCS or refused there. The table is
     /// the earlier one, because nothing has happened yet.
-    int report_store(const patroni::LeaderResult& result) const {
+    int report_store(const patroni::change_rules::LeaderResult& result) const {
         session_.log("ERROR", to_line(*result.member_error));
         session_.warn("Failing over to DCS");
         session_.echo(session_.timestamp() + " Could not " + action_ +

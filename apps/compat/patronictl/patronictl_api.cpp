@@ -1,16 +1,17 @@
 #include "patronictl/patronictl_api.hpp"
 
 #include "base/text.hpp"
+#include "change_steps/change_leader.hpp"
 #include "codec/json.hpp"
+#include "http_protocol/sent_secrets.hpp"
 #include "patronictl/write_under_way.hpp"
-
-// The original checks nothing before it sends a request, and prints Patroni's own response.
-#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
 
 namespace patronictl {
 namespace {
 
 using patroni::Value;
+using patroni::change_steps::Requests;
+using patroni::change_steps::StepLoop;
 
 constexpr std::chrono::seconds k_connect_timeout{10};
 constexpr int k_more_attempts = 3;
@@ -32,22 +33,23 @@ std::string latin1(std::string_view text) {
     return bytes;
 }
 
-patroni::Operations make_operations(Session& session) {
+/// These have no checks, because the original has none and prints Patroni's own response.
+Requests open_requests(StepLoop& loop, Session& session) {
     const auto& members = session.members();
-    patroni::OperationsOptions options;
-    options.member.tls = members.tls;
+    patroni::MemberOptions options;
+    options.tls = members.tls;
     if (const auto& auth = members.auth) {
-        options.member.user = latin1(auth->user);
-        options.member.password = patroni::Secret(latin1(auth->password.reveal()));
+        options.user = latin1(auth->user);
+        options.password = patroni::Secret(latin1(auth->password.reveal()));
     }
     // patronictl sends the credentials with every request, even to the target of a redirect.
-    options.member.authenticate_reads = true;
-    options.connect_timeout = k_connect_timeout;
-    options.more_attempts = k_more_attempts;
-    options.follow_redirects = true;
-    options.user_agent = "Patroni/4.1.4 libpatroni";
+    options.authenticate_reads = true;
     try {
-        return patroni::Operations(session.seeds(), std::move(options));
+        return Requests(loop, session.seeds(), options,
+                        {.connect_timeout = k_connect_timeout,
+                         .retry = {.more_attempts = k_more_attempts,
+                                   .follow_redirects = true,
+                                   .user_agent = "Patroni/4.1.4 libpatroni"}});
     } catch (const patroni::Failure& failure) {
         throw Fail(to_line(failure.error()));
     }
@@ -55,7 +57,8 @@ patroni::Operations make_operations(Session& session) {
 
 }  // namespace
 
-MemberApi::MemberApi(Session& session) : session_(session), operations_(make_operations(session)) {}
+MemberApi::MemberApi(Session& session)
+    : session_(session), requests_(open_requests(loop_, session)) {}
 
 patroni::Result<MemberApi::Answer> MemberApi::try_to_ask(const DcsMember& member,
                                                          const std::string& method,
@@ -68,7 +71,7 @@ patroni::Result<MemberApi::Answer> MemberApi::try_to_ask(const DcsMember& member
                         patroni::escape_untrusted(member.name, 128) + ": " + error.message;
         return error;
     }
-    patroni::RawRequest request;
+    patroni::http_protocol::Request request;
     request.method = method;
     request.target = "/" + endpoint;
     request.body = body == nullptr
@@ -76,15 +79,15 @@ patroni::Result<MemberApi::Answer> MemberApi::try_to_ask(const DcsMember& member
                        : patroni::codec::to_json(*body, patroni::codec::JsonStyle::python);
     std::optional<WriteUnderWay> write;
     // An interrupted read needs no warning.
-    if (!request.is_read()) {
+    if (method != "GET") {
         write.emplace();
     }
-    try {
-        auto reply = operations_.ask(*origin, request, session_.time_left());
-        return Answer{reply.status, shown(std::move(reply.body))};
-    } catch (const patroni::Failure& failure) {
-        return failure.error();
+    auto response = requests_.send(*origin, std::move(request), session_.time_left());
+    if (!response) {
+        return std::move(response).error();
     }
+    auto clean = patroni::http_protocol::without_secrets(*std::move(response));
+    return Answer{clean.status, shown(std::move(clean.body))};
 }
 
 MemberApi::Answer MemberApi::ask(const DcsMember& member, const std::string& method,
@@ -96,20 +99,24 @@ MemberApi::Answer MemberApi::ask(const DcsMember& member, const std::string& met
     return *std::move(answer);
 }
 
-patroni::LeaderResult MemberApi::change_leader(patroni::LeaderRequest request,
-                                               const DcsMember* member) {
+patroni::change_rules::LeaderResult MemberApi::change_leader(
+    patroni::change_rules::LeaderRequest request, const DcsMember* member) {
     if (member != nullptr) {
         auto origin = patroni::parse_origin(member->api_url(), 0);
         request.api = origin ? std::optional(*std::move(origin)) : std::nullopt;
     }
     const WriteUnderWay write;
-    try {
-        auto result = operations_.change_leader(std::move(request), session_.time_left());
-        result.body = shown(std::move(result.body));
-        return result;
-    } catch (const patroni::Failure& failure) {
-        throw Fail(to_line(failure.error()));
+    const auto time_left = session_.time_left();
+    StepLoop loop({.timeout = time_left});
+    Requests requests = open_requests(loop, session_);
+    // The last quarter is for the DCS, which is needed if the member does not respond.
+    auto result =
+        patroni::change_steps::change_leader(requests, request, time_left - time_left / 4);
+    if (!result) {
+        throw Fail(to_line(result.error()));
     }
+    result->body = shown(std::move(result->body));
+    return *std::move(result);
 }
 
 /// Responses can contain control characters. A file or pipe gets them unchanged, because a program

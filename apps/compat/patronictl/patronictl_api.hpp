@@ -1,9 +1,10 @@
 #pragma once
 
+#include "change_rules/leader_request.hpp"
+#include "change_steps/requests.hpp"
 #include "patronictl/dcs_view.hpp"
 #include "patronictl/session.hpp"
 
-#include <patroni/operations.hpp>
 #include <patroni/types/result.hpp>
 
 #include <optional>
@@ -35,14 +36,16 @@ public:
 
     /// Requests a switchover or failover from `member`, or through the DCS if the member does not
     /// respond or is nullptr. The result has the one that was used.
-    patroni::LeaderResult change_leader(patroni::LeaderRequest request, const DcsMember* member);
+    patroni::change_rules::LeaderResult change_leader(patroni::change_rules::LeaderRequest request,
+                                                      const DcsMember* member);
 
     /// Escapes text of a server for a terminal.
     std::string shown(std::string text) const;
 
 private:
     Session& session_;
-    patroni::Operations operations_;
+    patroni::change_steps::StepLoop loop_{patroni::RunOptions{}};
+    patroni::change_steps::Requests requests_;
 };
 
 }  // namespace patronictl
