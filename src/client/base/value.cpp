@@ -87,7 +87,7 @@ Value Value::object(std::initializer_list<Field> fields) {
     return result;
 }
 
-const Value* Value::find(std::string_view key) const noexcept {
+const Value* Value::find(std::string_view key) const& noexcept {
     if (const Object* fields = if_object()) {
         for (const Field& field : *fields) {
             if (field.first == key) {
@@ -98,11 +98,15 @@ const Value* Value::find(std::string_view key) const noexcept {
     return nullptr;
 }
 
-Value* Value::find(std::string_view key) noexcept {
+Value* Value::find(std::string_view key) & noexcept {
     return const_cast<Value*>(std::as_const(*this).find(key));
 }
 
-Value& Value::set(std::string_view key, Value value) {
+Value Value::set(std::string_view key, Value value) && {
+    return std::move(set(key, std::move(value)));
+}
+
+Value& Value::set(std::string_view key, Value value) & {
     if (!if_object()) {
         data_ = Object{};
     }
