@@ -1,5 +1,6 @@
 #include "check_patroni/check_api.hpp"
 
+#include "base/logging.hpp"
 #include "base/wall_now.hpp"
 #include "check_patroni/check_failure.hpp"
 #include "codec/json.hpp"
@@ -59,9 +60,10 @@ Value MemberApi::get_from_dcs(const std::string& path) {
             break;
         }
     }
-    if (recipients.without_dcs && how_.trace) {
-        how_.trace(endpoints_[*recipients.without_dcs] + " has lost its DCS, so it gets no GET /" +
-                   path);
+    if (recipients.without_dcs) {
+        write_log(
+            how_.log, patroni::LogLevel::trace,
+            endpoints_[*recipients.without_dcs] + " has lost its DCS, so it gets no GET /" + path);
     }
     throw NoAnswer();
 }
@@ -88,7 +90,7 @@ patroni::Result<MemberApi::Reply> MemberApi::send(std::size_t endpoint, const st
         if (failure.error().kind == patroni::ErrorKind::config) {
             throw Unknown(to_line(failure.error()));  // A certificate that cannot be read.
         }
-        return failure.error();  // The trace has the reason.
+        return failure.error();  // The log has the reason.
     }
 }
 

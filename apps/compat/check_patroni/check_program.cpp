@@ -1,6 +1,7 @@
 #include "check_patroni/check_program.hpp"
 
 #include "base/closest.hpp"
+#include "base/logging.hpp"
 #include "base/named_file.hpp"
 #include "base/text.hpp"
 #include "check_patroni/check_failure.hpp"
@@ -239,7 +240,8 @@ private:
         how.tls.certificate_file = program.text("cert_file").value_or("");
         how.tls.key_file = program.text("key_file").value_or("");
         if (program.count("verbose") >= 3) {
-            how.trace = [this](std::string_view line) { terminal_.err(std::string(line) + "\n"); };
+            how.log = patroni::trace_log(
+                [this](std::string_view line) { terminal_.err(std::string(line) + "\n"); });
         }
         const int seconds = patronictl::integer_of(program, "timeout").value_or(2);
         const bool is_verbose = program.flag("verbose");

@@ -71,13 +71,14 @@ Settings settings_of(const patctl::ResolvedSource& source) {
 
 /// Sets up a source of members. `scope` becomes their only cluster, if there is only one.
 void use_members(PatctlSource& taken, const patctl::ResolvedSource& source) {
-    const patroni::MemberOptions options{.tls = source.client.member_tls,
-                                         .trace = source.client.trace};
+    const patroni::MemberOptions options{.tls = source.client.member_tls, .log = source.client.log};
     const auto timeout =
         std::min(taken.limit.value_or(patroni::k_members_timeout), patroni::k_members_timeout);
     const auto read = [seeds = source.seeds, known = source.client.known, options,
                        timeout](const std::string& scope) {
-        return read_from_members(seeds, known, options, scope, timeout);
+        patroni::Seeds named = seeds;
+        named.scope = scope;  // The name on the command line takes precedence.
+        return read_from_members(named, known, options, scope, timeout);
     };
     std::optional<patroni::Cluster> first;
     try {
