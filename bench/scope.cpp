@@ -29,7 +29,7 @@ int main(int argc, char** argv) {
     double requests = 0;
     const auto count = [&](const patroni::LogEvent& event) { requests += event.request ? 1 : 0; };
     patroni::Client client(seeds,
-                           {.log = {patroni::LogLevel::debug, count}, .reports_only_scope = true});
+                           {.log = {patroni::LogLevel::debug, count}});
     bool was_healthy = is_healthy(client, argv[2]);
 
     requests = 0;

@@ -5,6 +5,7 @@
 #include "client_config/environment.hpp"
 #include "client_config/own_member.hpp"
 #include "client_config/store_sections.hpp"
+#include "codec/roster_types.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -52,7 +53,7 @@ std::optional<Error> use_patroni_settings(Result<client_config::Settings> settin
     if (has_store) {
         cluster.seeds = std::move(settings->store->seeds);
         if (auto own = client_config::own_member(settings->configuration)) {
-            cluster.monitor.known.members = {*std::move(own)};
+            cluster.monitor.known = to_known({.members = {to_entry(*std::move(own))}});
         }
     } else {
         client_config::Section ctl(settings->configuration, "ctl");

@@ -254,7 +254,7 @@ std::size_t Port::terminate_sessions(const std::string& name) {
 bool Port::may_forward() const {
     const Selector& selector = settings().selector;
     return selector.target != Selector::Target::primary ||
-           monitor().impl()->watcher().may_write(selector.scope, selector.group);
+           impl_of(monitor())->watcher().may_write(selector.scope, selector.group);
 }
 
 std::size_t Port::waiting() const noexcept {

@@ -38,7 +38,7 @@ bool PortRoute::is_other_cluster(const Topology& cluster) const {
 }
 
 std::string PortRoute::source_problem() const {
-    return setup_.monitor->impl()->watcher().source_problem(setup_.settings.selector);
+    return impl_of(*setup_.monitor)->watcher().source_problem(setup_.settings.selector);
 }
 
 std::vector<Server> PortRoute::all_servers() const {
@@ -95,7 +95,7 @@ void PortRoute::hold(bool on) {
 
 std::shared_ptr<const Topology> PortRoute::topology() const {
     const Selector& selector = setup_.settings.selector;
-    return setup_.monitor->impl()->watcher().hung_poolers().applied_to(
+    return impl_of(*setup_.monitor)->watcher().hung_poolers().applied_to(
         setup_.monitor->topology(selector.scope, selector.group), selector);
 }
 
@@ -103,7 +103,7 @@ std::string PortRoute::mismatch_reason(const Topology& cluster,
                                        const TopologyMember& member) const {
     const Selector& selector = setup_.settings.selector;
     const std::string pooler =
-        setup_.monitor->impl()->watcher().hung_poolers().problem_of(member, selector);
+        impl_of(*setup_.monitor)->watcher().hung_poolers().problem_of(member, selector);
     return pooler.empty() ? routing::mismatch_reason(cluster, member, selector) : pooler;
 }
 

@@ -127,7 +127,7 @@ void PortServers::check_identity(const Server& server, Descriptor connection,
             done(checked ? Result<Descriptor>(std::move(connection)) : std::move(checked).error());
         }
     };
-    setup_.monitor->impl()->start_identity_check({setup_.settings.selector, server.published},
+    impl_of(*setup_.monitor)->start_identity_check({setup_.settings.selector, server.published},
                                                  std::move(on_checked));
 }
 
@@ -201,7 +201,7 @@ void PortServers::on_unreachable(const Server& server, const Error& why) {
 
 void PortServers::on_refused(const Server& server, std::string_view sqlstate) {
     if (server.is_pooler()) {  // Its failure is not one of PostgreSQL.
-        setup_.monitor->impl()->report_dropped(setup_.settings.selector, server.published);
+        impl_of(*setup_.monitor)->report_dropped(setup_.settings.selector, server.published);
     } else {
         guard_->report_error(server.published, 0, sqlstate);
     }

@@ -45,8 +45,8 @@ WatchedClusters::ByName WatchedClusters::prepare(
 
 std::shared_ptr<Monitor> WatchedClusters::make_monitor(const ClusterSettings& settings) const {
     MonitorOptions options = settings.monitor;
-    if (Discovery cached = client_config::load_known_members(settings.seeds, environment_);
-        !cached.members.empty()) {
+    if (Known cached = client_config::load_known_members(settings.seeds, environment_);
+        !cached.empty()) {
         options.known = std::move(cached);
     }
     auto monitor = std::make_shared<Monitor>(runtime_, settings.seeds, std::move(options));
@@ -70,8 +70,8 @@ void WatchedClusters::use(ByName clusters) {
                 });
             cluster.on_store_warning = std::make_shared<monitor::StoreWarning::Listener>(
                 std::bind_front(&WatchedClusters::on_store_warning, this, name));
-            cluster.monitor->impl()->watcher().store_warning().add(cluster.on_store_warning);
-            cluster.monitor->impl()->watcher().set_warning_log(
+            impl_of(*cluster.monitor)->watcher().store_warning().add(cluster.on_store_warning);
+            impl_of(*cluster.monitor)->watcher().set_warning_log(
                 {LogLevel::warning, [this, cluster_name = name](const LogEvent& event) {
                      log_(cluster_name + ": " + std::string(event.message));
                  }});
@@ -112,7 +112,7 @@ void WatchedClusters::on_event(const std::string& cluster, const TopologyEvent& 
     } else if (event.kind == Kind::current && event.now->kind == Topology::Kind::unknown) {
         const auto found = clusters_.find(cluster);
         const std::string labels =
-            found != clusters_.end() ? found->second.monitor->impl()->watcher().label_hint() : "";
+            found != clusters_.end() ? impl_of(*found->second.monitor)->watcher().label_hint() : "";
         log_(name + "the source has no cluster " + in_quotes(shown_word(event.now->scope)) +
              " yet. Check the name" + labels);
     } else if (event.kind == Kind::lock_moved) {

@@ -4,7 +4,7 @@
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
 #include "codec/member_decoder.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "codec/yaml.hpp"
 #include "parts.hpp"
 #include "patctl/render/command_output.hpp"
@@ -139,7 +139,10 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     check_document(shown(Format::json, false), shown(Format::yaml, false),
                    advice::status_document(report));
 
-    Discovery discovery = to_public(static_cast<const RosterState&>(seen.discovery));
+    Discovery discovery;
+    for (const RosterEntry& member : seen.discovery.members) {
+        discovery.members.push_back(to_discovered(member));
+    }
     discovery.source = seen.discovery.source;
     discovery.problems = seen.discovery.problems;
     discovery.clusters = seen.discovery.clusters;

@@ -29,13 +29,15 @@ public:
 
     void start(const Seeds& seeds) {
         MonitorOptions options;
-        options.log = {LogLevel::warning, [this](const LogEvent& event) {
-                           ++warnings_;
-                           note("WARNING " + event.message);
+        const LogLevel level = trace_.out != nullptr ? LogLevel::trace : LogLevel::warning;
+        options.log = {level, [this](const LogEvent& event) {
+                           if (event.level == LogLevel::warning) {
+                               ++warnings_;
+                               note("WARNING " + event.message);
+                           } else if (event.level == LogLevel::trace) {
+                               note(event.message);
+                           }
                        }};
-        if (trace_.out != nullptr) {
-            options.trace = [this](std::string_view line) { note(std::string(line)); };
-        }
         process_.run([&] {
             monitor_.emplace(process_.runtime, seeds, std::move(options));
             for (const auto& start_pool : on_start) {

@@ -114,7 +114,7 @@ private:
         host_.remove(*services_.extract(scope).mapped().deployment);
         world_.run_for(dice_.pick({0s, 0s, 1s, 25s}));
         timeline_.note("FORGET " + scope);
-        application_.monitor().forget(scope);
+        application_.monitor().forget_cluster(scope);
         world_.run_for(0s);
     }
 

@@ -4,6 +4,7 @@
 #include "change_steps/session.hpp"
 #include "change_steps/wait.hpp"
 #include "client_config/known_members.hpp"
+#include "base/logging.hpp"
 
 #include <cerrno>
 #include <cstdlib>
@@ -71,9 +72,10 @@ void Commands::start_crowd(Duration end) {
 void Commands::start_status() {
     testing::VirtualClient& process = world_.add_client();
     const int number = process.number;
-    ClientOptions options{.trace = trace_of(number),
-                          .known = client_config::load_known_members(seeds(), environment_),
-                          .partners = {.are_read = true}};
+    ClientOptions options;
+    options.known = client_config::load_known_members(seeds(), environment_);
+    options.partners.are_read = true;
+    options.log = trace_of(number);
     auto on_result = [this, &process, number](const Result<StatusReport>& report) {
         note(number, "status: " + outcome_text(report));
         if (report) {
@@ -91,8 +93,7 @@ void Commands::start_status() {
 
 void Commands::start_wait() {
     testing::VirtualClient& process = world_.add_client();
-    const WaitFor task{.state = dice_.pick({WaitFor::State::primary, WaitFor::State::healthy}),
-                       .cluster = servers_.cluster().scope};
+    const WaitFor task{.state = dice_.pick({WaitFor::State::primary, WaitFor::State::healthy})};
     const std::chrono::milliseconds timeout = dice_.pick({5s, 10s, 30s});
     threads_.start(process, [this, &process, task, timeout] { run_wait(process, task, timeout); });
 }
@@ -100,12 +101,12 @@ void Commands::start_wait() {
 /// `Maintenance::run` would create a Runtime that the world does not know.
 void Commands::run_wait(testing::VirtualClient& process, const WaitFor& task,
                         std::chrono::milliseconds timeout) {
-    MaintenanceOptions options{.member = {.trace = trace_of(process.number)},
+    MaintenanceOptions options{.member = {.log = trace_of(process.number)},
                                .known = client_config::load_known_members(seeds(), environment_)};
     options.load_known = [this](const Seeds&) {
         return client_config::load_known_members(seeds(), environment_);
     };
-    options.save_known = [this](const Seeds&, const Discovery& known) {
+    options.save_known = [this](const Seeds&, const Known& known) {
         client_config::save_known_members(seeds(), known, environment_);
     };
     options.on_status = [this, &process](const Seeds&, const StatusReport& report) {
@@ -113,7 +114,7 @@ void Commands::run_wait(testing::VirtualClient& process, const WaitFor& task,
     };
     change_steps::Session session(
         seeds(), {.maintenance = std::move(options),
-                  .run = {.timeout = timeout, .stop = stopped_.get_token()},
+                  .run = {.scope = servers_.cluster().scope, .timeout = timeout, .stop = stopped_.get_token()},
                   .partners = {.are_read = task.state == WaitFor::State::healthy},
                   .runtime = std::shared_ptr<Runtime>(&process.runtime, [](Runtime*) {})});
     change_steps::Changer changer(session);
@@ -122,11 +123,11 @@ void Commands::run_wait(testing::VirtualClient& process, const WaitFor& task,
          "wait: " + (reached ? to_line(*reached) : "FAILS: " + reached.error().message));
 }
 
-std::function<void(std::string_view)> Commands::trace_of(int client) const {
+Log Commands::trace_of(int client) const {
     if (client != traced_client_) {
-        return nullptr;
+        return {};
     }
-    return [this](std::string_view line) { trace_.note("  " + std::string(line)); };
+    return trace_log([this](std::string_view line) { trace_.note("  " + std::string(line)); });
 }
 
 void Commands::note(int client, const std::string& text) const {

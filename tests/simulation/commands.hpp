@@ -43,7 +43,7 @@ private:
     void run_wait(testing::VirtualClient& process, const WaitFor& task,
                   std::chrono::milliseconds timeout);
     Seeds seeds() const { return servers_.seeds(); }
-    std::function<void(std::string_view)> trace_of(int client) const;
+    Log trace_of(int client) const;
     void note(int client, const std::string& text) const;
 
     testing::VirtualWorld& world_;

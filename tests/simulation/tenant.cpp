@@ -68,7 +68,7 @@ void Tenant::connect(const HostPort& server) {
         return on_checked({});
     }
     const std::string& identifier = container.deployment->cluster.system_identifier;
-    application_.monitor().impl()->start_identity_check(
+    impl_of(application_.monitor())->start_identity_check(
         {options_.selector, server, options_.check == Check::identifier ? identifier : ""},
         on_checked);
 }

@@ -48,8 +48,8 @@ public:
          SessionFunctions session)
         : options_(checked_pool_options(std::move(options))),
           supply_(monitor, options_, std::move(connect), std::move(sqlstate), std::move(session)),
-          history_(*monitor.impl()),
-          reads_(*monitor.impl(), options_.selector, supply_, history_) {}
+          history_(*impl_of(monitor)),
+          reads_(*impl_of(monitor), options_.selector, supply_, history_) {}
 
     const OwningProcess& owner() const noexcept { return owner_; }
     const PoolOptions& options() const noexcept { return options_; }

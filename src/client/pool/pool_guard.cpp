@@ -456,7 +456,7 @@ PoolGuard::PoolGuard(Monitor& monitor, Selector selector)
     : PoolGuard(monitor, std::move(selector), PoolGuardOptions()) {}
 
 PoolGuard::PoolGuard(Monitor& monitor, Selector selector, PoolGuardOptions options)
-    : monitor_(monitor.impl()),
+    : monitor_(impl_of(monitor)),
       state_(std::make_shared<State>(*monitor_, std::move(selector), options)) {
     refuse_if_inherited(monitor_->owner());
     monitor_->post([pool = state_->selector()](ClusterWatcher& watcher) {

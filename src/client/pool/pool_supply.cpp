@@ -27,7 +27,7 @@ private:
 
 PoolSupply::PoolSupply(Monitor& monitor, const PoolOptions& options, PoolCore::Connect connect,
                        PoolCore::ReadSqlstate sqlstate, PoolCore::SessionFunctions functions)
-    : monitor_(*monitor.impl()),
+    : monitor_(*impl_of(monitor)),
       options_(options),
       guard_(monitor, options.selector, {.generation_per_connection = true}),
       queue_(options.max_connections),

@@ -10,15 +10,9 @@ namespace patroni::postgres {
 namespace {
 
 // The ABI version is 5 since PostgreSQL 8.2.
-#ifdef __APPLE__
-constexpr const char* k_libpq_file = "libpq.5.dylib";
-constexpr const char* k_libpq_installation =
-    "brew install libpq, and add its directory lib to DYLD_LIBRARY_PATH";
-#else
 constexpr const char* k_libpq_file = "libpq.so.5";
 constexpr const char* k_libpq_installation =
     "apt-get install libpq5 (Debian, Ubuntu) or dnf install libpq (Fedora, RHEL)";
-#endif
 
 /// Finds functions by name, and remembers the first missing one.
 class Lookup {

@@ -20,11 +20,7 @@ std::string file_identity(const char* file) {
     if (*file == '\0' || is_pem(file) || ::stat(file, &info) != 0) {
         return "-;";
     }
-#ifdef __APPLE__
-    const timespec changed = info.st_mtimespec;
-#else
     const timespec changed = info.st_mtim;
-#endif
     return std::to_string(info.st_dev) + ',' + std::to_string(info.st_ino) + ',' +
            std::to_string(info.st_size) + ',' + std::to_string(changed.tv_sec) + '.' +
            std::to_string(changed.tv_nsec) + ';';

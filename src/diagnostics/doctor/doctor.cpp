@@ -274,8 +274,11 @@ void check_members(const Request& request, const StoreCheck& store, Deadline end
     try {
         ClientOptions options = request.options.client;
         options.sql = {};  // One check follows all rounds.
-        options.reports_only_scope = request.seeds.kind == Seeds::Kind::registrator;
-        Client client(request.seeds, std::move(options));
+        Seeds seeds = request.seeds;
+        if (seeds.kind == Seeds::Kind::api || seeds.kind == Seeds::Kind::members) {
+            seeds.scope.clear();  // A given member is checked even if it has another cluster.
+        }
+        Client client(std::move(seeds), std::move(options));
         auto status = read_status_patiently(client, request, store, end);
         if (request.seeds.kind == Seeds::Kind::registrator && !request.seeds.scope.empty()) {
             status.clusters = {

@@ -5,6 +5,7 @@
 #include "cluster_settings/member_tags.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/host_commands.hpp"
+#include "observe/member_notes.hpp"
 
 #include <algorithm>
 
@@ -125,7 +126,7 @@ void add_schedule(const ClusterFacts& cluster, std::vector<Finding>& findings) {
 void add_clocks(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     constexpr std::chrono::seconds k_max_difference{10};
     for (const MemberHealth& member : cluster.status.members) {
-        const auto lag = member.clock_lag.value_or(std::chrono::seconds(0));
+        const auto lag = observe::notes_of(member).clock_lag.value_or(std::chrono::seconds(0));
         if (std::chrono::abs(lag) > k_max_difference) {
             findings.push_back(
                 {.kind = "clock_differs",

@@ -79,7 +79,7 @@ Seeds kubernetes(const std::string& path, const std::string& login) {
 TEST_F(KnownMembers, OfTwoSourcesWithOneAddressAreSeparate) {
     const Seeds consul = *Seeds::consul("127.0.0.1:8500");
     Seeds other_datacenter = consul;
-    other_datacenter.datacenter = "west";
+    other_datacenter.consul_options.datacenter = "west";
     Seeds other_way = consul;
     other_way.endpoints[0].way = std::make_shared<const Url>(*parse_url("socks5://127.0.0.1:1080"));
     Seeds other_ca = kubernetes("", "context default, user u");

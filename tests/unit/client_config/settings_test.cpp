@@ -198,9 +198,9 @@ TEST(Settings, HostsAreTheFallbackOfSrvRecords) {
         EXPECT_EQ(read.seeds.etcd_options.srv_suffix, "blue");
         EXPECT_EQ(read.seeds.endpoints.size(), 1U);
     }
-    EXPECT_FALSE(store("etcd3: {srv: d}\n").seeds.found_with_tls);
-    EXPECT_TRUE(store("etcd3: {srv: d, protocol: https}\n").seeds.found_with_tls);
-    EXPECT_TRUE(store("etcd: {srv: d, cacert: /ca.pem}\n").seeds.found_with_tls);
+    EXPECT_FALSE(store("etcd3: {srv: d}\n").seeds.etcd_options.found_with_tls);
+    EXPECT_TRUE(store("etcd3: {srv: d, protocol: https}\n").seeds.etcd_options.found_with_tls);
+    EXPECT_TRUE(store("etcd: {srv: d, cacert: /ca.pem}\n").seeds.etcd_options.found_with_tls);
     EXPECT_THAT(store("etcd3: {srv: etcd.example}\n").seeds.endpoints, IsEmpty());
     EXPECT_EQ(store("etcd3: {srv: d, proxy: 'http://p:1'}\n").seeds.etcd_options.srv_domain, "");
 }
@@ -279,7 +279,7 @@ TEST(Settings, ExhibitorInBothPlaces) {
         EXPECT_EQ(read.seeds.zookeeper_options.exhibitor_poll_interval.count(), 60);
     }
     EXPECT_EQ(store("exhibitor: {hosts: e}\n").seeds.zookeeper_options.exhibitors[0].text(), "http://e:8181");
-    EXPECT_TRUE(store("exhibitor: {hosts: e, use_ssl: true}\n").seeds.found_with_tls);
+    EXPECT_TRUE(store("exhibitor: {hosts: e, use_ssl: true}\n").seeds.zookeeper_options.found_with_tls);
 }
 
 TEST(Settings, UnknownKeysAreWarnings) {

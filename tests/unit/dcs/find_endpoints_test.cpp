@@ -110,7 +110,7 @@ TEST_F(FindEndpoints, TheFirstServiceThatHasRecordsCounts) {
 
 /// Otherwise a forged response could make the client send a password in clear text.
 TEST_F(FindEndpoints, ASearchCannotDisableTls) {
-    seeds_.found_with_tls = true;
+    seeds_.etcd_options.found_with_tls = true;
     ScriptedServer peer([](const SeenRequest&) {
         return http_answer(200, R"([{"clientURLs":["http://c:2379"]}])");
     });

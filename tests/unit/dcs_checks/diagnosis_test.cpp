@@ -203,7 +203,7 @@ TEST(Diagnosis, WrongPassword) {
     std::string trace;
     const auto found = diagnose_endpoints(
         seeds, {.timeout = milliseconds(2000),
-                .trace = [&](std::string_view line) { trace += std::string(line) + "\n"; }});
+                .log = {LogLevel::trace, [&](const LogEvent& event) { trace += event.message + "\n"; }}});
     ASSERT_TRUE(found);
     EXPECT_EQ(text_of(found->at(0).steps), text_of(steps_until("auth", false)));
     EXPECT_THAT(trace, HasSubstr("/version"));

@@ -22,7 +22,7 @@ TEST(DoctorWithLittleTime, DoesNotCallADcsSilentThatHasResponded) {
     // The check of the endpoints has enough time even if its login is the second one.
     sim.etcd_login_time(std::chrono::milliseconds(2300));
 
-    for (const Discovery& known : {earlier.known(), Discovery()}) {
+    for (const Known& known : {earlier.known(), Known()}) {
         const DoctorReport report =
             run_doctor(seeds, {.client = {.known = known}, .timeout = std::chrono::seconds(5)});
         ASSERT_TRUE(report.is_store_read());

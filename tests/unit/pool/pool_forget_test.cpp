@@ -16,7 +16,7 @@ TEST_F(PoolTest, OnlyANewPoolUsesAClusterAfterItWasForgotten) {
             make_pool({.selector = {.target = Selector::Target::replica, .scope = "batman"}});
         fill(writes, 2);
         fill(reads, 2);
-        monitor_->forget("batman");
+        monitor_->forget_cluster("batman");
         EXPECT_EQ(database_.open, 0);
         EXPECT_EQ(make_pool().acquire()->endpoint, sim_.postgres("pg1"));
         EXPECT_EQ(error_of([&] { writes.acquire(); }).kind, ErrorKind::not_found);
@@ -31,7 +31,7 @@ TEST_F(PoolTest, ForgetEndsTheWaitOfItsOwnClusterOnly) {
     auto waiting =
         std::async(std::launch::async, [&] { return error_of([&] { other.acquire(); }); });
     wait_until([&] { return other.statistics().waiting == 1; });
-    monitor_->forget("robin");
+    monitor_->forget_cluster("robin");
     EXPECT_EQ(waiting.get().kind, ErrorKind::not_found);
     own.acquire();
     EXPECT_EQ(database_.opened, 1);

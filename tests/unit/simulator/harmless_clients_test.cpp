@@ -56,7 +56,7 @@ protected:
     }
 
     Simulator sim_;
-    Discovery known_;
+    Known known_;
 };
 
 TEST_F(ClientsInAnOutage, RepeatedClusterRequestsDemoteThePrimary) {

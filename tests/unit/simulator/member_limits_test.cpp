@@ -127,7 +127,7 @@ TEST(Conflicts, AreToldByTheWritesThatCompare) {
     sim.conflict();
     // Without a change there is no conflict.
     EXPECT_EQ(member.call(patch).data.kind, OutcomeKind::done);
-    const Switchover later{
+    const PostSwitchover later{
         .leader = "pg1", .candidate = "pg2", .schedule = sim.now() + std::chrono::hours(1)};
     EXPECT_EQ(member.call(later).data.kind, OutcomeKind::scheduled);
     EXPECT_EQ(member.call(CancelSwitchover{}).data.reason, Reason::conflict);
