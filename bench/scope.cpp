@@ -28,8 +28,7 @@ int main(int argc, char** argv) {
     seeds.scope = argv[2];
     double requests = 0;
     const auto count = [&](const patroni::LogEvent& event) { requests += event.request ? 1 : 0; };
-    patroni::Client client(seeds,
-                           {.log = {patroni::LogLevel::debug, count}});
+    patroni::Client client(seeds, {.log = {patroni::LogLevel::debug, count}});
     bool was_healthy = is_healthy(client, argv[2]);
 
     requests = 0;

@@ -95,8 +95,10 @@ void PortRoute::hold(bool on) {
 
 std::shared_ptr<const Topology> PortRoute::topology() const {
     const Selector& selector = setup_.settings.selector;
-    return impl_of(*setup_.monitor)->watcher().hung_poolers().applied_to(
-        setup_.monitor->topology(selector.scope, selector.group), selector);
+    return impl_of(*setup_.monitor)
+        ->watcher()
+        .hung_poolers()
+        .applied_to(setup_.monitor->topology(selector.scope, selector.group), selector);
 }
 
 std::string PortRoute::mismatch_reason(const Topology& cluster,

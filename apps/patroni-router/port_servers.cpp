@@ -127,8 +127,8 @@ void PortServers::check_identity(const Server& server, Descriptor connection,
             done(checked ? Result<Descriptor>(std::move(connection)) : std::move(checked).error());
         }
     };
-    impl_of(*setup_.monitor)->start_identity_check({setup_.settings.selector, server.published},
-                                                 std::move(on_checked));
+    impl_of(*setup_.monitor)
+        ->start_identity_check({setup_.settings.selector, server.published}, std::move(on_checked));
 }
 
 void PortServers::check_health() {

@@ -71,10 +71,12 @@ void WatchedClusters::use(ByName clusters) {
             cluster.on_store_warning = std::make_shared<monitor::StoreWarning::Listener>(
                 std::bind_front(&WatchedClusters::on_store_warning, this, name));
             impl_of(*cluster.monitor)->watcher().store_warning().add(cluster.on_store_warning);
-            impl_of(*cluster.monitor)->watcher().set_warning_log(
-                {LogLevel::warning, [this, cluster_name = name](const LogEvent& event) {
-                     log_(cluster_name + ": " + std::string(event.message));
-                 }});
+            impl_of(*cluster.monitor)
+                ->watcher()
+                .set_warning_log(
+                    {LogLevel::warning, [this, cluster_name = name](const LogEvent& event) {
+                         log_(cluster_name + ": " + std::string(event.message));
+                     }});
             if (!cluster.has_store) {
                 log_silent_members(name, *cluster.monitor);
             }

@@ -1,10 +1,10 @@
 #include "simulation/commands.hpp"
 
+#include "base/logging.hpp"
 #include "change_steps/changer.hpp"
 #include "change_steps/session.hpp"
 #include "change_steps/wait.hpp"
 #include "client_config/known_members.hpp"
-#include "base/logging.hpp"
 
 #include <cerrno>
 #include <cstdlib>
@@ -114,7 +114,9 @@ void Commands::run_wait(testing::VirtualClient& process, const WaitFor& task,
     };
     change_steps::Session session(
         seeds(), {.maintenance = std::move(options),
-                  .run = {.scope = servers_.cluster().scope, .timeout = timeout, .stop = stopped_.get_token()},
+                  .run = {.scope = servers_.cluster().scope,
+                          .timeout = timeout,
+                          .stop = stopped_.get_token()},
                   .partners = {.are_read = task.state == WaitFor::State::healthy},
                   .runtime = std::shared_ptr<Runtime>(&process.runtime, [](Runtime*) {})});
     change_steps::Changer changer(session);

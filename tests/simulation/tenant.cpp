@@ -68,9 +68,10 @@ void Tenant::connect(const HostPort& server) {
         return on_checked({});
     }
     const std::string& identifier = container.deployment->cluster.system_identifier;
-    impl_of(application_.monitor())->start_identity_check(
-        {options_.selector, server, options_.check == Check::identifier ? identifier : ""},
-        on_checked);
+    impl_of(application_.monitor())
+        ->start_identity_check(
+            {options_.selector, server, options_.check == Check::identifier ? identifier : ""},
+            on_checked);
 }
 
 void Tenant::fail(const std::string& error) {

@@ -280,7 +280,9 @@ public:
     template <class Source, class Options>
     Hosted(executor_type executor, const Hosted<Source>& source, Options options)
         : thread_(source.thread()), executor_(std::move(executor)) {
-        thread_->call([&] { object_ = std::make_unique<Object>(source.shared().monitor, std::move(options)); });
+        thread_->call([&] {
+            object_ = std::make_unique<Object>(source.shared().monitor, std::move(options));
+        });
     }
     Hosted(const Hosted&) = delete;
     Hosted& operator=(const Hosted&) = delete;

@@ -278,8 +278,10 @@ TEST(Settings, ExhibitorInBothPlaces) {
         EXPECT_EQ(read.seeds.zookeeper_options.exhibitors[1].text(), "http://e2:8182");
         EXPECT_EQ(read.seeds.zookeeper_options.exhibitor_poll_interval.count(), 60);
     }
-    EXPECT_EQ(store("exhibitor: {hosts: e}\n").seeds.zookeeper_options.exhibitors[0].text(), "http://e:8181");
-    EXPECT_TRUE(store("exhibitor: {hosts: e, use_ssl: true}\n").seeds.zookeeper_options.found_with_tls);
+    EXPECT_EQ(store("exhibitor: {hosts: e}\n").seeds.zookeeper_options.exhibitors[0].text(),
+              "http://e:8181");
+    EXPECT_TRUE(
+        store("exhibitor: {hosts: e, use_ssl: true}\n").seeds.zookeeper_options.found_with_tls);
 }
 
 TEST(Settings, UnknownKeysAreWarnings) {

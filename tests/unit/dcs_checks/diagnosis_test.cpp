@@ -202,8 +202,9 @@ TEST(Diagnosis, WrongPassword) {
     seeds.password = Secret("hush");
     std::string trace;
     const auto found = diagnose_endpoints(
-        seeds, {.timeout = milliseconds(2000),
-                .log = {LogLevel::trace, [&](const LogEvent& event) { trace += event.message + "\n"; }}});
+        seeds, {.timeout = milliseconds(2000), .log = {LogLevel::trace, [&](const LogEvent& event) {
+                                                           trace += event.message + "\n";
+                                                       }}});
     ASSERT_TRUE(found);
     EXPECT_EQ(text_of(found->at(0).steps), text_of(steps_until("auth", false)));
     EXPECT_THAT(trace, HasSubstr("/version"));

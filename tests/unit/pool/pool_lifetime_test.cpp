@@ -21,8 +21,7 @@ TEST_F(PoolTest, FollowsThePrimaryAfterItsMonitorWasDestroyed) {
 TEST_F(PoolTest, KeepsNoCallbackOfADestroyedMonitor) {
     const auto captured = std::make_shared<int>();
     monitor_.emplace(Seeds::etcd3(sim_.etcd().text(), "batman").value(),
-                     MonitorOptions{
-                                    .log = {LogLevel::trace, [captured](const LogEvent&) {}}});
+                     MonitorOptions{.log = {LogLevel::trace, [captured](const LogEvent&) {}}});
     monitor_->start_events([captured](const TopologyEvent&) {});
     monitor_->start_select({.tags = {{"site", "none"}}}, std::chrono::hours(1),
                            [captured](const Result<Selection>&) {});
