@@ -10,7 +10,8 @@ namespace {
 
 TEST(Value, EqualNumbersCompareEqual) {
     EXPECT_EQ(Value(std::uint64_t{7}), Value(7));
-    EXPECT_TRUE(Value(std::uint64_t{7}).if_int());
+    const Value small(std::uint64_t{7});
+    EXPECT_TRUE(small.if_int());
     const Value large(std::numeric_limits<std::uint64_t>::max());
     ASSERT_TRUE(large.if_uint());
     EXPECT_FALSE(large.if_int());
@@ -27,7 +28,8 @@ TEST(Value, ObjectKeepsItsOrderAndItsKeysUnique) {
     EXPECT_EQ(*object.if_object(), expected);
     EXPECT_EQ(*object.find("c"), Value(4));
     EXPECT_EQ(object.find("d"), nullptr);
-    EXPECT_EQ(Value(1).find("d"), nullptr);
+    const Value number(1);
+    EXPECT_EQ(number.find("d"), nullptr);
 }
 
 TEST(Value, NullBecomesObjectOrArray) {
