@@ -306,10 +306,10 @@ void serve(const Options& options, Terminal& terminal) {
     patroni::daemon_support::prepare_process();
     patroni::daemon_support::take_standard_input();
     patroni::Runtime runtime;
-    runtime.impl().awaits_logins = true;
+    impl_of(runtime).awaits_logins = true;
     const patctl::StopSignals signals(runtime, [&] { runtime.stop(); }, k_grace);
     // The address is taken first and released last, so a restart never finds its history in use.
-    patroni::daemon_support::Listener listener(runtime.impl().context, log);
+    patroni::daemon_support::Listener listener(impl_of(runtime).context, log);
     listener.open(address).value();
     Site* pages = nullptr;
     FleetMonitor fleet(runtime, [&](const WatchedStore& store, const WatchedCluster* cluster) {
@@ -330,7 +330,7 @@ void serve(const Options& options, Terminal& terminal) {
     pages = &site;
     configure(site, options, url);
     listener.set_handler([&](patroni::Descriptor client) {
-        site.serve(patroni::daemon_support::socket_of(runtime.impl().context, std::move(client)));
+        site.serve(patroni::daemon_support::socket_of(impl_of(runtime).context, std::move(client)));
     });
     fleet.start();
     print_address(address, url, link_token, terminal);

@@ -11,7 +11,6 @@ namespace {
 
 using patctl::CommandResult;
 using patroni::Finding;
-using patroni::OutcomeKind;
 using patroni::codec::OperationReport;
 
 /// Empty for a step of a dry run that is possible.
@@ -70,18 +69,15 @@ bool leaves_commits_blocked(const OperationReport& step) {
     });
 }
 
-bool has_had_effect(const OperationReport& step) {
-    return step.outcome && !step.plan.refusal &&
-           (step.outcome->kind == OutcomeKind::done ||
-            step.outcome->kind == OutcomeKind::incomplete);
-}
-
 std::string outcome_word(const CommandResult& result) {
     if (result.exit_code == patctl::exit_unknown) {
         return "unknown";
     }
     if (result.exit_code != patctl::exit_done) {
-        return std::ranges::any_of(result.steps, has_had_effect) ? "incomplete" : "failed";
+        const bool has_changed = std::ranges::any_of(result.steps, [](const OperationReport& step) {
+            return step.outcome && step.outcome->has_had_effect();
+        });
+        return has_changed ? "incomplete" : "failed";
     }
     return !result.steps.empty() && leaves_commits_blocked(result.steps.back()) ? "incomplete"
                                                                                 : "done";

@@ -112,7 +112,7 @@ void Diagnoses::start(const Row& row) {
         return drop_oldest();
     }
     const auto run = patroni::daemon_support::run_patctl(
-        runtime_.impl().context, arguments_for(row),
+        impl_of(runtime_).context, arguments_for(row),
         [this, alive = std::weak_ptr(alive_), path](const PatctlResult& ended) {
             if (!alive.expired()) {
                 end(path, ended);

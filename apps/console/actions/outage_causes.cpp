@@ -61,7 +61,7 @@ OutageCauses::OutageCauses(patroni::Runtime& runtime, EventLog& events, Changes:
     : runtime_(runtime),
       events_(events),
       settings_(std::move(settings)),
-      timer_(runtime.impl().context) {
+      timer_(impl_of(runtime).context) {
     wait();
 }
 
@@ -80,7 +80,7 @@ void OutageCauses::start_next() {
         {"--since=" + patroni::to_iso(outage->facts.outage->began - k_limit), "--timeout=30",
          "--format=json", "--", patroni::ClusterName::parse(outage->cluster).scope});
     const auto run = patroni::daemon_support::run_patctl(
-        runtime_.impl().context, std::move(arguments),
+        impl_of(runtime_).context, std::move(arguments),
         [this, alive = std::weak_ptr(alive_), outage = *std::move(outage)](const auto& ended) {
             if (alive.expired()) {
                 return;

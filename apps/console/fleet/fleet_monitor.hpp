@@ -60,8 +60,8 @@ public:
     FleetMonitor(patroni::Runtime& runtime, Changed changed)
         : runtime_(runtime),
           changed_(std::move(changed)),
-          host_timer_(runtime.impl().context),
-          alert_timer_(runtime.impl().context) {}
+          host_timer_(impl_of(runtime).context),
+          alert_timer_(impl_of(runtime).context) {}
 
     /// `options`: those of patctl for the same store. Throws Failure (config unsupported).
     void add(std::string name, patroni::Seeds seeds, patroni::ClientOptions client_options,

@@ -97,11 +97,11 @@ int show_fleet(const patctl::Options& options, patctl::Terminal& terminal) {
     }
     try {
         patroni::Runtime runtime;
-        runtime.impl().awaits_logins = true;
+        impl_of(runtime).awaits_logins = true;
         FleetMonitor fleet(runtime, [](const WatchedStore&, const WatchedCluster*) {});
         const std::string name(to_string(source->seeds.kind));
         fleet.add(name, std::move(source->seeds), std::move(source->client), source->described);
-        patroni::transport::LoopTimer timer(runtime.impl().context);
+        patroni::transport::LoopTimer timer(impl_of(runtime).context);
         const std::function<void()> draw = [&] {
             terminal.styled(screen(fleet, size_of_terminal()));
             timer.start(k_redraw, [&] { draw(); });

@@ -107,8 +107,8 @@ Site::Site(patroni::Runtime& runtime, FleetMonitor& fleet, Access access, Change
       server_(
           [this](const patroni::daemon_support::HttpExchange& exchange) { on_request(exchange); },
           max_connections()),
-      publish_timer_(runtime.impl().context),
-      heartbeat_timer_(runtime.impl().context) {
+      publish_timer_(impl_of(runtime).context),
+      heartbeat_timer_(impl_of(runtime).context) {
     send_heartbeat();
 }
 

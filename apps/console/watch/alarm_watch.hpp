@@ -15,7 +15,7 @@ class AlarmWatch {
 public:
     AlarmWatch(patroni::Runtime& runtime, const StoreParts& store, ClusterPolls& polls,
                patroni::dcs::Backend& backend)
-        : store_(store), polls_(polls), backend_(backend), timer_(runtime.impl().context) {}
+        : store_(store), polls_(polls), backend_(backend), timer_(impl_of(runtime).context) {}
 
     /// Reads it now, and then every ten seconds.
     void start();

@@ -15,7 +15,7 @@ class CertificateWatch {
 public:
     CertificateWatch(patroni::Runtime& runtime, const StoreParts& store,
                      patroni::dcs::Backend& backend)
-        : store_(store), backend_(backend), timer_(runtime.impl().context) {}
+        : store_(store), backend_(backend), timer_(impl_of(runtime).context) {}
 
     /// Checks it now, and then every five minutes.
     void start();

@@ -17,10 +17,10 @@ DcsFeed::DcsFeed(patroni::Runtime& runtime, const StoreParts& store, ClusterPoll
     : store_(store),
       polls_(polls),
       backend_(patroni::dcs::make_backend(store.loop.http(), store.seeds).value()),
-      retry_timer_(runtime.impl().context),
+      retry_timer_(impl_of(runtime).context),
       certificate_(runtime, store, *backend_),
       alarm_(runtime, store, polls, *backend_) {
-    if (runtime.impl().awaits_logins) {
+    if (impl_of(runtime).awaits_logins) {
         backend_->await_login().value();
     }
 }

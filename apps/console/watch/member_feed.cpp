@@ -11,7 +11,7 @@ MemberFeed::MemberFeed(patroni::Runtime& runtime, const StoreParts& store, Clust
       polls_(polls),
       source_(std::make_shared<StatusSource>(store.seeds, store.member_tls)),
       roster_(source_->roster()),
-      retry_timer_(runtime.impl().context) {}
+      retry_timer_(impl_of(runtime).context) {}
 
 void MemberFeed::stop() {
     source_.reset();

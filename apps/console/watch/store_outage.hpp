@@ -30,7 +30,7 @@ public:
           seeds_(seeds),
           clusters_(clusters),
           schedule_(schedule),
-          timer_(runtime.impl().context) {}
+          timer_(impl_of(runtime).context) {}
 
     void stop() { timer_.stop(); }
     void on_read();

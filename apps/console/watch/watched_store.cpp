@@ -23,14 +23,14 @@ WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni:
       restore_(std::move(restore)),
       member_tls_(
           std::make_shared<const patroni::TlsSettings>(std::move(client_options.member_tls))),
-      loop_(&runtime, {.log = patroni::log_of(client_options)}),
+      loop_(&runtime, {.log = client_options.log}),
       sql_(loop_, std::move(client_options.sql), std::bind_front(&WatchedStore::on_evidence, this)),
       clusters_(schedule_, std::bind_front(&WatchedStore::make_cluster, this),
                 std::bind_front(std::move(changed), std::cref(*this))),
       outage_(runtime, name_, seeds_, clusters_, schedule_),
       polls_(parts(), std::bind_front(std::move(compare), std::ref(*this))),
       feed_(make_feed(runtime)),
-      poll_timer_(runtime.impl().context) {}
+      poll_timer_(impl_of(runtime).context) {}
 
 StoreParts WatchedStore::parts() {
     return {name_, seeds_, member_tls_, loop_, schedule_, clusters_, outage_, counts_};

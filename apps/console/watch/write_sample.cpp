@@ -1,5 +1,7 @@
 #include "console/watch/write_sample.hpp"
 
+#include "observe/member_notes.hpp"
+
 #include <algorithm>
 #include <chrono>
 #include <tuple>
@@ -62,7 +64,8 @@ bool has_fresh_commit(const ClusterStatus& status) {
     if (primary == nullptr) {
         return false;
     }
-    const auto clock_lag = primary->clock_lag.value_or(std::chrono::seconds(0));
+    const auto clock_lag =
+        patroni::observe::notes_of(*primary).clock_lag.value_or(std::chrono::seconds(0));
     return std::ranges::any_of(status.members, [&](const patroni::MemberHealth& member) {
         return member.observed_at && member.replayed_at &&
                member.replayed_at->time > *member.observed_at - clock_lag - k_fresh_commit;

@@ -50,7 +50,7 @@ protected:
                      const std::string& body = "") {
         std::array<int, 2> ends{};
         EXPECT_EQ(socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()), 0);
-        site.serve({runtime_.impl().context, {AF_UNIX, 0}, ends[0]});
+        site.serve({impl_of(runtime_).context, {AF_UNIX, 0}, ends[0]});
         const std::string request = line + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" +
                                     headers + "\r\n" + body;
         EXPECT_EQ(write(ends[1], request.data(), request.size()), std::ssize(request));

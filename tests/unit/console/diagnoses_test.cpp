@@ -2,7 +2,7 @@
 
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "console/pages/html_pages.hpp"
 #include "support/event_loop.hpp"
 #include "support/own_file.hpp"
