@@ -93,8 +93,10 @@ TEST_F(ConsoleDiagnoses, ShowFindingsAndHideEvidenceFromViewers) {
         EXPECT_EQ(shown.find("configuration"), nullptr);
         return patroni::codec::list_field(shown, "findings").front();
     };
-    EXPECT_TRUE(finding(false).find("evidence")->is_null());
-    EXPECT_FALSE(finding(true).find("evidence")->is_null());
+    const patroni::Value for_viewer = finding(false);
+    const patroni::Value for_operator = finding(true);
+    EXPECT_TRUE(for_viewer.find("evidence")->is_null());
+    EXPECT_FALSE(for_operator.find("evidence")->is_null());
 }
 
 TEST_F(ConsoleDiagnoses, AreSharedByAllWhoAsk) {

@@ -356,7 +356,9 @@ TEST_F(ConsoleFleet, ForgetsARemovedMember) {
     watch();
     Site site(runtime_, fleet_, with_operator_anna());
     const std::string forget = "/api/v1/clusters/eu1/one/forget";
-    const auto status = [&] { return fleet_.find("eu1", "one")->cluster->status(); };
+    const auto status = [&]() -> const patroni::ClusterStatus& {
+        return fleet_.find("eu1", "one")->cluster->status();
+    };
     EXPECT_THAT(post(site, forget, "anna", R"({"member":"a3"})"), HasSubstr("409 Conflict"));
     sim_.kill("a3");
     sim_.expire();
