@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "codec/gone_members.hpp"
+#include "observe/member_notes.hpp"
 #include "patctl/render/words.hpp"
 
 #include <algorithm>
@@ -33,12 +34,13 @@ bool has_own_commands(const ClusterStatus& worst, bool is_only) {
 
 /// Registrator keeps the key of a container whose host has died.
 bool may_be_removed(const MemberHealth& member) {
+    const auto& notes = patroni::observe::notes_of(member);
     if (member.postgres_listens == true ||
-        (member.may_have_led && member.postgres_listens != false)) {
+        (notes.may_have_led && member.postgres_listens != false)) {
         return false;
     }
     if (member.role == patroni::Role::gone) {
-        return !patroni::codec::is_key(member.named_in);
+        return !patroni::codec::is_key(notes.named_in);
     }
     return !member.discovered.alias.empty() && member.role_source == patroni::FactSource::none;
 }

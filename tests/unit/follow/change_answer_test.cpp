@@ -75,8 +75,8 @@ TEST(ChangeAnswer, NamesWhatHasFailedAndWhatIsDone) {
 
 TEST(ChangeAnswer, HasTheWarningsOfACommandWithoutSteps) {
     const auto answer = change_answer({.notices = {"pg1 has the only copy of the data"}}, false);
-    EXPECT_EQ(object_field(answer, "result").find("warnings")->to_json(),
-              R"(["pg1 has the only copy of the data"])");
+    const auto result = object_field(answer, "result");
+    EXPECT_EQ(result.find("warnings")->to_json(), R"(["pg1 has the only copy of the data"])");
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "codec/roster_types.hpp"
+#include "monitor/monitor_impl.hpp"
 
 #include <patroni/simulator.hpp>
 
@@ -91,7 +92,8 @@ TEST_F(FollowerTest, PrintsTheWritePermissionBeforeTheFirstPrimary) {
     sim_.put(patroni::SimulatedStore::etcd3, "/service/demo/config",
              R"({"ttl":20,"loop_wait":10,"pause":true})");
     next("paused");
-    EXPECT_EQ(*next("alive").find("write_permission"), Value(3.0));
+    const Value alive = next("alive");
+    EXPECT_EQ(*alive.find("write_permission"), Value(3.0));
 }
 
 TEST_F(FollowerTest, AReportedErrorClearsConnectionsOfThatTarget) {
@@ -103,7 +105,8 @@ TEST_F(FollowerTest, AReportedErrorClearsConnectionsOfThatTarget) {
                                         {"postgres", object_field(selection, "postgres")},
                                         {"generation", *selection.find("generation")},
                                         {"sqlstate", "57P02"}});
-    EXPECT_EQ(*answer(patroni::codec::to_json(report)).find("answer"), Value::object());
+    const Value reported = answer(patroni::codec::to_json(report));
+    EXPECT_EQ(*reported.find("answer"), Value::object());
     const Value clear = object_field(next("clear"), "clear");
     EXPECT_EQ(text_field(clear, "target"), "replica");
     EXPECT_EQ(object_field(clear, "postgres"), object_field(selection, "postgres"));
@@ -170,10 +173,10 @@ TEST_F(FollowerTest, EndsAfterTheLastAnswerWhenTheInputHasEnded) {
     follower_->on_line(R"({"id":1,"ask":"select","names":["pg9"]})");
     follower_->on_line(R"({"id":2,"ask":"select"})");
     follower_->on_input_end([&] { has_ended = true; });
-    EXPECT_EQ(*next("answer").find("id"), Value(2));
+    EXPECT_EQ(natural_field(next("answer"), "id"), 2U);
     EXPECT_FALSE(has_ended) << "one request is open";
     follower_->on_line(R"({"id":1,"ask":"cancel"})");
-    EXPECT_EQ(*next("answer").find("id"), Value(1));
+    EXPECT_EQ(natural_field(next("answer"), "id"), 1U);
     EXPECT_TRUE(has_ended);
 }
 
@@ -199,10 +202,10 @@ TEST_F(FollowerTest, StartsOverAfterItHasForgottenACluster) {
     follower_->on_line(R"({"id":2,"ask":"status"})");
     follower_->on_line(R"({"id":3,"ask":"forget_cluster","scope":"demo"})");
     EXPECT_EQ(text_field(next("forgotten"), "scope"), "demo");
-    EXPECT_EQ(*next("answer").find("id"), Value(3));
+    EXPECT_EQ(natural_field(next("answer"), "id"), 3U);
     EXPECT_EQ(to_roster_state(followed_->monitor.known()).members.size(), 3U)
         << "the DCS still lists them";
-    EXPECT_EQ(*next("answer").find("id"), Value(2)) << "a running read gets its answer";
+    EXPECT_EQ(natural_field(next("answer"), "id"), 2U) << "a running read gets its answer";
     const Value selection = object_field(answer(R"({"id":4,"ask":"select"})"), "answer");
     EXPECT_EQ(natural_field(selection, "generation"), 1U);
 }

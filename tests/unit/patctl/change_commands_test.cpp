@@ -1,5 +1,6 @@
 // Commands that change a cluster, on simulated clusters with a running HA loop.
 #include "base/text.hpp"
+#include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "support/own_file.hpp"
 #include "support/scripted_server.hpp"
@@ -154,7 +155,7 @@ TEST_F(ChangeCommands, ASwitchoverIsDoneWhenTheClusterShowsIt) {
             with({"switchover", "--candidate", candidates[i], "--yes", "-fjson"}, sources()[i]));
         EXPECT_EQ(printed.code, 0) << printed.out << printed.err;
         EXPECT_EQ(outcome(printed), "done");
-        EXPECT_EQ(*document(printed).find("verified"), true);
+        EXPECT_TRUE(codec::flag_field(document(printed), "verified"));
         EXPECT_EQ(sim_.leader("demo"), candidates[i]);
     }
 }
@@ -539,7 +540,8 @@ TEST_F(ChangeCommands, AnUnreachableSourceExitsWithFive) {
     const auto printed =
         patctl({"pause", "--yes", "-fjson", "etcd3://" + closed_port().text(), "demo"});
     EXPECT_EQ(printed.code, 5);
-    EXPECT_EQ(*document(printed).find("error")->find("kind"), "connect_refused");
+    EXPECT_EQ(codec::text_field(codec::object_field(document(printed), "error"), "kind"),
+              "connect_refused");
 }
 
 }  // namespace

@@ -171,7 +171,8 @@ TEST_F(StalledReplicas, AreAFieldOfTheDocument) {
     start();
     const auto data_lost = [this](Words words) {
         words.insert(words.end(), {"--yes", "-fjson"});
-        return codec::to_json(*codec::parse_json(run(words).out).value().find("data_lost"));
+        const Value printed = codec::parse_json(run(words).out).value();
+        return codec::to_json(*printed.find("data_lost"));
     };
     EXPECT_EQ(data_lost({"switchover", "--candidate", "pg2", "--dry-run"}), "null");
     EXPECT_EQ(data_lost({"switchover", "--candidate", "pg2"}), "false");

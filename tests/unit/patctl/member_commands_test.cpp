@@ -1,4 +1,5 @@
 // patctl api and health on simulated clusters.
+#include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"
@@ -104,7 +105,7 @@ TEST_F(MemberCommands, ApiWritesOnceAndPrintsTheOutcome) {
     const auto printed =
         patctl(with_source({"api", "PATCH", "/config", "--data", body, "-f", "json"}));
     EXPECT_EQ(printed.code, 0) << printed.err;
-    EXPECT_EQ(*document(printed).find("outcome")->find("kind"), "done");
+    EXPECT_EQ(codec::text_field(codec::object_field(document(printed), "outcome"), "kind"), "done");
     EXPECT_THAT(patctl(with_source({"api", "GET", "/config"})).out, HasSubstr("\"loop_wait\": 5"));
 
     const auto refused = patctl(with_source({"api", "POST", "/reinitialize", "--member", "db1"}));
