@@ -10,7 +10,7 @@ foreach(example 01_status 02_callback 03_discover_registrator)
     target_link_libraries(${example} PRIVATE patroni::client)
 endforeach()
 
-foreach(example 06_switchover 11_maintenance)
+foreach(example 06_switchover 11_maintenance 15_broker)
     add_executable(${example} ${example}.cpp)
     target_link_libraries(${example} PRIVATE patroni::maintenance)
 endforeach()

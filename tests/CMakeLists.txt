@@ -241,7 +241,7 @@ set_target_properties(14_http_server PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJ
 add_custom_target(test_programs)
 add_dependencies(test_programs patctl patroni-router console_day simulation simulated-etcd capability_table
     broker_tour directory_tour member_tour monitor_tour pool_tour pool_hook_tour registrator_tour store_tour
-    08_always_write 09_pool 10_near_replica 11_maintenance 13_failover 14_http_server failover_writer replica_reader)
+    08_always_write 09_pool 10_near_replica 11_maintenance 13_failover 14_http_server 15_broker failover_writer replica_reader)
 
 # The pool and its drivers, for tests/servers/one_host/test_broker.py and test_pool.py.
 foreach(tour IN ITEMS broker_tour pool_tour pool_hook_tour)
@@ -250,10 +250,6 @@ foreach(tour IN ITEMS broker_tour pool_tour pool_hook_tour)
     set_target_properties(${tour} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)
 endforeach()
 
-# These also test the deprecated functions.
-foreach(target IN ITEMS tests_change_steps tests_entries tests_entry_points tests_faults tests_monitor registrator_tour)
-    target_compile_options(${target} PRIVATE -Wno-deprecated-declarations)
-endforeach()
 target_compile_options(pool_tour PRIVATE -Wno-cpp) # libpqxx 6 includes <ciso646>.
 target_compile_options(pool_hook_tour PRIVATE -Wno-cpp)
 target_link_libraries(pool_hook_tour PRIVATE patroni_boost_headers)

@@ -40,13 +40,13 @@ struct MaintenanceOptions {
     ConfiguredLogin superuser = {};
 
     /// Members found earlier; see `ClientOptions::known`.
-    Discovery known = {};
+    Known known = {};
     /// For a program that stores the members between its runs. It returns those of one cluster; if
     /// there are none, `known` applies. It is called on the thread of the task, also during a wait.
     /// Without it, the object remembers the members from one WaitFor to the next.
-    std::function<Discovery(const Seeds&)> load_known = {};
+    std::function<Known(const Seeds&)> load_known = {};
     /// The counterpart of `load_known`: called with `Client::known` after each status.
-    std::function<void(const Seeds&, const Discovery&)> save_known = {};
+    std::function<void(const Seeds&, const Known&)> save_known = {};
     /// Called on the thread of the task with each status that it has read.
     std::function<void(const Seeds&, const StatusReport&)> on_status = {};
 

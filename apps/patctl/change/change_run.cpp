@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
+#include "observe/member_identity.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/change/config_edit.hpp"
 #include "patctl/exit_code.hpp"
@@ -247,8 +248,9 @@ private:
                 const auto setting = settings->find(patroni::to_lower(name));
                 if (setting != settings->end() && setting->second.differs_from(value) &&
                     pending.find(setting->first) == nullptr) {
-                    terminal_.out("  " + render::safe(member.name) + "  uses " +
-                                  render::safe(name) + " = " + render::safe(setting->second.text) +
+                    terminal_.out("  " + render::safe(patroni::observe::name_in_patroni(member)) +
+                                  "  uses " + render::safe(name) + " = " +
+                                  render::safe(setting->second.text) +
                                   (setting->second.file.empty()
                                        ? ": "
                                        : " (" + render::safe(setting->second.file) + "): ") +

@@ -5,6 +5,7 @@
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
+#include "observe/member_identity.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"
@@ -93,7 +94,7 @@ std::string config_lines(const patroni::ClusterStatus& cluster) {
         const bool is_silent = member.error || member.role == patroni::Role::gone;
         if (member.pending_restart == true || is_silent) {
             text +=
-                "  " + safe(member.name) + "  " +
+                "  " + safe(patroni::observe::name_in_patroni(member)) + "  " +
                 (is_silent ? "is not responding" : patroni::advice::pending_restart_text(member)) +
                 "\n";
         }
@@ -133,7 +134,7 @@ std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {
                 "\n";
     }
     const bool changes_leader = std::holds_alternative<patroni::Switchover>(plan.action) ||
- std::holds_alternative<patroni::Failover>(plan.action);
+                                std::holds_alternative<patroni::Failover>(plan.action);
     if (changes_leader && has_dcs) {
         text += "  if it does not respond: the request is written to the DCS\n";
     }

@@ -3,10 +3,11 @@
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "change_rules/fingerprint.hpp"
+#include "change_rules/plan.hpp"
 #include "change_rules/step_rules.hpp"
 #include "change_steps/changer.hpp"
 #include "change_steps/server_files.hpp"
-#include "change_rules/plan.hpp"
+#include "observe/member_identity.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -121,7 +122,8 @@ void Changer::check_result(const std::string& cluster, ChangeReport& report) {
         (!report.outcome->as_asked() && report.outcome->reason != Reason::data_lost)) {
         return;
     }
-    if (change_rules::changes_leader(plan) && report.is_verified && report.outcome->kind == OutcomeKind::done) {
+    if (change_rules::changes_leader(plan) && report.is_verified &&
+        report.outcome->kind == OutcomeKind::done) {
         check_former_leader(cluster, report);
     }
     if (std::holds_alternative<PromoteCluster>(plan.action)) {
@@ -190,7 +192,8 @@ void Changer::check_new_files(const std::string& cluster, ChangeReport& report) 
     const auto now = session_.status(cluster);
     const ServerLogin login = session_.login(report.plan.scope);
     if (now) {
-        report.status_after = status_after_ = *now;
+        status_after_ = *now;
+        report.status_after = observe::with_source_names(*now);
     }
     if (!login.is_possible()) {
         return;

@@ -3,6 +3,8 @@
 #include "change_steps/address_advice.hpp"
 #include "change_steps/announced_change.hpp"
 #include "change_steps/drain.hpp"
+#include "change_steps/plan_checks.hpp"
+#include "change_steps/removal_plan.hpp"
 #include "change_steps/rolling_restart.hpp"
 #include "change_steps/task_threads.hpp"
 #include "change_steps/wait.hpp"
@@ -11,18 +13,17 @@
 #include "entry_points/runtime_impl.hpp"
 #include "entry_points/user_callback.hpp"
 #include "monitor/monitor_impl.hpp"
-#include "change_steps/removal_plan.hpp"
-#include "change_steps/plan_checks.hpp"
+#include "observe/member_identity.hpp"
 
 #include <patroni/maintenance.hpp>
 
 #include <algorithm>
 #include <array>
+#include <concepts>
 #include <optional>
 #include <set>
-#include <utility>
-#include <concepts>
 #include <type_traits>
+#include <utility>
 
 namespace patroni {
 namespace change_steps {
@@ -91,7 +92,9 @@ ChangeReport carry_out(Changer& changer, const Action& action, const Dialog<Chan
 
 /// For a RollingRestarter or a Drainer.
 template <class Steps, class Task, class... More>
-typename Task::Report carry_out_steps(Changer& changer, const Task& task, const Dialog<typename Task::Report>& dialog, const More&... more) {
+typename Task::Report carry_out_steps(Changer& changer, const Task& task,
+                                      const Dialog<typename Task::Report>& dialog,
+                                      const More&... more) {
     std::optional<Steps> steps(std::in_place, changer, task, more...);
     steps->plan().value();
     const auto report = [&] {
@@ -127,7 +130,7 @@ DrainReport carry_out(Changer& changer, const Drain& task, const Dialog<DrainRep
 
 ClusterStatus carry_out(Changer& changer, const WaitFor& task,
                         const Dialog<ClusterStatus>& /*dialog*/, const Seeds& /*seeds*/) {
-    return wait_for(changer, task).value();
+    return observe::with_source_names(wait_for(changer, task).value());
 }
 
 MemberHealth carry_out(Changer& changer, const ChooseCandidate& task,
@@ -155,13 +158,13 @@ Seeds choose_scope(Seeds seeds, const Drain& /*task*/, std::string& /*scope*/) {
 
 /// A change needs the members' own reports, and reads a partner only for its checks.
 template <class Task>
-Session::Options session_options(const Task& /*task*/, const std::string& scope, const MaintenanceOptions& options,
-                                 WaitMemory& memory) {
+Session::Options session_options(const Task& /*task*/, const std::string& scope,
+                                 const MaintenanceOptions& options, WaitMemory& memory) {
     return {.maintenance = memory.with_monitor(options, scope)};
 }
 
-Session::Options session_options(const WaitFor& task, const std::string& scope, const MaintenanceOptions& options,
-                                 WaitMemory& memory) {
+Session::Options session_options(const WaitFor& task, const std::string& scope,
+                                 const MaintenanceOptions& options, WaitMemory& memory) {
     Session::Options session{.maintenance = memory.attach(options, scope),
                              .accepts_published = task.accepts_published};
     if (task.state == WaitFor::State::healthy) {
@@ -170,13 +173,9 @@ Session::Options session_options(const WaitFor& task, const std::string& scope, 
     return session;
 }
 
-template <class Task, class Report>
-void forget_removed(const Task& /*task*/, const Report& /*report*/, WaitMemory& /*memory*/) {}
-
-void forget_removed(const Action& action, const ChangeReport& report, WaitMemory& memory) {
-    if (std::holds_alternative<RemoveCluster>(action) && report.succeeded()) {
-        memory.forget_cluster(cluster_of(report.plan));
-    }
+bool has_removed_cluster(const ChangeReport& report) {
+    return std::holds_alternative<RemoveCluster>(report.plan.action) && report.outcome &&
+           report.succeeded();
 }
 
 /// All actions share one instance of the templates here.
@@ -200,8 +199,10 @@ Report run_task(const Seeds& seeds, const MaintenanceOptions& options, WaitMemor
     Changer changer(session);
     try {
         Report report = carry_out(changer, task, dialog, seeds);
-        if (!session.loop().options().dry_run) {
-            forget_removed(task, report, memory);
+        if constexpr (std::same_as<Report, ChangeReport>) {
+            if (has_removed_cluster(report) && !session.loop().options().dry_run) {
+                memory.forget_cluster(seeds, options, cluster_of(report.plan));
+            }
         }
         return report;
     } catch (const Failure& failure) {
@@ -236,11 +237,11 @@ std::vector<std::string> StepsReport::fingerprints() const {
 class [[gnu::visibility("hidden")]] Maintenance::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, MaintenanceOptions options,
-         std::shared_ptr<roster::Roster> of_monitor = nullptr)
+         const std::shared_ptr<Monitor::Impl>& monitor = nullptr)
         : runtime_(runtime),
           seeds_(std::move(seeds)),
           options_(std::move(options)),
-          memory_(seeds_.kind, std::move(of_monitor)) {
+          memory_(seeds_.kind, monitor) {
         if (runtime_ != nullptr) {
             refuse_if_inherited(impl_of(*runtime_).owner());
         }
@@ -256,7 +257,7 @@ public:
 
     void forget_cluster(std::string_view scope) {
         refuse_if_inherited(owner_);
-        memory_.forget_cluster(scope.empty() ? seeds_.scope : std::string(scope));
+        memory_.forget_cluster(seeds_, options_, scope.empty() ? seeds_.scope : std::string(scope));
     }
 
     bool forget_member(std::string_view member, std::string_view scope) {
@@ -269,7 +270,8 @@ public:
     }
 
     template <class Task, class Report>
-    Operation start(Task task, RunOptions options, Callback<void(Result<Report>)> done, Dialog<Report> dialog) {
+    Operation start(Task task, RunOptions options, Callback<void(Result<Report>)> done,
+                    Dialog<Report> dialog) {
         refuse_if_inherited(owner_);
         refuse_if_empty(done);
         if (runtime_ == nullptr) {
@@ -307,10 +309,10 @@ Maintenance::Maintenance(Runtime& runtime, Seeds seeds, MaintenanceOptions optio
     : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
 
 Maintenance::Maintenance(Monitor& monitor, MaintenanceOptions options) {
-    const Monitor::Impl& shared = *monitor.impl();
+    const Monitor::Impl& shared = *impl_of(monitor);
     refuse_if_inherited(shared.owner());
     impl_ = std::make_unique<Impl>(shared.has_own_thread() ? nullptr : &shared.runtime(),
-                                   shared.source().seeds, std::move(options), shared.roster());
+                                   shared.source().seeds, std::move(options), impl_of(monitor));
 }
 
 Maintenance::Maintenance(Maintenance&&) noexcept = default;
@@ -348,9 +350,10 @@ Operation Maintenance::start(Task task, RunOptions options,
 }
 
 // NOLINTBEGIN(bugprone-macro-parentheses): the argument is a type.
-#define PATRONI_TASK(Task) \
-    template Task::Report Maintenance::run(Task, RunOptions, Dialog<Task::Report>); \
-    template Operation Maintenance::start(Task, RunOptions, Callback<void(Result<Task::Report>)>, Dialog<Task::Report>)
+#define PATRONI_TASK(Task)                                                                        \
+    template Task::Report Maintenance::run(Task, RunOptions, Dialog<Task::Report>);               \
+    template Operation Maintenance::start(Task, RunOptions, Callback<void(Result<Task::Report>)>, \
+                                          Dialog<Task::Report>)
 // NOLINTEND(bugprone-macro-parentheses)
 
 PATRONI_TASK(Switchover);

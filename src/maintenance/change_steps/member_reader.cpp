@@ -8,7 +8,7 @@
 #include "change_rules/member_view.hpp"
 #include "change_rules/plan.hpp"
 #include "codec/json.hpp"
-#include "codec/public_members.hpp"
+#include "codec/roster_types.hpp"
 #include "entry_points/call_loop.hpp"
 #include "entry_points/make_member_access.hpp"
 #include "listing/other_clusters.hpp"
@@ -179,7 +179,7 @@ Operation read_from_members(requests::Dispatcher& dispatcher, const Seeds& seeds
     return operation_of(reader);
 }
 
-Cluster read_from_members(const Seeds& seeds, const Discovery& known, const MemberOptions& options,
+Cluster read_from_members(const Seeds& seeds, const Known& known, const MemberOptions& options,
                           const std::string& scope, std::chrono::milliseconds timeout) {
     using Clusters = std::vector<Cluster>;
     const auto access = make_member_access({}, options).to({}, deadline_after(timeout));

@@ -23,7 +23,7 @@ constexpr std::chrono::milliseconds k_members_timeout{2500};
 /// What the reads of one task share.
 struct MemberReads {
     /// With registrator: the containers, including those that it may no longer list.
-    Discovery known = {};
+    Known known = {};
     bool is_for_change = false;  ///< See `select_cluster_to_change`.
     bool has_queried_all_containers = false;
 };
@@ -36,7 +36,7 @@ Operation read_from_members(requests::Dispatcher& dispatcher, const Seeds& seeds
 
 /// The same on an event loop of its own. Without a cluster of this name, the result has no members.
 /// Throws Failure.
-Cluster read_from_members(const Seeds& seeds, const Discovery& known, const MemberOptions& options,
+Cluster read_from_members(const Seeds& seeds, const Known& known, const MemberOptions& options,
                           const std::string& scope, std::chrono::milliseconds timeout);
 
 }  // namespace patroni

@@ -42,7 +42,8 @@ Result<OperationPlan> plan_removal(Changer& changer, const std::string& cluster,
     StepLoop& loop = changer.session().loop();
     // A member that this host cannot reach renews its key. A DCS can also delete a key late.
     const auto renewed_at =
-        std::chrono::steady_clock::now() + 2 * cluster_settings::ttl(plan->seen.config);
+        std::chrono::steady_clock::now() +
+        2 * std::chrono::seconds(cluster_settings::number_in_effect(plan->seen.config, "ttl"));
     const std::string state = "no member is responding, but their keys have not expired yet";
     bool is_reported = false;
     while (has_member_keys(plan) && std::chrono::steady_clock::now() < renewed_at &&

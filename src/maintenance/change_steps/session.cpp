@@ -128,7 +128,7 @@ void Session::use_member_names() {
     if (std::exchange(reading_.client.uses_member_names, true) || has_dcs()) {
         return;
     }
-    if (seeds_.kind == Seeds::Kind::api && !options_.known.members.empty()) {
+    if (seeds_.kind == Seeds::Kind::api && !options_.known.empty()) {
         replace_dead_seed();
     }
     reader_.emplace(loop_.runtime(), seeds_, reading_);

@@ -1,8 +1,9 @@
 #include "change_steps/wait_memory.hpp"
 
 #include "base/cluster_name.hpp"
-#include "base/logging.hpp"
-#include "codec/public_members.hpp"
+#include "base/wall_now.hpp"
+#include "codec/roster_types.hpp"
+#include "monitor/monitor_impl.hpp"
 #include "roster/merge.hpp"
 
 #include <patroni/client.hpp>
@@ -18,6 +19,9 @@ constexpr std::chrono::hours k_max_memory_age{24};
 
 }  // namespace
 
+WaitMemory::WaitMemory(Seeds::Kind source, const std::shared_ptr<Monitor::Impl>& monitor)
+    : source_(source), monitor_(monitor), of_monitor_(monitor ? monitor->roster() : nullptr) {}
+
 std::string WaitMemory::scope_to_read(const std::string& cluster) const {
     return is_store(source_) ? ClusterName::parse(cluster).scope : "";
 }
@@ -25,7 +29,7 @@ std::string WaitMemory::scope_to_read(const std::string& cluster) const {
 MaintenanceOptions WaitMemory::with_monitor(MaintenanceOptions options,
                                             const std::string& cluster) const {
     if (of_monitor_) {
-        options.known = to_public(of_monitor_->known_cluster(scope_to_read(cluster)));
+        options.known = to_known(of_monitor_->known_cluster(scope_to_read(cluster)));
     }
     return options;
 }
@@ -35,8 +39,8 @@ MaintenanceOptions WaitMemory::attach(MaintenanceOptions options, const std::str
         return with_monitor(std::move(options), cluster);
     }
     const std::string scope = scope_to_read(cluster);
-    options.save_known = [this, scope, save = std::move(options.save_known)](
-                             const Seeds& seeds, const Discovery& known) {
+    options.save_known = [this, scope, save = std::move(options.save_known)](const Seeds& seeds,
+                                                                             const Known& known) {
         remember(scope, to_roster_state(known));
         if (save) {
             save(seeds, known);
@@ -44,7 +48,7 @@ MaintenanceOptions WaitMemory::attach(MaintenanceOptions options, const std::str
     };
     const std::lock_guard lock(mutex_);
     if (const auto known = by_scope_.find(scope); known != by_scope_.end()) {
-        options.known = to_public(known->second);
+        options.known = to_known(known->second);
     }
     return options;
 }
@@ -58,7 +62,8 @@ void WaitMemory::remember(const std::string& scope, RosterState found) {
     known = roster::merge(std::move(found), std::move(known));
 }
 
-bool WaitMemory::forget(const Seeds& seeds, MaintenanceOptions options, std::string_view member) {
+bool WaitMemory::forget_member(const Seeds& seeds, MaintenanceOptions options,
+                               std::string_view member) {
     options = attach(std::move(options), seeds.scope);
     Client client(
         seeds,
@@ -67,7 +72,7 @@ bool WaitMemory::forget(const Seeds& seeds, MaintenanceOptions options, std::str
         client.remember(options.load_known(seeds));
     }
     client.status();
-    const bool is_forgotten = client.forget(member, seeds.scope);
+    const bool is_forgotten = client.forget_member(member, seeds.scope);
     if (options.save_known) {
         options.save_known(seeds, client.known());
     }
@@ -78,6 +83,34 @@ bool WaitMemory::forget(const Seeds& seeds, MaintenanceOptions options, std::str
         of_monitor_->remember_cluster(scope, learned.known_cluster(scope));
     }
     return is_forgotten;
+}
+
+void WaitMemory::forget_cluster(Seeds seeds, const MaintenanceOptions& options,
+                                const std::string& cluster) {
+    const ClusterName name = ClusterName::parse(cluster);
+    if (name.scope.empty()) {
+        return;
+    }
+    // A Monitor would forget all groups of a Citus cluster.
+    if (const auto monitor = monitor_.lock(); monitor && !name.group) {
+        monitor->forget(name.scope);
+    } else if (of_monitor_) {
+        of_monitor_->forget_cluster(cluster, wall_now());
+    } else if (!options.load_known) {
+        const std::lock_guard lock(mutex_);
+        RosterState& known =
+            by_scope_.try_emplace(scope_to_read(cluster), to_roster_state(options.known))
+                .first->second;
+        std::erase_if(known.members, [&](const RosterEntry& member) {
+            return selects_cluster(cluster, member.scope);
+        });
+    } else if (options.save_known) {
+        seeds.scope = name.scope;
+        roster::Roster stored(to_roster_state(options.load_known(seeds)));
+        if (stored.forget_cluster(cluster, wall_now())) {
+            options.save_known(seeds, to_known(stored.known()));
+        }
+    }
 }
 
 }  // namespace patroni::change_steps

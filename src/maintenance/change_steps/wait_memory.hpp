@@ -3,6 +3,7 @@
 #include "roster/roster.hpp"
 
 #include <patroni/maintenance.hpp>
+#include <patroni/monitor.hpp>
 
 #include <map>
 #include <memory>
@@ -20,17 +21,18 @@ namespace patroni::change_steps {
 /// running task cannot bring back a cluster that the Monitor has just forgotten.
 class WaitMemory {
 public:
-    /// `of_monitor` can be nullptr.
-    WaitMemory(Seeds::Kind source, std::shared_ptr<roster::Roster> of_monitor)
-        : source_(source), of_monitor_(std::move(of_monitor)) {}
+    /// `monitor` can be nullptr, and need not outlive this object.
+    WaitMemory(Seeds::Kind source, const std::shared_ptr<Monitor::Impl>& monitor);
 
     /// Returns the options for a change.
     MaintenanceOptions with_monitor(MaintenanceOptions options, const std::string& cluster) const;
     /// Returns the options for a wait. They must not outlive this object. A program with
     /// `load_known` has its own memory, so its options stay as they are.
     MaintenanceOptions attach(MaintenanceOptions options, const std::string& cluster);
-    /// See `Maintenance::forget`.
-    bool forget(const Seeds& seeds, MaintenanceOptions options, std::string_view member);
+    /// See `Maintenance::forget_member`.
+    bool forget_member(const Seeds& seeds, MaintenanceOptions options, std::string_view member);
+    /// See `Maintenance::forget_cluster`.
+    void forget_cluster(Seeds seeds, const MaintenanceOptions& options, const std::string& cluster);
 
 private:
     /// Only a DCS is read by scope. For any other source, it is empty.
@@ -38,6 +40,7 @@ private:
     void remember(const std::string& scope, RosterState found);
 
     Seeds::Kind source_;
+    std::weak_ptr<Monitor::Impl> monitor_;
     std::shared_ptr<roster::Roster> of_monitor_;
     std::mutex mutex_;
     std::map<std::string, RosterState> by_scope_;  ///< By `scope_to_read`.

@@ -1,5 +1,6 @@
 """Real clusters come and go, and new members get the ports of stopped ones, as containers do."""
 
+import json
 import os
 import subprocess
 
@@ -93,9 +94,7 @@ class LifeCycle:
         self.remove_container(replacement)
         self.remove_container(replica)
         self.assertIn("the cluster is running", self.ask("remove billing"))
-        answer = wait_until("the member keys have expired", lambda: "the cluster is running" not in (one := self.ask("remove shop")) and one, 90, 1)
-        self.assertEqual(answer, "done")
-        self.assertEqual(self.ask("forget shop"), "done")
+        self.assertEqual(self.ask("remove shop"), "done")
         wait_until("the broker has closed its sockets", lambda: self.descriptors() <= with_shop - 2, 60)
         second = self.new_cluster("shop", 2)
         take_ports(second.members[0], replica)
@@ -105,13 +104,39 @@ class LifeCycle:
         self.assertEqual(self.ask("write billing beside"), "billing")
         self.assertEqual(self.ask("closed billing beside"), "0")
 
+    def test_the_example_of_a_broker(self):
+        self.slow()
+        self.containers = {}
+        shop, old = self.new_cluster("shop", 2), self.new_cluster("old", 1)
+        first, second = shop.members
+        self.assertEqual(second.name, "pg2")
+        self.run_container(first)
+        self.run_container(old.members[0])
+        shop.primary()
+        old.primary()
+        self.run_container(second)
+        self.remove_container(old.members[0])
+        source = f"http://{self.etcd.address}/v2/keys/{registrator.SERVICE}-8008"
+        result = subprocess.run([parts.built("15_broker"), source], capture_output=True, text=True, timeout=300, check=False)
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        status, *members, switchover, setting, removal = result.stdout.splitlines()
+        self.assertIn("shop", [one["scope"] for one in json.loads(status)["clusters"]])
+        self.assertEqual(len(members), 2, result.stdout)
+        self.assertRegex(switchover, "^shop: switch over .*: done")
+        self.assertIs(shop.primary(), second)
+        self.assertRegex(setting, self.result_of_setting)
+        self.assertRegex(removal, "^old: .*done")
+
 
 class LifeCycle41(LifeCycle, WithContainers):
     """Patroni's keys are in etcd's v3 API."""
 
+    result_of_setting = "work_mem.*: done"
+
 
 class LifeCycle090(LifeCycle, WithContainers):
     make_cluster = staticmethod(cluster.old_cluster)
+    result_of_setting = "^shop: .*(rejected|unsupported).*dynamic configuration"
 
 
 class ReusedPorts(WithContainers):

@@ -33,8 +33,7 @@ ClusterStatus with_late_replay() {
 
 OperationPlan switchover_plan(std::optional<std::string> candidate) {
     OperationPlan plan;
-    plan.action = Switchover{.candidate = candidate};
-    plan.leader_request.emplace().candidate = std::move(candidate);
+    plan.action = Switchover{.candidate = std::move(candidate)};
     return plan;
 }
 
@@ -109,7 +108,7 @@ TEST(RisksOfAChange, IncludeACandidateThatIsStillInFailsafeMode) {
     EXPECT_TRUE(doubts_failsafe(switchover_plan(std::nullopt)));
     EXPECT_FALSE(doubts_failsafe(switchover_plan("pg2")));
     auto planned = switchover_plan("pg3");
-    planned.leader_request->scheduled_at = "2030-01-01T00:00:00Z";
+    std::get<Switchover>(planned.action).at = WallTime();
     EXPECT_FALSE(doubts_failsafe(planned));
 }
 
@@ -121,7 +120,7 @@ TEST(RisksOfAChange, IncludeWrongClocks) {
     const auto late = ElementsAre(HasSubstr("the clock of \"pg1\" is 5 min behind"));
     EXPECT_THAT(risks_of(switchover_plan("pg3"), cluster, true), late);
     auto planned = switchover_plan("pg3");
-    planned.leader_request->scheduled_at = "2030-01-01T00:00:00Z";
+    std::get<Switchover>(planned.action).at = WallTime();
     EXPECT_THAT(risks_of(planned, cluster, false), late);
 
     OperationPlan restart;

@@ -20,7 +20,7 @@ std::string warnings_of(Action action, const Cluster& seen = demo_cluster()) {
 
 OperationPlan plan_of_edit(const std::string& stored, const std::string& patch) {
     return make_plan(demo_cluster({{"config", stored}}),
-                     ChangeConfig{.patch = Value::parse(patch).value(), .anyway = true});
+                     ChangeConfig{.patch = Value::parse(patch).value()}, {.failed_checks = true});
 }
 
 std::string parameters(const std::string& fields) {

@@ -1,6 +1,7 @@
 #include "change_rules/plan.hpp"
 
 #include "base/text.hpp"
+#include "change_rules/leader_request.hpp"
 #include "change_rules/plan_parts.hpp"
 #include "codec/json.hpp"
 #include "unit/change_rules/clusters.hpp"
@@ -29,7 +30,6 @@ Reason refusal(const Cluster& seen, Action action) {
     const OperationPlan plan = make_plan(seen, std::move(action));
     EXPECT_TRUE(plan.refusal);
     EXPECT_THAT(plan.requests, IsEmpty());
-    EXPECT_FALSE(plan.leader_request);
     return plan.refusal ? plan.refusal->reason : Reason::none;
 }
 
@@ -41,10 +41,10 @@ TEST(PlanOfASwitchover, SendsTheRequestToTheLeader) {
     const auto plan = make_plan(demo_cluster(), Switchover{.candidate = "pg2"});
     EXPECT_FALSE(plan.refusal);
     EXPECT_THAT(told(plan), ElementsAre("POST /switchover pg1"));
-    ASSERT_TRUE(plan.leader_request);
-    EXPECT_EQ(plan.leader_request->leader, "pg1");
-    EXPECT_EQ(plan.leader_request->candidate, "pg2");
-    EXPECT_EQ(plan.leader_request->api->text(), "http://10.0.0.1:8008");
+    const auto request = change_rules::leader_request(plan);
+    EXPECT_EQ(request.leader, "pg1");
+    EXPECT_EQ(request.candidate, "pg2");
+    EXPECT_EQ(request.api->text(), "http://10.0.0.1:8008");
     EXPECT_EQ(plan.summary, R"(switch over from "pg1" to "pg2")");
     EXPECT_EQ(plan.scope, "demo");
 }
@@ -58,8 +58,7 @@ TEST(PlanOfASwitchover, IsRefusedIfPatroniWouldRefuseIt) {
     EXPECT_EQ(refusal(demo_cluster({{"members/pg2", ""}, {"members/pg3", ""}}), Switchover{}),
               Reason::no_candidate);
     EXPECT_EQ(refusal(k_paused, Switchover{}), Reason::candidate_required);
-    EXPECT_EQ(refusal(k_paused, Switchover{.candidate = "pg2", .at = WallTime()}),
-              Reason::paused);
+    EXPECT_EQ(refusal(k_paused, Switchover{.candidate = "pg2", .at = WallTime()}), Reason::paused);
     EXPECT_EQ(refusal(k_sync, Switchover{.candidate = "pg2"}), Reason::candidate_not_sync);
     EXPECT_FALSE(make_plan(k_sync, Switchover{.candidate = "pg3"}).refusal);
 }
@@ -107,13 +106,13 @@ TEST(PlanOfASwitchover, RefusesACandidateForPatroni405InQuorumMode) {
 TEST(PlanOfAFailover, NeedsACandidateAndConsent) {
     EXPECT_EQ(refusal(demo_cluster(), Failover{}), Reason::candidate_required);
     EXPECT_EQ(refusal(k_sync, Failover{"pg2"}), Reason::candidate_not_sync);
-    const auto plan = make_plan(k_sync, Failover{"pg2", true});
+    const auto plan = make_plan(k_sync, Failover{"pg2"}, {.asynchronous = true});
     EXPECT_THAT(told(plan), ElementsAre("POST /failover pg2"));
     EXPECT_EQ(plan.warnings.size(), 2U);
     EXPECT_THAT(plan.warnings.back(), HasSubstr("10 B"));
     const auto headless = make_plan(demo_cluster({{"leader", ""}}), Failover{"pg2"});
     EXPECT_THAT(told(headless), ElementsAre("POST /failover pg2"));
-    EXPECT_FALSE(headless.leader_request->leader);
+    EXPECT_FALSE(change_rules::leader_request(headless).leader);
 }
 
 TEST(PlanForMembers, HasTheLeaderLast) {
@@ -242,7 +241,7 @@ TEST(PlanForTheCluster, NeedsOneResponse) {
     EXPECT_EQ(refusal(demo_cluster({{"leader", ""}}), DemoteCluster{{.host = "h"}}),
               Reason::no_leader);
     EXPECT_FALSE(make_plan(demo_cluster(), DemoteCluster{{.host = "h"}}).refusal);
-    EXPECT_THAT(make_plan(demo_cluster(), RemoveCluster{.anyway = true}).summary,
+    EXPECT_THAT(make_plan(demo_cluster(), RemoveCluster{}, {.failed_checks = true}).summary,
                 HasSubstr("7 keys"));
     EXPECT_EQ(refusal(Cluster{}, RemoveCluster{}), Reason::no_cluster);
 }
@@ -322,9 +321,8 @@ TEST(PlanOfAConfiguration, IsRefusedWhilePatroniIgnoresIt) {
     ASSERT_TRUE(plan.refusal);
     EXPECT_THAT(plan.refusal->message, HasSubstr("loop_wait is \"6s\""));
     EXPECT_FALSE(make_plan(seen, change(R"({"loop_wait":6})")).refusal);
-    ChangeConfig anyway = change(R"({"pause":true})");
-    anyway.anyway = true;
-    EXPECT_THAT(make_plan(seen, anyway).warnings, Contains(HasSubstr("loop_wait is")));
+    EXPECT_THAT(make_plan(seen, change(R"({"pause":true})"), {.failed_checks = true}).warnings,
+                Contains(HasSubstr("loop_wait is")));
 }
 
 TEST(PlanOfAConfiguration, IsRefusedIfThePresentOneIsUnreadable) {
@@ -346,10 +344,24 @@ TEST(PlanOfAConfiguration, IsRefusedIfThePresentOneIsUnreadable) {
     }
 }
 
+TEST(PlanOfAConfiguration, HasTheParametersInItsPatch) {
+    const auto patch_of = [](const ChangeConfig& edit) {
+        return std::get<ChangeConfig>(make_plan(demo_cluster(), edit).action).patch.to_json();
+    };
+    EXPECT_EQ(patch_of({.parameters = {{"work_mem", "8MB"}}}),
+              R"({"postgresql":{"parameters":{"work_mem":"8MB"}}})");
+    EXPECT_EQ(
+        patch_of({.parameters = {{"auto_explain.log_analyze", "on"}, {"work_mem", "8MB"}},
+                  .patch = Value::object({{"postgresql.parameters.work_mem", "4MB"}})}),
+        R"({"postgresql":{"parameters":{"work_mem":"8MB","auto_explain.log_analyze":"on"}}})");
+    const ChangeConfig contradiction{.parameters = {{"work_mem", "8MB"}},
+                                     .patch = Value::object({{"postgresql", Value()}})};
+    EXPECT_EQ(refusal(demo_cluster(), contradiction), Reason::bad_request);
+}
+
 TEST(PlanOfAConfiguration, RefusesValuesThatJsonDoesNotHave) {
-    ChangeConfig change{.patch = Value::object({{"ttl", Value::Number{"Infinity"}}}),
-                        .anyway = true};
-    const auto plan = make_plan(demo_cluster(), change);
+    ChangeConfig change{.patch = Value::object({{"ttl", Value::Number{"Infinity"}}})};
+    const auto plan = make_plan(demo_cluster(), change, {.failed_checks = true});
     ASSERT_TRUE(plan.refusal);
     EXPECT_EQ(plan.refusal->message, "ttl: JSON does not support Infinity");
     change.replaces = true;
@@ -375,7 +387,7 @@ TEST(PlanForTheCluster, RefusesToRemoveARunningOne) {
         ASSERT_TRUE(plan.refusal);
         EXPECT_EQ(plan.refusal->reason, Reason::conditions_not_met);
         EXPECT_THAT(plan.refusal->message, HasSubstr("the cluster is running: "));
-        EXPECT_THAT(make_plan(seen, RemoveCluster{.anyway = true}).warnings,
+        EXPECT_THAT(make_plan(seen, RemoveCluster{}, {.failed_checks = true}).warnings,
                     ElementsAre(HasSubstr("the cluster is running: ")));
     }
     EXPECT_FALSE(make_plan(dead, RemoveCluster{}).refusal);

@@ -35,10 +35,10 @@ protected:
     static Value mode(bool is_on) { return Value::object({{"synchronous_mode", is_on}}); }
 
     void apply(const Value& patch) const {
-        Maintenance(seeds_).run(Change{ChangeConfig{.patch = patch}}, {.waits = false});
+        Maintenance(seeds_).run(ChangeConfig{.patch = patch}, {.waits = false});
     }
     std::vector<std::string> warnings(const Value& patch) const {
-        const Change change{ChangeConfig{.patch = patch}};
+        const ChangeConfig change{.patch = patch};
         const OperationPlan plan = Maintenance(seeds_).run(change, {.dry_run = true}).plan;
         EXPECT_FALSE(plan.refusal) << "a standby can run without Patroni";
         return plan.warnings;

@@ -20,8 +20,8 @@ protected:
     LongNotice() { sim_.add_cluster({.scope = "demo"}); }
 
     Seeds dcs() const { return Seeds::etcd3(sim_.etcd().text(), "demo").value(); }
-    static Change restart_of(std::vector<std::string> names) {
-        return Change{RestartMembers{.which = {.names = std::move(names)}}};
+    static RestartMembers restart_of(std::vector<std::string> names) {
+        return RestartMembers{.which = {.names = std::move(names)}};
     }
 
     /// The `event` happens 10 s after the announcement, and 25 s before the second check.
@@ -60,13 +60,13 @@ protected:
 TEST_F(LongNotice, EndsWithTheChangeIfNothingHasHappened) {
     const auto restarted = run(restart_of({"pg2"}), [] {});
     EXPECT_TRUE(restarted.succeeded()) << to_line(*restarted.outcome);
-    const auto switched = run(Change{Switchover{.candidate = "pg3"}}, [] {});
+    const auto switched = run(Switchover{.candidate = "pg3"}, [] {});
     EXPECT_TRUE(switched.succeeded()) << to_line(*switched.outcome);
     EXPECT_EQ(sim_.leader(), "pg3");
 }
 
 TEST_F(LongNotice, EndsIfTheCandidateFallsBehind) {
-    expect_withdrawn(run(Change{Switchover{.candidate = "pg3"}}, [&] { stall_replicas(); }),
+    expect_withdrawn(run(Switchover{.candidate = "pg3"}, [&] { stall_replicas(); }),
                      "could lose commits");
     EXPECT_EQ(sim_.leader(), "pg1");
 }
@@ -78,14 +78,32 @@ TEST_F(LongNotice, OfADrainEndsIfTheCandidateFallsBehind) {
 }
 
 TEST_F(LongNotice, EndsIfTheCandidateIsRestarted) {
-    expect_withdrawn(
-        run(Change{Switchover{.candidate = "pg3"}}, [&] { sim_.crash_postgres("pg3"); }),
-        "has been restarted");
+    expect_withdrawn(run(Switchover{.candidate = "pg3"}, [&] { sim_.crash_postgres("pg3"); }),
+                     "has been restarted");
 }
 
 TEST_F(LongNotice, EndsWithANewWarning) {
     expect_withdrawn(run(restart_of({"pg1"}), [&] { sim_.fault("pg3", Fault::refuse()); }),
                      "it has a new warning");
+}
+
+TEST_F(LongNotice, OfEachStepLetsARollingRestartFinish) {
+    const auto report = run(RollingRestart{}, [] {});
+    EXPECT_TRUE(report.succeeded()) << report;
+}
+
+TEST_F(LongNotice, DoesNotBeginWithAWarningThatIsNewSinceTheTaskWasPlanned) {
+    const auto on_progress = [&](const Progress& now) {
+        if (now.kind == Progress::Kind::step && now.member == "pg2") {
+            const Restart later{.schedule = std::chrono::sys_days(std::chrono::year(2100) / 1 / 1)};
+            Maintenance(dcs()).run(RestartMembers{.which = {.names = {"pg1"}}, .how = later});
+        }
+    };
+    const auto report =
+        Maintenance(dcs()).run(RollingRestart{}, {.announce = 60s, .on_progress = on_progress});
+    EXPECT_EQ(report.outcome, OutcomeKind::incomplete);
+    EXPECT_THAT(to_line(report), HasSubstr("it has a new warning"));
+    EXPECT_EQ(sim_.leader(), "pg1");
 }
 
 TEST_F(LongNotice, EndsForAllMembersIfOneIsRestarted) {

@@ -44,7 +44,7 @@ protected:
             .run(std::move(task), std::move(options));
     }
     ChangeReport edit(const std::string& json) const {
-        return run(Change{ChangeConfig{.patch = Value::parse(json).value()}});
+        return run(ChangeConfig{.patch = Value::parse(json).value()});
     }
     ChangeReport name_standby(const std::string& name) const {
         return edit(R"({"postgresql": {"parameters": {"synchronous_standby_names": ")" + name +
@@ -75,14 +75,14 @@ TEST_F(EffectOfAChange, BlockedCommitsFailASwitchover) {
 TEST_F(EffectOfAChange, AShortWaitForTheStandbyIsNoFailure) {
     start(10s);
     use_strict_mode();
-    const auto report = run(Change{Switchover{}});
+    const auto report = run(Switchover{});
     EXPECT_TRUE(report.succeeded());
     EXPECT_THAT(report.warnings, IsEmpty());
 }
 
 TEST_F(EffectOfAChange, AMissingFollowerIsAWarning) {
     start(k_endless_connect);
-    const auto report = run(Change{Switchover{}});
+    const auto report = run(Switchover{});
     EXPECT_TRUE(report.succeeded());
     EXPECT_THAT(report.warnings, Contains(has_text("no replica is streaming")));
 }
@@ -90,7 +90,7 @@ TEST_F(EffectOfAChange, AMissingFollowerIsAWarning) {
 TEST_F(EffectOfAChange, BlockedCommitsFailARestart) {
     start(k_endless_connect);
     use_strict_mode();
-    expect_blocked(run(Change{RestartMembers{.which = {.names = {"pg2"}}}}));
+    expect_blocked(run(RestartMembers{.which = {.names = {"pg2"}}}));
 }
 
 TEST_F(EffectOfAChange, BlockedCommitsStopARollingRestart) {

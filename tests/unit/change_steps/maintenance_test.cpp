@@ -1,9 +1,9 @@
-// The tasks of Maintenance and the checks of Operations, on a simulated cluster.
+// The tasks of Maintenance, on a simulated cluster.
+#include "change_steps/session.hpp"
 #include "support/failure_of.hpp"
 
 #include <patroni/asio.hpp>
 #include <patroni/maintenance.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/simulator.hpp>
 #include <patroni/store.hpp>
 
@@ -11,6 +11,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <sstream>
 #include <thread>
 
 namespace patroni::testing {
@@ -125,16 +126,18 @@ TEST_F(MaintainedCluster, ShowsEachPlanAndChangesNothingWithoutAConfirmation) {
     std::vector<std::string> calls;
     const auto expect_cancelled = [&](auto task) {
         calls.clear();
-        task.dialog.on_plan = [&](const auto&) { calls.emplace_back("plan"); };
-        task.dialog.confirm = [&](const auto&) {
+        Dialog<typename decltype(task)::Report> dialog;
+        dialog.on_plan = [&](const auto&) { calls.emplace_back("plan"); };
+        dialog.confirm = [&](const auto&) {
             calls.emplace_back("confirm");
             return false;
         };
-        EXPECT_TRUE(maintenance_.run(task, {.dry_run = true}).succeeded());
-        EXPECT_EQ(failure_of([&] { maintenance_.run(task); }).kind, ErrorKind::cancelled);
+        EXPECT_TRUE(maintenance_.run(task, {.dry_run = true}, dialog).succeeded());
+        EXPECT_EQ(failure_of([&] { maintenance_.run(task, {}, dialog); }).kind,
+                  ErrorKind::cancelled);
         EXPECT_THAT(calls, ElementsAre("plan", "plan", "confirm"));
     };
-    expect_cancelled(Change{Switchover{}});
+    expect_cancelled(Switchover{});
     expect_cancelled(RollingRestart{});
     expect_cancelled(Drain{.host = "pg1"});
     EXPECT_EQ(sim_.leader(), "pg1");
@@ -147,9 +150,8 @@ TEST_F(MaintainedCluster, ChecksTheCandidateAgainAfterTheConfirmation) {
         sim_.write(160U << 10U);
         return true;
     };
-    const auto report = maintenance_.run(
-        Change{.action = Switchover{.candidate = "pg2"}, .dialog = {.confirm = cut_replication}},
-        {.timeout = 8s});
+    const auto report = maintenance_.run(Switchover{.candidate = "pg2"}, {.timeout = 8s},
+                                         {.confirm = cut_replication});
     EXPECT_EQ(report.outcome.value().reason, Reason::candidate_behind);
     EXPECT_THAT(report.steps, IsEmpty());
 }
@@ -165,10 +167,9 @@ TEST_F(MaintainedCluster, RepeatsAllChecksAfterTheConfirmation) {
     const auto refusal_after = [&](auto task) {
         sim_.clear_fault("pg2");
         sim_.clear_fault("pg3");
-        task.dialog.confirm = lose_replicas;
-        return maintenance_.run(std::move(task), {.timeout = 60s});
+        return maintenance_.run(std::move(task), {.timeout = 60s}, {.confirm = lose_replicas});
     };
-    EXPECT_EQ(refusal_in(refusal_after(Change{ReinitializeMembers{{{"pg3"}}}}).plan.findings),
+    EXPECT_EQ(refusal_in(refusal_after(ReinitializeMembers{{{"pg3"}}}).plan.findings),
               Finding::Kind::not_responding);
     EXPECT_EQ(refusal_in(refusal_after(RollingRestart{}).findings), Finding::Kind::not_responding);
     EXPECT_EQ(refusal_in(refusal_after(Drain{.host = "pg1"}).members.at(0).findings),
@@ -180,8 +181,8 @@ TEST_F(MaintainedCluster, MakesOnlyTheConfirmedChange) {
         sim_.promote("pg3");
         return true;
     };
-    const auto report = maintenance_.run(
-        Change{.action = Switchover{.candidate = "pg2"}, .dialog = {.confirm = change_leader}});
+    const auto report =
+        maintenance_.run(Switchover{.candidate = "pg2"}, {}, {.confirm = change_leader});
     EXPECT_EQ(report.outcome.value().kind, OutcomeKind::rejected);
     EXPECT_EQ(sim_.leader(), "pg3");
 }
@@ -192,7 +193,7 @@ TEST_F(MaintainedCluster, IsConfiguredThroughTheDcsWithoutMembers) {
     }
     sim_.expire();
     sim_.put(SimulatedStore::etcd3, "/service/demo/config", R"({"ttl":40000000000,"loop_wait":5})");
-    const auto report = maintenance_.run(Change{ChangeConfig{Value::object({{"ttl", 30}})}});
+    const auto report = maintenance_.run(ChangeConfig{.patch = Value::object({{"ttl", 30}})});
     EXPECT_TRUE(report.succeeded()) << to_line(report.outcome.value());
     EXPECT_TRUE(report.is_verified);
     EXPECT_EQ(Store(dcs()).clusters("demo").at(0).config.to_json(), R"({"ttl":30,"loop_wait":5})");
@@ -200,7 +201,7 @@ TEST_F(MaintainedCluster, IsConfiguredThroughTheDcsWithoutMembers) {
 
 TEST_F(MaintainedCluster, IsNotAwaitedUnderAWrongName) {
     const auto give_up = [](const Progress& progress) { throw std::logic_error(progress.message); };
-    EXPECT_THROW(maintenance_.run(RollingRestart{.cluster = "dmeo"}, {.on_progress = give_up}),
+    EXPECT_THROW(maintenance_.run(RollingRestart{}, {.scope = "dmeo", .on_progress = give_up}),
                  Failure);
 }
 
@@ -240,7 +241,7 @@ TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
         Switchover{.candidate = "pg2", .at = later},
         Failover{.candidate = "pg2"},
         Failover{.candidate = "pg3"},
-        Failover{.candidate = "pg3", .accept_asynchronous = true},
+        Failover{.candidate = "pg3", .requires_catch_up = true},
         RestartMembers{},
         RestartMembers{.which = pg2},
         RestartMembers{.which = pg2, .how = {.postgres_version = "17.1"}},
@@ -248,6 +249,8 @@ TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
         ReinitializeMembers{.which = pg2},
         ReinitializeMembers{.which = pg2, .how = {.force = true}},
         SetPause{},
+        ChangeConfig{.parameters = {{"work_mem", "8MB"}}},
+        ChangeConfig{.parameters = {{"work_mem", "9MB"}}},
         setting(R"({"standby_cluster": {"host": "a", "password": "one"}})"),
         setting(R"({"standby_cluster": {"host": "a", "password": "two"}})"),
         DemoteCluster{{.host = "a"}},
@@ -255,15 +258,24 @@ TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
     std::vector<std::string> all;
     const RunOptions dry_run{.dry_run = true};
     for (const Action& action : actions) {
-        all.push_back(maintenance_.run(Change{action}, dry_run).fingerprint);
+        std::visit(
+            [&](const auto& task) { all.push_back(maintenance_.run(task, dry_run).fingerprint); },
+            action);
     }
     all.push_back(maintenance_.run(RollingRestart{}, dry_run).steps.at(0).fingerprint);
     all.push_back(maintenance_.run(RollingRestart{pg2}, dry_run).steps.at(0).fingerprint);
     all.push_back(maintenance_.run(Drain{.host = "pg1"}, dry_run).steps.at(0).fingerprint);
+    all.push_back(maintenance_.run(Switchover{}, {.dry_run = true, .announce = 3s}).fingerprint);
     all.push_back(
-        maintenance_.run(Change{Switchover{}}, {.dry_run = true, .announce = 3s}).fingerprint);
+        maintenance_.run(Switchover{}, {.accept = {.failed_checks = true}, .dry_run = true})
+            .fingerprint);
     all.push_back(
-        maintenance_.run(Change{Switchover{}}, {.dry_run = true, .anyway = true}).fingerprint);
+        maintenance_.run(Failover{"pg3"}, {.accept = {.asynchronous = true}, .dry_run = true})
+            .fingerprint);
+    all.push_back(
+        maintenance_.run(Drain{.host = "pg1"}, {.accept = {.downtime = true}, .dry_run = true})
+            .steps.at(0)
+            .fingerprint);
     for (std::size_t index = 0; index < all.size(); ++index) {
         EXPECT_THAT(all[index], Not(IsEmpty())) << index;
         EXPECT_EQ(std::ranges::count(all, all[index]), 1) << index;
@@ -271,10 +283,10 @@ TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
 }
 
 TEST_F(MaintainedCluster, IsNotSwitchedToAnotherCandidateThanTheApprovedOne) {
-    const Change shown{Switchover{.candidate = "pg2"}};
+    const Switchover shown{.candidate = "pg2"};
     const RunOptions approved{
         .approved_plans = {maintenance_.run(shown, {.dry_run = true}).fingerprint}};
-    EXPECT_FALSE(maintenance_.run(Change{Switchover{.candidate = "pg3"}}, approved).succeeded());
+    EXPECT_FALSE(maintenance_.run(Switchover{.candidate = "pg3"}, approved).succeeded());
     EXPECT_FALSE(maintenance_.run(Drain{.host = "pg1"}, approved).succeeded());
     EXPECT_EQ(sim_.leader(), "pg1");
     EXPECT_TRUE(maintenance_.run(shown, approved).succeeded());
@@ -286,7 +298,7 @@ TEST_F(MaintainedCluster, GetsNoStepWithTheApprovalOfAnEmptyPlan) {
     ASSERT_THAT(preview.steps, IsEmpty());
     const RunOptions approved{.approved_plans = preview.fingerprints()};
     EXPECT_TRUE(maintenance_.run(drain, approved).succeeded());
-    ASSERT_TRUE(maintenance_.run(Change{Switchover{.candidate = "pg2"}}).succeeded());
+    ASSERT_TRUE(maintenance_.run(Switchover{.candidate = "pg2"}).succeeded());
     EXPECT_FALSE(maintenance_.run(drain, approved).succeeded());
     EXPECT_EQ(sim_.leader(), "pg2");
 }
@@ -298,11 +310,10 @@ protected:
 };
 
 TEST_F(ClusterInRealTime, SwitchesOverAtAnAnnouncedTime) {
-    const auto report =
-        maintenance_.run(Change{Switchover{.candidate = "pg3"}}, {.announce = 3s});
+    const auto report = maintenance_.run(Switchover{.candidate = "pg3"}, {.announce = 3s});
     EXPECT_TRUE(report.succeeded()) << to_line(*report.outcome);
     EXPECT_EQ(report.outcome->new_leader, "pg3");
-    EXPECT_THROW(maintenance_.run(Change{SetPause{}}, {.announce = 3s}), Failure);
+    EXPECT_THROW(maintenance_.run(SetPause{}, {.announce = 3s}), Failure);
 }
 
 class StoppedAnnouncement : public ClusterInRealTime {
@@ -335,16 +346,16 @@ protected:
 };
 
 TEST_F(StoppedAnnouncement, OfASwitchoverIsWithdrawn) {
-    expect_withdrawn(run(Change{Switchover{}}));
+    expect_withdrawn(run(Switchover{}));
 }
 
 TEST_F(StoppedAnnouncement, OfARestartIsWithdrawn) {
-    expect_withdrawn(run(Change{RestartMembers{.which = {.names = {"pg2"}}}}));
+    expect_withdrawn(run(RestartMembers{.which = {.names = {"pg2"}}}));
 }
 
 TEST_F(StoppedAnnouncement, IsWithdrawnOnTheMembersThatHaveIt) {
     sim_.fault("pg3", Fault::silent());
-    const auto report = run(Change{RestartMembers{.which = {.names = {"pg2", "pg3"}}}});
+    const auto report = run(RestartMembers{.which = {.names = {"pg2", "pg3"}}});
     EXPECT_FALSE(report.succeeded());
     EXPECT_FALSE(is_announced());
 }
@@ -363,9 +374,7 @@ TEST_F(StoppedAnnouncement, OfADrainIsWithdrawn) {
 
 TEST_F(MaintainedCluster, HasAFindingIfItsFilesCannotBeChecked) {
     const auto findings_with = [&](const MaintenanceOptions& options) {
-        return Maintenance(dcs(), options)
-            .run(Change{RestartMembers{}}, {.dry_run = true})
-            .plan.findings;
+        return Maintenance(dcs(), options).run(RestartMembers{}, {.dry_run = true}).plan.findings;
     };
     const auto is_about_files = Field(&Finding::kind, Finding::Kind::server_files);
     EXPECT_THAT(findings_with({}), Not(Contains(is_about_files)));
@@ -427,7 +436,7 @@ std::optional<ErrorKind> error_after_early_stop(const Seeds& seeds, const std::s
 TEST_F(MaintainedCluster, TakesAnInterruptedCheckForNoRefusal) {
     sim_.fault("pg3", Fault::silent());
     const std::string pg1 = sim_.api("pg1").text();
-    EXPECT_EQ(error_after_early_stop(dcs(), pg1, Change{Switchover{}}), ErrorKind::cancelled);
+    EXPECT_EQ(error_after_early_stop(dcs(), pg1, Switchover{}), ErrorKind::cancelled);
     EXPECT_EQ(error_after_early_stop(dcs(), pg1, RollingRestart{}), ErrorKind::cancelled);
     EXPECT_EQ(error_after_early_stop(dcs(), pg1, Drain{.host = "pg1"}), ErrorKind::cancelled);
     EXPECT_EQ(error_after_early_stop(dcs(), pg1, ChooseCandidate{}), ErrorKind::cancelled);
@@ -452,7 +461,7 @@ TEST_F(MaintainedCluster, BeginsNoStepAfterAStop) {
 TEST_F(MaintainedCluster, GetsNoChangeAfterAStop) {
     std::stop_source stop;
     stop.request_stop();
-    EXPECT_THROW(maintenance_.run(Change{Switchover{}}, {.stop = stop.get_token()}), Failure);
+    EXPECT_THROW(maintenance_.run(Switchover{}, {.stop = stop.get_token()}), Failure);
     EXPECT_EQ(sim_.leader(), "pg1");
 }
 
@@ -490,7 +499,7 @@ TEST_F(MaintainedCluster, IsChangedWithAsio) {
     const AsioLoop loop;
     AsioMaintenance maintenance(io.get_executor(), loop, dcs());
     Result<ChangeReport> result;
-    maintenance.async_run(Change{Switchover{.candidate = "pg2"}}, {},
+    maintenance.async_run(Switchover{.candidate = "pg2"}, {},
                           [&](Result<ChangeReport> report) { result = std::move(report); });
     io.run();
     EXPECT_TRUE(result.value().succeeded());
@@ -499,65 +508,94 @@ TEST_F(MaintainedCluster, IsChangedWithAsio) {
 
 TEST_F(MaintainedCluster, SendsNoReinitToAMemberThatDoesNotRespond) {
     sim_.fault("pg2", Fault::refuse());
-    Operations operations(dcs());
-    const auto plan = operations.prepare("", ReinitializeMembers{.which = {.names = {"pg2"}}});
-    EXPECT_EQ(refusal_in(plan.findings), Finding::Kind::not_responding);
-    sim_.clear_fault("pg2");
-    const auto before = sim_.traffic("pg2").requests;
-    EXPECT_EQ(operations.execute(plan).outcome.reason, Reason::check_failed);
-    EXPECT_EQ(sim_.traffic("pg2").requests, before);
+    const auto report = maintenance_.run(ReinitializeMembers{.which = {.names = {"pg2"}}});
+    EXPECT_EQ(refusal_in(report.plan.findings), Finding::Kind::not_responding);
+    EXPECT_EQ(report.outcome.value().reason, Reason::check_failed);
+    EXPECT_THAT(report.steps, IsEmpty());
 }
 
 TEST_F(MaintainedCluster, GetsNoPasswordOverHttpIfItsSourceHasHttps) {
-    const OperationPlan plan = Operations(dcs()).prepare("", ReloadMembers{});
+    const OperationPlan plan = maintenance_.run(ReloadMembers{}, {.dry_run = true}).plan;
     Seeds source;
     source.kind = Seeds::Kind::api;
     source.endpoints = {plan.requests.at(0).api};
     source.endpoints.front().tls = true;
-    try {
-        Operations(source, {.member = {.user = "admin", .password = Secret("secret")}})
-            .execute(plan);
-        FAIL();
-    } catch (const Failure& failure) {
-        EXPECT_EQ(failure.error().kind, ErrorKind::config) << failure.what();
-    }
+    const change_steps::Session session(
+        source, {.maintenance = {.member = {.user = "admin", .password = Secret("secret")}}});
+    EXPECT_EQ(failure_of([&] { session.check_trust(plan).value(); }).kind, ErrorKind::config);
 }
 
-TEST_F(MaintainedCluster, LosesDataOnlyIfTheActionAcceptsIt) {
+TEST_F(MaintainedCluster, LosesDataOnlyIfTheRunAcceptsThatRisk) {
     sim_.stop_time();
     sim_.lag("pg3", 4096);
     sim_.advance(30s);
     sim_.kill("pg1");
-    Operations operations(dcs());
-    Failover failover{.candidate = "pg3"};
-    const auto plan = operations.prepare("", failover);
+    const auto plan_with = [&](AcceptedRisks accept) {
+        return maintenance_.run(Failover{"pg3"}, {.accept = accept, .dry_run = true}).plan;
+    };
+    const auto plan = plan_with({.downtime = true, .asynchronous = true, .failed_checks = true});
     EXPECT_EQ(refusal_in(plan.findings), Finding::Kind::candidate_behind);
     EXPECT_THAT(plan.findings, Contains(Field(&Finding::loses_data, true)));
-    failover.accept_data_loss = true;
-    EXPECT_FALSE(operations.prepare("", failover).refusal);
+    EXPECT_FALSE(plan_with({.data_loss = true}).refusal);
 }
 
-TEST_F(MaintainedCluster, ChecksTheCandidateAgainBeforeASwitchover) {
-    sim_.stop_time();
-    Operations operations(dcs());
-    const auto plan = operations.prepare("", Switchover{.candidate = "pg2"});
-    ASSERT_FALSE(plan.refusal);
-    sim_.stall_replication("pg2");
-    sim_.write(4096);
-    EXPECT_EQ(operations.execute(plan).outcome.reason, Reason::candidate_behind);
-    EXPECT_EQ(sim_.leader(), "pg1");
+TEST_F(MaintainedCluster, IsStoppedAtOneTimeOnlyIfTheRunAcceptsThatRisk) {
+    const RestartMembers all{
+        .how = {.schedule = std::chrono::sys_days(std::chrono::year(2100) / 1 / 1)}};
+    const auto succeeds_with = [&](AcceptedRisks accept) {
+        return maintenance_.run(all, {.accept = accept, .dry_run = true}).succeeded();
+    };
+    EXPECT_FALSE(succeeds_with({.data_loss = true, .asynchronous = true, .failed_checks = true}));
+    EXPECT_TRUE(succeeds_with({.downtime = true}));
 }
 
 TEST_F(MaintainedCluster, TakesAPatchFromJsonButNotAsText) {
     const char* json = R"({"postgresql":{"parameters":{"random_page_cost":1.5}}})";
-    Operations operations(dcs());
-    EXPECT_EQ(operations.prepare("", ChangeConfig{.patch = json}).refusal.value().reason,
+    EXPECT_EQ(maintenance_.run(ChangeConfig{.patch = json}).outcome.value().reason,
               Reason::bad_request);
     const Value patch = Value::parse(json).value();
     EXPECT_EQ(patch.to_json(), json);
     EXPECT_EQ(*patch.find("postgresql")->find("parameters")->find("random_page_cost"), Value(1.5));
-    EXPECT_FALSE(operations.prepare("", ChangeConfig{.patch = patch}).refusal);
+    EXPECT_TRUE(maintenance_.run(ChangeConfig{.patch = patch}, {.dry_run = true}).succeeded());
 }
+
+TEST_F(MaintainedCluster, GetsAParameterByItsName) {
+    const auto report = maintenance_.run(ChangeConfig{.parameters = {{"work_mem", "8MB"}}});
+    EXPECT_TRUE(report.succeeded()) << report;
+    EXPECT_THAT(Store(dcs()).clusters("demo").at(0).config.to_json(),
+                HasSubstr(R"("work_mem":"8MB")"));
+}
+
+TEST_F(MaintainedCluster, HasReportsThatCanBePrinted) {
+    std::ostringstream out;
+    out << maintenance_.run(SetPause{}, {.dry_run = true}) << '\n'
+        << maintenance_.run(Switchover{.candidate = "pg9"}) << '\n'
+        << maintenance_.run(Drain{.host = "pg1"}) << '\n';
+    EXPECT_THAT(out.str(), ::testing::MatchesRegex("demo: .*: nothing was changed .dry run.\n"
+                                                   "demo: rejected .*pg9.*\n"
+                                                   "done; demo: switch over from .*: done.*\n"));
+}
+
+TEST_F(MaintainedCluster, EndsAnExpiredWaitWithATimeoutAndItsLastState) {
+    const auto error_in = [&](const char* scope) {
+        return failure_of(
+            [&] { maintenance_.run(WaitFor{.members = 4}, {.scope = scope, .timeout = 5s}); });
+    };
+    EXPECT_EQ(error_in("demo").kind, ErrorKind::timeout);
+    EXPECT_THAT(error_in("demo").message, HasSubstr("now: demo"));
+    EXPECT_EQ(error_in("other").kind, ErrorKind::timeout);
+    EXPECT_THAT(error_in("other").message, HasSubstr("has not appeared"));
+}
+
+template <class Task>
+concept IsTask = requires(Maintenance maintenance, Task task) { maintenance.run(task); };
+template <class Request>
+concept IsRawRequest = requires(Member member, Request request) { member.call(request); };
+
+static_assert(IsTask<Switchover> && IsTask<Failover> && IsTask<ChangeConfig>);
+static_assert(!IsTask<PostSwitchover> && !IsTask<PostFailover> && !IsTask<PatchConfig>);
+static_assert(IsRawRequest<PostSwitchover> && IsRawRequest<PostFailover>);
+static_assert(!IsRawRequest<Switchover> && !IsRawRequest<Failover> && !IsRawRequest<ChangeConfig>);
 
 }  // namespace
 }  // namespace patroni::testing

@@ -30,7 +30,7 @@ protected:
         const Value parameters = Value::object({{"synchronous_standby_names", names}});
         const Value patch =
             Value::object({{"postgresql", Value::object({{"parameters", parameters}})}});
-        Maintenance(seeds_).run(Change{ChangeConfig{.patch = patch}}, {.waits = false});
+        Maintenance(seeds_).run(ChangeConfig{.patch = patch}, {.waits = false});
     }
     ClusterStatus status() const { return Client(seeds_).status(30s).clusters.at(0); }
     /// Returns the warnings and refusals of a dry run.
@@ -42,7 +42,8 @@ protected:
         const auto report = Maintenance(seeds_).run(task, {.dry_run = true});
         return joined(report.members.at(0).findings, "\n", &Finding::message);
     }
-    std::string objections_to(Change change) const {
+    template <class Task>
+    std::string objections_to(Task change) const {
         const OperationPlan plan =
             Maintenance(seeds_).run(std::move(change), {.dry_run = true}).plan;
         return joined(plan.warnings, "\n") + (plan.refusal ? plan.refusal->message : "");
@@ -62,8 +63,8 @@ TEST_F(NamedStandbys, BlockCommitsWhileTheyAreNotConnected) {
 
 TEST_F(NamedStandbys, MustRemainAfterASwitchover) {
     set_names("pg2");
-    EXPECT_THAT(objections_to(Change{Switchover{.candidate = "pg2"}}), blocks_commits());
-    EXPECT_THAT(objections_to(Change{Switchover{.candidate = "pg3"}}), Not(blocks_commits()));
+    EXPECT_THAT(objections_to(Switchover{.candidate = "pg2"}), blocks_commits());
+    EXPECT_THAT(objections_to(Switchover{.candidate = "pg3"}), Not(blocks_commits()));
 }
 
 TEST_F(NamedStandbys, MustRemainAfterTheSwitchoverOfARollingRestart) {
@@ -79,7 +80,7 @@ TEST_F(NamedStandbys, CountWhileThePrimaryListsThem) {
 }
 
 TEST_F(NamedStandbys, MustRemainDuringMaintenance) {
-    const Change restart{RestartMembers{.which = {.names = {"pg3"}}}};
+    const RestartMembers restart{.which = {.names = {"pg3"}}};
     set_names("ANY 1 (pg1, pg2, pg3)");
     EXPECT_THAT(objections_to(restart), Not(blocks_commits()));
     EXPECT_THAT(objections_to(RollingRestart{}), Not(blocks_commits()));

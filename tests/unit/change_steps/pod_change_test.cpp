@@ -31,7 +31,8 @@ protected:
     OutcomeKind kind(const std::string& text) const {
         return change_steps::patronictl_outcome(plan, text).value().kind;
     }
-    Result<OperationResult> change(const OperationResult& before, bool is_cancelled = false) const {
+    Result<change_rules::OperationResult> change(const change_rules::OperationResult& before,
+                                                 bool is_cancelled = false) const {
         std::stop_source stop;
         if (is_cancelled) {
             stop.request_stop();
@@ -71,7 +72,7 @@ TEST_F(PodChange, KubectlGetsTheLoginOfTheSource) {
 }
 
 TEST_F(PodChange, TheOutputHasTheResult) {
-    plan.leader_request.emplace();
+    plan.action = Switchover{};
     EXPECT_EQ(kind("2026-12-23 Successfully switched over to \"pg2\""), OutcomeKind::done);
     EXPECT_EQ(kind("Switchover failed, details: 412, no candidate\n"), OutcomeKind::rejected);
     EXPECT_EQ(kind("Switchover failed, details: 503, Switchover status unknown\n"),
@@ -92,7 +93,7 @@ TEST_F(PodChange, MembersThatHaveMadeTheChangeAreLeftOut) {
     plan.requests = {{"pg1", {}, ""}, {"pg3", {}, ""}};
     Outcome done;
     done.kind = OutcomeKind::done;
-    OperationResult before;
+    change_rules::OperationResult before;
     for (const char* name : {"pg1", "pg3"}) {
         before.steps.push_back({name, done});
     }
@@ -123,7 +124,7 @@ TEST_F(PodChange, AStopEndsAHungKubectl) {
 TEST_F(PodChange, ARefusalForAnotherReasonIsNotForced) {
     Seeds seeds;
     seeds.kubernetes.uses_kubectl = true;
-    OperationResult result;
+    change_rules::OperationResult result;
     result.outcome.kind = OutcomeKind::rejected;
     result.outcome.error.emplace().http_status = 403;
     EXPECT_TRUE(change_steps::needs_pod(plan, result, seeds));

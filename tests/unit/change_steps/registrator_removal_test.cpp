@@ -1,6 +1,5 @@
 // Registrator lists only containers. Patroni's keys are in the same etcd, and outlive them.
 #include <patroni/maintenance.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/simulator.hpp>
 #include <patroni/store.hpp>
 
@@ -30,12 +29,14 @@ protected:
     }
     bool has_keys(SimulatedStore api, const std::string& scope = "old") {
         const std::string scheme = api == SimulatedStore::etcd2 ? "etcd://" : "etcd3://";
-        const auto plan = Operations(Seeds::from_url(scheme + sim_.etcd().text()).value())
-                              .prepare(scope, RemoveCluster{.anyway = true});
+        const auto plan =
+            Maintenance(scheme + sim_.etcd().text())
+                .run(RemoveCluster{.waits_for_expiry = false}, {.scope = scope, .dry_run = true})
+                .plan;
         return !plan.seen.keys.empty();
     }
     ChangeReport remove(const std::string& scope) {
-        return Maintenance(seeds_).run(Change{.action = RemoveCluster{}, .cluster = scope});
+        return Maintenance(seeds_).run(RemoveCluster{}, {.scope = scope});
     }
 
     Simulator sim_;
@@ -52,15 +53,6 @@ TEST_F(RemovalWithRegistrator, DeletesTheKeysInEitherApi) {
         EXPECT_FALSE(has_keys(api));
         EXPECT_THAT(remove("old").plan.refusal.value().message, HasSubstr("keys are elsewhere"));
     }
-}
-
-TEST_F(RemovalWithRegistrator, WorksInSeparateSteps) {
-    leave_keys(SimulatedStore::etcd3);
-    Operations operations(seeds_);
-    const auto plan = operations.prepare("old", RemoveCluster{});
-    const auto result = operations.execute(plan);
-    EXPECT_EQ(operations.verify(plan, result, std::chrono::seconds(30)).kind, OutcomeKind::done);
-    EXPECT_FALSE(has_keys(SimulatedStore::etcd3));
 }
 
 TEST_F(RemovalWithRegistrator, KeepsTheKeysOfARunningCluster) {

@@ -44,28 +44,28 @@ protected:
 TEST_F(FailedChange, IsRejectedIfTheLeaderWasNotDemoted) {
     sim_.lag("pg2", 16U << 20U);
     sim_.advance(20s);
-    const Failover failover{.candidate = "pg2", .accept_data_loss = true};
-    expect(maintenance_.run(Change{failover}), OutcomeKind::rejected, Reason::switchover_failed);
+    const Failover failover{.candidate = "pg2"};
+    expect(maintenance_.run(failover, {.accept = {.data_loss = true}}), OutcomeKind::rejected,
+           Reason::switchover_failed);
 }
 
 TEST_F(FailedChange, IsUnknownIfTheLeaderWasRestarted) {
     const std::jthread failure = lose_replicas();
-    expect(maintenance_.run(Change{Switchover{}}), OutcomeKind::unknown,
-           Reason::switchover_failed);
+    expect(maintenance_.run(Switchover{}), OutcomeKind::unknown, Reason::switchover_failed);
     EXPECT_EQ(sim_.leader(), "pg1");
 }
 
 TEST_F(FailedChange, IsRejectedIfAnAnnouncedRestartWasSkipped) {
     const RestartMembers restart{.which = {.names = {"pg1"}},
                                  .how = {.role = Restart::Role::replica}};
-    expect(maintenance_.run(Change{restart}, {.announce = 3s}), OutcomeKind::rejected,
+    expect(maintenance_.run(restart, {.announce = 3s}), OutcomeKind::rejected,
            Reason::restart_failed);
 }
 
 TEST_F(FailedChange, IsUnknownIfOnlyOneOfTwoAnnouncedRestartsWasSkipped) {
     const RestartMembers restart{.which = {.names = {"pg1", "pg2"}},
                                  .how = {.role = Restart::Role::replica}};
-    expect(maintenance_.run(Change{restart}, {.announce = 3s}), OutcomeKind::unknown,
+    expect(maintenance_.run(restart, {.announce = 3s}), OutcomeKind::unknown,
            Reason::restart_failed);
 }
 

@@ -20,8 +20,8 @@ protected:
 
     ChangeReport switch_over(bool accepts_loss, const Seeds& seeds) {
         sim_.fault("pg1", Fault::refuse());
-        return Maintenance(seeds).run(
-            Change{Switchover{.candidate = "pg2", .accept_data_loss = accepts_loss}});
+        return Maintenance(seeds).run(Switchover{.candidate = "pg2"},
+                                      {.accept = {.data_loss = accepts_loss}});
     }
     Seeds dcs() const { return Seeds::etcd3(sim_.etcd().text(), "demo").value(); }
 
@@ -54,7 +54,7 @@ TEST_F(UnseenLeader, IsReportedIfItGoesOnWithoutItsPatroni) {
 TEST_F(UnseenLeader, HasARequestThatAPauseWarnsOf) {
     sim_.hang("pg1");
     sim_.put(SimulatedStore::etcd3, "/service/demo/failover", R"({"leader":"pg1","member":"pg2"})");
-    EXPECT_THAT(Maintenance(dcs()).run(Change{SetPause{}}, {.dry_run = true}).plan.warnings,
+    EXPECT_THAT(Maintenance(dcs()).run(SetPause{}, {.dry_run = true}).plan.warnings,
                 Contains(HasSubstr("flush switchover")));
 }
 

@@ -13,7 +13,6 @@
 #include "unit/patctl/command_line.hpp"
 
 #include <patroni/maintenance.hpp>
-#include <patroni/operations.hpp>
 
 #include <cstdlib>
 #include <filesystem>
@@ -110,14 +109,13 @@ protected:
         return words;
     }
 
-    /// A failover accepts a loss of data, so that every entry shows its whole plan.
     Action action() const {
         const std::string& member = situation_.member;
         const WhichMembers which{.names = member.empty() ? Words() : Words{member}};
         const std::map<std::string, Action> actions{
             {"switchover",
              Switchover{.candidate = member.empty() ? std::nullopt : std::optional(member)}},
-            {"failover", Failover{member, true, true, true}},
+            {"failover", Failover{.candidate = member, .requires_catch_up = true}},
             {"restart", RestartMembers{which}},
             {"reinit", ReinitializeMembers{.which = which}},
             {"pause", SetPause{}},
@@ -125,26 +123,27 @@ protected:
         return actions.at(situation_.command);
     }
 
+    /// A failover accepts a loss of data, so that every entry shows its whole plan.
     Answer through_maintenance() const {
         Maintenance maintenance{source()};
         Answer answer;
         if (!is_rolling()) {
-            answer.add(maintenance.run(Change{action(), "demo"}, {.dry_run = true}).plan);
+            const bool is_failover = situation_.command == "failover";
+            const RunOptions options{
+                .scope = "demo",
+                .accept = {.data_loss = is_failover, .asynchronous = is_failover},
+                .dry_run = true};
+            std::visit([&](const auto& task) { answer.add(maintenance.run(task, options).plan); },
+                       action());
             return answer;
         }
-        const auto report = maintenance.run(RollingRestart{.cluster = "demo"}, {.dry_run = true});
+        const auto report = maintenance.run(RollingRestart{}, {.scope = "demo", .dry_run = true});
         for (const Finding& finding : report.findings) {
             answer.add(finding);
         }
         for (const ChangeReport& step : report.steps) {
             answer.add(step.plan);
         }
-        return answer;
-    }
-
-    Answer through_operations() const {
-        Answer answer;
-        answer.add(Operations(Seeds::from_url(source()).value()).prepare("demo", action()));
         return answer;
     }
 
@@ -200,9 +199,6 @@ protected:
         };
         start("Maintenance", [this] { return through_maintenance(); });
         start("patctl", [this] { return through_patctl(); });
-        if (!is_rolling()) {
-            start("Operations", [this] { return through_operations(); });
-        }
         if (const char* programs = std::getenv("PLAN_PROGRAMS")) {
             for (const std::string_view name : split(programs, ':')) {
                 start(std::string(name),

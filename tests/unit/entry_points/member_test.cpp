@@ -291,7 +291,7 @@ TEST(Member, ErrorHasMemberRequestTimeAndDelivery) {
         }
     }
     Member nobody(closed_port().text());
-    const auto unversioned = failure_of([&] { nobody.call(Switchover{.leader = "pg1"}); });
+    const auto unversioned = failure_of([&] { nobody.call(PostSwitchover{.leader = "pg1"}); });
     EXPECT_THAT(to_line(unversioned), HasSubstr("version is needed first: GET /patroni: "));
 }
 

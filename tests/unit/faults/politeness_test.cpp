@@ -1,9 +1,9 @@
 // The load on servers: one connection at a time to each node, and none that is idle or abandoned.
+#include "unit/change_steps/single_steps.hpp"
 #include "unit/faults/fault_lab.hpp"
 
 #include <patroni/member_group.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/store.hpp>
 
 #include <gtest/gtest.h>
@@ -191,14 +191,14 @@ TEST(Politeness, AMonitorWithoutPrimaryAsksTwiceASecond) {
 
 TEST(Politeness, AVerificationHearsOfChangesAndAsksNoMember) {
     FaultLab lab;
-    Operations operations(lab.seeds(Kind::etcd3));
-    const auto plan = operations.prepare("batman", Switchover{.candidate = "pg2"});
+    const SingleSteps steps(lab.seeds(Kind::etcd3));
+    const auto plan = steps.prepare("batman", Switchover{.candidate = "pg2"});
     ASSERT_FALSE(plan.refusal);
-    OperationResult sent;
+    change_rules::OperationResult sent;
     sent.outcome.kind = OutcomeKind::done;  // Nothing was sent, so the change never appears.
     const std::size_t before = lab.sim.etcd_traffic().requests;
     const std::size_t of_checks = requests_to_members(lab, Kind::etcd3);
-    operations.verify(plan, sent, milliseconds(3500));
+    steps.verify(plan, sent, milliseconds(3500));
     // The watch reads once, then waits. The verification reads at its start, after the watch's
     // read, and at its end.
     EXPECT_LE(lab.sim.etcd_traffic().requests - before, 5U);
@@ -208,18 +208,18 @@ TEST(Politeness, AVerificationHearsOfChangesAndAsksNoMember) {
 
 TEST(Politeness, AVerificationKnowsAtOnceWhatTheStoreTells) {
     FaultLab lab;
-    Operations operations(lab.seeds(Kind::etcd3));
-    const auto plan = operations.prepare("batman", CancelScheduledSwitchover{});
+    const SingleSteps steps(lab.seeds(Kind::etcd3));
+    const auto plan = steps.prepare("batman", CancelScheduledSwitchover{});
     lab.sim.put(SimulatedStore::etcd3, "/service/batman/failover",
                 R"({"leader":"pg1","scheduled_at":"2099-01-01T00:00:00+00:00"})");
-    OperationResult sent;
+    change_rules::OperationResult sent;
     sent.outcome.kind = OutcomeKind::done;
     const auto begin = std::chrono::steady_clock::now();
     std::thread patroni([&] {
         std::this_thread::sleep_for(milliseconds(300));
         lab.sim.put(SimulatedStore::etcd3, "/service/batman/failover", "{}");
     });
-    const Outcome seen = operations.verify(plan, sent, milliseconds(10'000));
+    const Outcome seen = steps.verify(plan, sent, milliseconds(10'000));
     patroni.join();
     EXPECT_EQ(seen.kind, OutcomeKind::done) << to_line(seen);
     EXPECT_LT(std::chrono::steady_clock::now() - begin, milliseconds(3000));

@@ -28,10 +28,8 @@ int main(int argc, char** argv) {
             options.member.password = patroni::Secret(argv[5]);
         }
         patroni::Maintenance maintenance{argv[1], options};
-        const auto report =
-            maintenance.run(patroni::Change{.action = patroni::Switchover{.candidate = argv[3]},
-                                            .cluster = argv[2],
-                                            .dialog = {.on_plan = show_plan}});
+        const auto report = maintenance.run(patroni::Switchover{.candidate = argv[3]},
+                                            {.scope = argv[2]}, {.on_plan = show_plan});
         std::cout << to_line(*report.outcome) << '\n';  // This can be a refusal.
         if (report.is_unknown()) {
             return 4;

@@ -1,5 +1,5 @@
 // A service broker for tests/servers/one_host/test_broker.py: broker_tour SOURCE LOGIN
-// Each line of its input is `wait SCOPE`, `remove SCOPE`, `forget SCOPE`, `write SCOPE POOL` or
+// Each line of its input is `wait SCOPE`, `remove SCOPE`, `write SCOPE POOL` or
 // `closed SCOPE POOL`.
 #include <patroni/drivers/libpq.hpp>
 #include <patroni/maintenance.hpp>
@@ -20,18 +20,15 @@ public:
         : monitor_(source), maintenance_(monitor_), driver_{std::move(login)} {}
 
     std::string run(const std::string& command, const std::string& scope, const std::string& name) {
-        if (command == "forget") {
-            monitor_.forget(scope);
-            return "done";
-        }
         if (command == "remove") {
-            const Change task{.action = RemoveCluster{}, .cluster = scope};
-            const Outcome outcome = maintenance_.run(task).outcome.value();
+            const Outcome outcome =
+                maintenance_.run(RemoveCluster{}, {.scope = scope}).outcome.value();
             return outcome.kind == OutcomeKind::done ? "done" : to_line(outcome);
         }
         if (command == "wait") {
-            const WaitFor task{.state = WaitFor::State::healthy, .cluster = scope, .members = 2};
-            return std::to_string(maintenance_.run(task, {.timeout = 2min}).members.size());
+            const WaitFor task{.state = WaitFor::State::healthy, .members = 2};
+            return std::to_string(
+                maintenance_.run(task, {.scope = scope, .timeout = 2min}).members.size());
         }
         const PoolOptions options{.selector = {.scope = scope}, .timeout = 2min};
         auto& pool = pools_.try_emplace(name, monitor_, driver_, options).first->second;

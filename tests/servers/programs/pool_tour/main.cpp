@@ -147,7 +147,8 @@ private:
             [[maybe_unused]] const auto leases = {writes_.acquire(), writes_.acquire(),
                                                   writes_.acquire()};
         } else if (command == "lease") {
-            execute(*writes_.acquire(call), rest_of(words));
+            const auto lease = writes_.acquire(call);
+            execute(*lease, rest_of(words));
         } else if (command == "transaction") {
             writes_.transaction(work(rest_of(words)), call);
         } else if (command == "crowd") {
@@ -198,7 +199,8 @@ private:
             const std::string value = Driver::query_value(*lease, rest_of(words).c_str());
             std::cout << "server=" << lease.endpoint() << "\tvalue=" << value << '\t';
         } else if (command == "handle") {
-            handle_notice(*writes_.acquire(), rest_of(words));
+            const auto lease = writes_.acquire();
+            handle_notice(*lease, rest_of(words));
         } else if (command == "start") {
             start_writers();
         } else if (command == "stop") {
@@ -209,7 +211,8 @@ private:
         } else if (command == "spread") {
             print_ports_of_eight_reads();
         } else if (command == "settings") {
-            print_settings(handle_of(*writes_.acquire()));
+            const auto lease = writes_.acquire();
+            print_settings(handle_of(*lease));
         } else if (command == "own") {
             commit_in_function(words);
         } else if (command == "abandon") {
@@ -218,7 +221,8 @@ private:
             std::cout << "sent=yes" << std::endl;
             std::cin.ignore(std::numeric_limits<std::streamsize>::max(), '\n');
         } else if (command == "pipeline") {
-            PQenterPipelineMode(handle_of(*writes_.acquire()));
+            const auto lease = writes_.acquire();
+            PQenterPipelineMode(handle_of(*lease));
         }
     }
 

@@ -1,8 +1,8 @@
 // registrator_tour URL USER PASSWORD: lists, watches and switches over a cluster through
 // registrator's keys, with only the public library. For tests/servers/one_host/test_registrator.py.
 #include <patroni/client.hpp>
+#include <patroni/maintenance.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/operations.hpp>
 
 #include <atomic>
 #include <chrono>
@@ -40,9 +40,10 @@ void tour(const patroni::Seeds& seeds, const patroni::MemberOptions& login) {
     std::this_thread::sleep_for(7s);  // The monitor probes the primary in this time.
     std::cout << "withdrawals " << withdrawals << '\n';
 
-    patroni::Operations operations{seeds, {.member = login}};
-    const auto plan = operations.prepare("", patroni::Switchover{.candidate = candidate});
-    const patroni::Outcome outcome = operations.verify(plan, operations.execute(plan), 60s);
+    patroni::Maintenance maintenance{seeds, {.member = login}};
+    const patroni::Outcome outcome =
+        maintenance.run(patroni::Switchover{.candidate = candidate}, {.timeout = 90s})
+            .outcome.value();
     std::cout << "switchover " << to_string(outcome.kind) << '\n';
     std::cerr << to_line(outcome) << '\n';
     std::cout << "primary " << monitor.select({.names = {candidate}}, 60s).member.name << '\n';

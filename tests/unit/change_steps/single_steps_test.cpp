@@ -1,9 +1,10 @@
 // Prepare, execute and verify, with lost responses.
+#include "unit/change_steps/single_steps.hpp"
+
 #include "support/failure_of.hpp"
 #include "support/scripted_server.hpp"
 #include "unit/entry_points/listed.hpp"
 
-#include <patroni/operations.hpp>
 #include <patroni/simulator.hpp>
 #include <patroni/store.hpp>
 
@@ -31,11 +32,11 @@ class FrozenCluster : public ::testing::Test {
 protected:
     FrozenCluster() { sim.add_cluster({.scope = "demo"}); }
 
-    Operations operations(OperationsOptions options = {}) const {
-        return Operations{seeds_of(sim), std::move(options)};
+    SingleSteps steps(change_steps::RequestLimits options = {}) const {
+        return SingleSteps{seeds_of(sim), std::move(options)};
     }
-    LeaderRequest switchover() const {
-        LeaderRequest request;
+    change_rules::LeaderRequest switchover() const {
+        change_rules::LeaderRequest request;
         request.scope = "demo";
         request.leader = "pg1";
         request.candidate = "pg2";
@@ -55,7 +56,7 @@ protected:
 TEST_F(FrozenCluster, WritesToTheDcsIfTheMemberRejects) {
     sim.partition("pg1");  // No member reacts to the key in this test.
     sim.fault("pg1", Fault::refuse());
-    const auto result = operations().change_leader(switchover());
+    const auto result = steps().change_leader(switchover());
     EXPECT_EQ(result.kind, OutcomeKind::done) << to_line(result);
     EXPECT_TRUE(result.through_store);
     ASSERT_TRUE(result.member_error);
@@ -70,10 +71,10 @@ TEST_F(FrozenCluster, WritesToTheDcsIfTheRequestIsLost) {
         Simulator other;
         other.add_cluster({.scope = "demo"});
         other.fault("pg1", fault);
-        LeaderRequest request = switchover();
+        change_rules::LeaderRequest request = switchover();
         request.api = Origin{false, other.api("pg1")};
-        Operations operations{seeds_of(other), {.member_timeout = milliseconds(500)}};
-        const auto result = operations.change_leader(request);
+        SingleSteps steps{seeds_of(other), {.member_timeout = milliseconds(500)}};
+        const auto result = steps.change_leader(request);
         ASSERT_TRUE(result.member_error);
         // The reset may arrive before the request was sent.
         if (fault.kind == Fault::Kind::silent) {
@@ -86,8 +87,8 @@ TEST_F(FrozenCluster, WritesToTheDcsIfTheRequestIsLost) {
 
 TEST_F(FrozenCluster, WritesNothingDuringTheSwitchover) {
     // The member accepts the switchover and never responds.
-    Operations operations = this->operations({.member_timeout = milliseconds(500)});
-    const auto result = operations.change_leader(switchover());
+    SingleSteps steps = this->steps({.member_timeout = milliseconds(500)});
+    const auto result = steps.change_leader(switchover());
     ASSERT_TRUE(result.member_error);
     EXPECT_EQ(result.kind, OutcomeKind::unknown) << to_line(result);
     EXPECT_FALSE(result.through_store);
@@ -99,7 +100,7 @@ TEST_F(FrozenCluster, WritesNothingOverAnotherRequest) {
         R"({"leader":"pg1","member":"pg3","scheduled_at":"2099-01-01T00:00:00+00:00"})";
     sim.put(SimulatedStore::etcd3, "/service/demo/failover", waiting);
     sim.fault("pg1", Fault::refuse());
-    const auto result = operations().change_leader(switchover());
+    const auto result = steps().change_leader(switchover());
     EXPECT_EQ(result.kind, OutcomeKind::rejected) << to_line(result);
     EXPECT_EQ(result.reason, Reason::conflict);
     EXPECT_FALSE(result.through_store);
@@ -110,7 +111,7 @@ TEST_F(FrozenCluster, WritesNothingOverAnotherRequest) {
 TEST_F(FrozenCluster, WritesNothingIfAnotherMemberIsLeader) {
     sim.promote("pg3");
     sim.fault("pg1", Fault::empty_reply());
-    const auto result = operations().change_leader(switchover());
+    const auto result = steps().change_leader(switchover());
     EXPECT_EQ(result.kind, OutcomeKind::unknown) << to_line(result);
     EXPECT_EQ(result.reason, Reason::leader_mismatch);
     EXPECT_FALSE(result.through_store);
@@ -120,10 +121,10 @@ TEST_F(FrozenCluster, WritesNothingIfAnotherMemberIsLeader) {
 TEST_F(FrozenCluster, WritesNothingIfTheDcsIsUnreadable) {
     sim.fault("pg1", Fault::refuse());
     sim.fault_etcd(Fault::refuse());
-    const auto refused = operations().change_leader(switchover());
+    const auto refused = steps().change_leader(switchover());
     EXPECT_EQ(refused.kind, OutcomeKind::rejected) << to_line(refused);
     sim.fault("pg1", Fault::silent());
-    const auto lost = operations({.member_timeout = milliseconds(500)}).change_leader(switchover());
+    const auto lost = steps({.member_timeout = milliseconds(500)}).change_leader(switchover());
     EXPECT_EQ(lost.kind, OutcomeKind::unknown) << to_line(lost);
     EXPECT_THAT(lost.message, HasSubstr("the DCS could not be read"));
     sim.clear_etcd_fault();
@@ -133,23 +134,23 @@ TEST_F(FrozenCluster, WritesNothingIfTheDcsIsUnreadable) {
 TEST_F(FrozenCluster, ReadsTheResultOfALostWrite) {
     sim.fault("pg1", Fault::refuse());
     sim.fault_etcd(Fault::reset_after_request().on("/v3/kv/txn").once());
-    const auto result = operations().change_leader(switchover());
+    const auto result = steps().change_leader(switchover());
     EXPECT_NE(result.kind, OutcomeKind::rejected) << to_line(result);
     ASSERT_TRUE(result.store);
     EXPECT_EQ(sim.leader("demo") == "pg2" || failover_key().has_value(), true);
 }
 
 TEST_F(FrozenCluster, WritesToTheDcsWithoutAnAddress) {
-    LeaderRequest request = switchover();
+    change_rules::LeaderRequest request = switchover();
     request.api.reset();
-    const auto result = operations().change_leader(request);
+    const auto result = steps().change_leader(request);
     EXPECT_TRUE(result.through_store) << to_line(result);
     EXPECT_EQ(sim.traffic("pg1").requests, 0U);
 }
 
 TEST_F(FrozenCluster, RetriesOnlyRepeatableRequests) {
     sim.fault("pg2", Fault::empty_reply());
-    Operations patient = operations({.more_attempts = 3});
+    SingleSteps patient = steps({.retry = {.more_attempts = 3}});
     const Origin pg2{false, sim.api("pg2")};
     const auto post =
         failure_of([&] { patient.ask(pg2, {.method = "POST", .target = "/reload"}); });
@@ -166,59 +167,50 @@ TEST_F(FrozenCluster, UsesTheScopeOfTheSeeds) {
     Seeds members = listed(sim, {"other1", "pg1", "pg2", "pg3"});
     for (Seeds seeds : {seeds_of(sim), members}) {
         seeds.scope = "demo";
-        const auto plan = Operations{seeds}.prepare("", SetPause{});
+        const auto plan = SingleSteps{seeds}.prepare("", SetPause{});
         EXPECT_EQ(plan.scope, "demo") << to_string(seeds.kind);
         EXPECT_FALSE(plan.refusal);
     }
-    Seeds store = seeds_of(sim);
-    store.scope = "demo";
-    LeaderRequest request = switchover();
-    request.scope.clear();
-    request.api.reset();
-    const auto result = Operations{store}.change_leader(request);
-    EXPECT_TRUE(result.through_store) << to_line(result);
 }
 
 TEST_F(FrozenCluster, NeedsAMemberWithoutAScope) {
-    LeaderRequest request = switchover();
+    change_rules::LeaderRequest request = switchover();
     for (const char* scope : {"", "demo//", ".."}) {
-        EXPECT_EQ(failure_of([&] { operations().prepare(scope, SetPause{}); }).kind,
-                  ErrorKind::config);
+        EXPECT_EQ(failure_of([&] { steps().prepare(scope, SetPause{}); }).kind, ErrorKind::config);
         request.scope = scope;
         request.api.reset();
-        const auto unsent = operations().change_leader(request);
+        const auto unsent = steps().change_leader(request);
         EXPECT_EQ(unsent.kind, OutcomeKind::rejected) << to_line(unsent);
         EXPECT_THAT(unsent.message, HasSubstr("not a valid cluster name"));
     }
     request.api = Origin{false, sim.api("pg1")};
     // The simulated time is stopped, so the member accepts the request and does not respond.
-    const auto sent = operations({.member_timeout = milliseconds(300)}).change_leader(request);
+    const auto sent = steps({.member_timeout = milliseconds(300)}).change_leader(request);
     EXPECT_EQ(sent.kind, OutcomeKind::unknown) << to_line(sent);
 }
 
 TEST_F(FrozenCluster, DoesNotRemoveCitusGroups) {
     sim.put(SimulatedStore::etcd3, "/service/demo/2/config", "{}");
-    const auto plan = operations().prepare("demo", RemoveCluster{});
+    const auto plan = steps().prepare("demo", RemoveCluster{});
     ASSERT_TRUE(plan.refusal);
     EXPECT_THAT(plan.refusal->message, HasSubstr("choose one of its groups (2)"));
-    EXPECT_FALSE(operations().prepare("demo", RemoveCluster{}, 2).refusal);
+    EXPECT_FALSE(steps().prepare("demo/2", RemoveCluster{}).refusal);
 }
 
 TEST_F(FrozenCluster, RejectsAMissingCluster) {
     for (const Action& action : std::vector<Action>{Switchover{}, RestartMembers{}, SetPause{},
                                                     Failover{"pg2"}, RemoveCluster{}}) {
-        const auto plan = operations().prepare("nosuch", action);
+        const auto plan = steps().prepare("nosuch", action);
         ASSERT_TRUE(plan.refusal);
         EXPECT_EQ(plan.refusal->reason, Reason::no_cluster) << to_line(*plan.refusal);
     }
-    const auto group = operations().prepare("demo", Switchover{}, 7);
+    const auto group = steps().prepare("demo/7", Switchover{});
     ASSERT_TRUE(group.refusal);
     EXPECT_EQ(group.refusal->reason, Reason::no_cluster);
     EXPECT_THAT(group.refusal->message, HasSubstr("the group 7"));
-    const auto plan = operations().prepare("nosuch", Switchover{});
-    EXPECT_EQ(operations().execute(plan).outcome.kind, OutcomeKind::rejected);
-    EXPECT_EQ(failure_of([&] { operations().prepare("a/../b", Switchover{}); }).kind,
-              ErrorKind::config);
+    const auto plan = steps().prepare("nosuch", Switchover{});
+    EXPECT_EQ(steps().execute(plan).outcome.kind, OutcomeKind::rejected);
+    EXPECT_EQ(failure_of([&] { steps().prepare("a/../b", Switchover{}); }).kind, ErrorKind::config);
 }
 
 TEST_F(FrozenCluster, CancelsASwitchoverInTheDcs) {
@@ -227,83 +219,48 @@ TEST_F(FrozenCluster, CancelsASwitchoverInTheDcs) {
     for (const char* member : {"pg1", "pg2", "pg3"}) {
         sim.fault(member, Fault::refuse());
     }
-    Operations operations = this->operations();
-    const auto plan = operations.prepare("demo", CancelScheduledSwitchover{});
+    SingleSteps steps = this->steps();
+    const auto plan = steps.prepare("demo", CancelScheduledSwitchover{});
     EXPECT_EQ(plan.requests.size(), 3U);
-    const auto result = operations.execute(plan);
+    const auto result = steps.execute(plan);
     EXPECT_EQ(result.outcome.kind, OutcomeKind::done) << to_line(result.outcome);
     EXPECT_EQ(result.steps.size(), 3U);
     EXPECT_EQ(failover_key(), "{}");
-    EXPECT_EQ(operations.verify(plan, result, k_enough).kind, OutcomeKind::done);
+    EXPECT_EQ(steps.verify(plan, result, k_enough).kind, OutcomeKind::done);
 }
 
 TEST_F(FrozenCluster, RemovesOnlyAnExistingCluster) {
     for (const char* member : {"pg1", "pg2", "pg3"}) {
         sim.kill(member);  // Otherwise it would write its key again.
     }
-    Operations operations = this->operations();
-    EXPECT_TRUE(operations.prepare("demo", RemoveCluster{}).refusal) << "their keys are there";
-    const auto plan = operations.prepare("demo", RemoveCluster{.anyway = true});
-    const auto result = operations.execute(plan);
+    SingleSteps steps = this->steps();
+    EXPECT_TRUE(steps.prepare("demo", RemoveCluster{.waits_for_expiry = false}).refusal)
+        << "their keys are there";
+    const auto plan = steps.prepare("demo", RemoveCluster{}, {.failed_checks = true});
+    const auto result = steps.execute(plan);
     EXPECT_EQ(result.outcome.kind, OutcomeKind::done) << to_line(result.outcome);
-    EXPECT_EQ(operations.verify(plan, result, k_enough).kind, OutcomeKind::done);
-    EXPECT_TRUE(operations.prepare("demo", RemoveCluster{}).refusal);
-}
-
-TEST_F(FrozenCluster, CallsBackLaterAndOnce) {
-    Runtime runtime;
-    Operations operations{runtime, seeds_of(sim)};
-    int calls = 0;
-    operations.start_prepare("demo", SetPause{}, std::nullopt,
-                             [&](const Result<OperationPlan>& plan) {
-                                 ++calls;
-                                 EXPECT_TRUE(plan);
-                             });
-    Operation cancelled = operations.start_prepare(
-        "demo", SetPause{}, std::nullopt, [&](const Result<OperationPlan>& plan) {
-            ++calls;
-            ASSERT_FALSE(plan);
-            EXPECT_EQ(plan.error().kind, ErrorKind::cancelled);
-            runtime.stop();
-        });
-    cancelled.cancel();
-    EXPECT_EQ(calls, 0);
-    runtime.run_until_stopped();
-    runtime.run();
-    EXPECT_EQ(calls, 2);
-    Operations own = this->operations();
-    EXPECT_EQ(failure_of([&] {
-                  own.start_prepare("demo", SetPause{}, std::nullopt, [](const auto&) {});
-              }).kind,
-              ErrorKind::config);
+    EXPECT_EQ(steps.verify(plan, result, k_enough).kind, OutcomeKind::done);
+    EXPECT_TRUE(steps.prepare("demo", RemoveCluster{}).refusal);
 }
 
 TEST_F(FrozenCluster, ReportsMembersThatWereNotReached) {
     sim.fault("pg2", Fault::silent().on("POST /restart"));
-    Runtime runtime;
-    Operations operations{runtime, seeds_of(sim)};
-    Operation execution;
-    std::optional<Result<OperationResult>> end;
-    operations.start_prepare("demo", RestartMembers{}, std::nullopt, [&](auto plan) {
-        execution = operations.start_execute(*plan, [&](Result<OperationResult> result) {
-            end = std::move(result);
-            runtime.stop();
-        });
-    });
-    std::thread user([&] {
+    std::stop_source stop;
+    const std::jthread user([&] {
         while (sim.traffic("pg2").requests < 3) {  // Two GET /patroni, and the restart.
             std::this_thread::sleep_for(milliseconds(1));
         }
-        runtime.post([&] { execution.cancel(); });
+        stop.request_stop();
     });
-    runtime.run();
-    user.join();
-    ASSERT_TRUE(end && *end);
-    EXPECT_EQ((*end)->outcome.kind, OutcomeKind::unknown) << to_line((*end)->outcome);
-    ASSERT_EQ((*end)->steps.size(), 3U);
+    const auto plan = steps().prepare("demo", RestartMembers{});
+    change_steps::StepLoop loop({.stop = stop.get_token()});
+    change_steps::Requests requests(loop, seeds_of(sim), {}, {});
+    const auto end = change_steps::send_plan(requests, plan).value();
+    EXPECT_EQ(end.outcome.kind, OutcomeKind::unknown) << to_line(end.outcome);
+    ASSERT_EQ(end.steps.size(), 3U);
     for (const std::size_t step : {1U, 2U}) {
-        ASSERT_FALSE((*end)->steps[step].outcome);
-        EXPECT_EQ((*end)->steps[step].outcome.error().kind, ErrorKind::cancelled);
+        ASSERT_FALSE(end.steps[step].outcome);
+        EXPECT_EQ(end.steps[step].outcome.error().kind, ErrorKind::cancelled);
     }
     EXPECT_EQ(sim.traffic("pg3").requests, 1U) << "only the check of the plan";
 }
@@ -312,7 +269,7 @@ TEST_F(FrozenCluster, StopsAfterAFailedRestart) {
     for (const Action& action : std::vector<Action>{
              RestartMembers{}, ReinitializeMembers{{{"pg2", "pg3"}, std::nullopt}, {}}}) {
         SCOPED_TRACE(action.index());
-        auto plan = operations().prepare("demo", action);
+        auto plan = steps().prepare("demo", action);
         ASSERT_FALSE(plan.refusal);
         ASSERT_GE(plan.requests.size(), 2U);
         const auto before = sim.traffic("pg3").requests;
@@ -320,7 +277,7 @@ TEST_F(FrozenCluster, StopsAfterAFailedRestart) {
             ScriptedServer failing(
                 [&](const SeenRequest&) { return http_answer(status, "restart failed"); });
             plan.requests[0].api.address = failing.address();
-            const auto result = operations().execute(plan);
+            const auto result = steps().execute(plan);
             EXPECT_FALSE(result.outcome.as_asked()) << to_line(result.outcome);
             ASSERT_EQ(result.steps.size(), plan.requests.size());
             EXPECT_TRUE(result.steps[0].outcome);
@@ -334,7 +291,7 @@ TEST_F(FrozenCluster, StopsAfterAFailedRestart) {
 }
 
 TEST_F(FrozenCluster, ContinuesAfterAnUnnecessaryRestart) {
-    auto plan = operations().prepare("demo", RestartMembers{});
+    auto plan = steps().prepare("demo", RestartMembers{});
     ScriptedServer spared([](const SeenRequest&) {
         return http_answer(503, "restart conditions are not satisfied");
     });
@@ -342,7 +299,7 @@ TEST_F(FrozenCluster, ContinuesAfterAnUnnecessaryRestart) {
     ScriptedServer restarted(
         [](const SeenRequest&) { return http_answer(200, "restarted successfully"); });
     plan.requests[1].api.address = plan.requests[2].api.address = restarted.address();
-    const auto result = operations().execute(plan);
+    const auto result = steps().execute(plan);
     EXPECT_EQ(std::ranges::count(restarted.targets(), "/restart"), 2);
     EXPECT_EQ(result.outcome.reason, Reason::conditions_not_met);
 }
@@ -355,59 +312,59 @@ TEST_F(FrozenCluster, RestartIsCompleteIfNotPending) {
                                  R"({"state":"running","role":"replica",)"
                                  R"("patroni":{"version":"4.1.4","scope":"demo","name":"pg2"}})");
     });
-    auto plan = operations().prepare("demo", RestartMembers{{{"pg2"}, {}}, {}});
+    auto plan = steps().prepare("demo", RestartMembers{{{"pg2"}, {}}, {}});
     plan.requests[0].api.address = spared.address();
     plan.action = RestartMembers{{}, {.only_if_pending = true}};
-    EXPECT_EQ(operations().execute(plan).outcome.kind, OutcomeKind::done);
+    EXPECT_EQ(steps().execute(plan).outcome.kind, OutcomeKind::done);
     plan.action = RestartMembers{{}, {.postgres_version = "15.4", .only_if_pending = true}};
-    EXPECT_EQ(operations().execute(plan).outcome.kind, OutcomeKind::rejected)
+    EXPECT_EQ(steps().execute(plan).outcome.kind, OutcomeKind::rejected)
         << "it may still be pending, and the version new enough";
 }
 
 TEST_F(FrozenCluster, ReinitializeIsNotCompleteBeforeItStarts) {
-    Operations operations = this->operations();
-    const auto plan = operations.prepare("demo", ReinitializeMembers{{{"pg2"}, {}}, {}});
-    OperationResult started;
+    SingleSteps steps = this->steps();
+    const auto plan = steps.prepare("demo", ReinitializeMembers{{{"pg2"}, {}}, {}});
+    change_rules::OperationResult started;
     started.outcome.kind = OutcomeKind::done;
     started.steps.push_back({"pg2", started.outcome});
-    const auto verified = operations.verify(plan, started, milliseconds(1200));
+    const auto verified = steps.verify(plan, started, milliseconds(1200));
     EXPECT_EQ(verified.kind, OutcomeKind::unknown) << to_line(verified);
     EXPECT_EQ(verified.reason, Reason::no_answer);
 }
 
 TEST_F(FrozenCluster, VerifiesAChangeThatEndedBeforeTheFirstPoll) {
     // Only the response of a reinitialization comes at its beginning. That of the restart is lost.
-    Operations operations = this->operations({.member_timeout = milliseconds(1000)});
+    SingleSteps steps = this->steps({.member_timeout = milliseconds(1000)});
     for (const Action& action : std::vector<Action>{ReinitializeMembers{{{"pg2"}, {}}, {}},
                                                     RestartMembers{{{"pg2"}, {}}, {}}}) {
-        const auto plan = operations.prepare("demo", action);
-        const auto result = operations.execute(plan);
+        const auto plan = steps.prepare("demo", action);
+        const auto result = steps.execute(plan);
         sim.advance(seconds(60));
-        const auto verified = operations.verify(plan, result, k_enough);
+        const auto verified = steps.verify(plan, result, k_enough);
         EXPECT_EQ(verified.kind, OutcomeKind::done) << to_line(verified);
     }
 }
 
 TEST_F(FrozenCluster, DoesNotConfirmARestartThatWasNotCarriedOut) {
     sim.fault("pg2", Fault::silent().on("POST /restart"));
-    Operations operations = this->operations({.member_timeout = milliseconds(300)});
-    const auto plan = operations.prepare("demo", RestartMembers{{{"pg2"}, {}}, {}});
-    const auto verified = operations.verify(plan, operations.execute(plan), milliseconds(1200));
+    SingleSteps steps = this->steps({.member_timeout = milliseconds(300)});
+    const auto plan = steps.prepare("demo", RestartMembers{{{"pg2"}, {}}, {}});
+    const auto verified = steps.verify(plan, steps.execute(plan), milliseconds(1200));
     EXPECT_EQ(verified.kind, OutcomeKind::unknown) << to_line(verified);
 }
 
 TEST_F(FrozenCluster, RefusesAPlanForAnotherLeader) {
     for (const Seeds& seeds : {seeds_of(sim), listed(sim, {"pg1", "pg2", "pg3"})}) {
-        Operations operations{seeds};
+        SingleSteps steps{seeds};
         std::vector<OperationPlan> plans;
         for (const Action& action : std::vector<Action>{
                  Switchover{.candidate = "pg3"}, Failover{"pg3"}, RestartMembers{},
                  ReinitializeMembers{{{"pg3"}, {}}, {}}, ReloadMembers{}, SetPause{}}) {
-            plans.push_back(operations.prepare("demo", action));
+            plans.push_back(steps.prepare("demo", action));
         }
         sim.promote(sim.leader() == "pg1" ? "pg2" : "pg1");
         for (const OperationPlan& plan : plans) {
-            const auto result = operations.execute(plan);
+            const auto result = steps.execute(plan);
             EXPECT_EQ(result.outcome.kind, OutcomeKind::rejected) << plan.summary;
             EXPECT_EQ(result.outcome.reason, Reason::leader_mismatch) << plan.summary;
             EXPECT_TRUE(result.steps.empty());
@@ -416,55 +373,25 @@ TEST_F(FrozenCluster, RefusesAPlanForAnotherLeader) {
 }
 
 TEST_F(FrozenCluster, KeepsAFailoverWhenTheLockExpires) {
-    Operations operations = this->operations();
-    const auto switchover = operations.prepare("demo", Switchover{});
+    SingleSteps steps = this->steps();
+    const auto switchover = steps.prepare("demo", Switchover{});
     sim.kill("pg1");
-    const auto failover = operations.prepare("demo", Failover{"pg2"});
+    const auto failover = steps.prepare("demo", Failover{"pg2"});
     sim.expire();
-    EXPECT_EQ(operations.execute(switchover).outcome.reason, Reason::no_leader);
+    EXPECT_EQ(steps.execute(switchover).outcome.reason, Reason::no_leader);
     sim.run_real_time(20);
-    EXPECT_EQ(operations.execute(failover).outcome.new_leader, "pg2");
+    EXPECT_EQ(steps.execute(failover).outcome.new_leader, "pg2");
 }
 
 TEST_F(FrozenCluster, RefusesAPlanForOtherMembers) {
-    Operations operations = this->operations();
-    const auto plan = operations.prepare("demo", ReloadMembers{});
+    SingleSteps steps = this->steps();
+    const auto plan = steps.prepare("demo", ReloadMembers{});
     sim.write(1000);
-    EXPECT_EQ(operations.execute(plan).outcome.kind, OutcomeKind::done);
+    EXPECT_EQ(steps.execute(plan).outcome.kind, OutcomeKind::done);
     sim.add_member("pg4");
-    EXPECT_EQ(operations.execute(plan).outcome.reason, Reason::conflict);
+    EXPECT_EQ(steps.execute(plan).outcome.reason, Reason::conflict);
     sim.fault_etcd(Fault::refuse());
-    EXPECT_EQ(failure_of([&] { this->operations().execute(plan); }).delivery, Delivery::not_sent);
-}
-
-TEST_F(FrozenCluster, NextCallHasItsOwnTimeout) {
-    sim.partition("pg1");
-    sim.fault("pg1", Fault::refuse());
-    Operations operations = this->operations();
-    operations.change_leader(switchover(), milliseconds(300));
-    std::this_thread::sleep_for(milliseconds(350));
-    EXPECT_FALSE(operations.prepare("demo", RestartMembers{}).refusal);
-}
-
-TEST_F(FrozenCluster, DestroyedDuringAVerification) {
-    Runtime runtime;
-    std::optional<Operations> operations;
-    operations.emplace(runtime, seeds_of(sim));
-    auto plan = Operations::plan(Store{seeds_of(sim)}.clusters("demo").at(0),
-                                 Switchover{.candidate = "pg2"});
-    plan.scope = "demo";
-    OperationResult sent;
-    sent.outcome.kind = OutcomeKind::done;
-    int calls = 0;
-    operations->start_verify(plan, sent, seconds(30), [&](const auto&) { ++calls; });
-    std::thread owner([&] {
-        std::this_thread::sleep_for(milliseconds(300));  // It waits after the first check.
-        runtime.post([&] { operations.reset(); });
-    });
-    runtime.run();
-    owner.join();
-    EXPECT_EQ(calls, 0);
-    EXPECT_FALSE(operations);
+    EXPECT_EQ(failure_of([&] { this->steps().execute(plan); }).delivery, Delivery::not_sent);
 }
 
 /// The simulated time runs fast.
@@ -474,18 +401,18 @@ protected:
         sim.add_cluster({.scope = "demo", .loop_wait = seconds(1)});
     }
 
-    Operations operations() const { return Operations{seeds_of(sim)}; }
+    SingleSteps steps() const { return SingleSteps{seeds_of(sim)}; }
 
     Simulator sim;
 };
 
 TEST_F(RunningCluster, SwitchesOver) {
-    Operations operations = this->operations();
-    const auto plan = operations.prepare("demo", Switchover{.candidate = "pg2"});
+    SingleSteps steps = this->steps();
+    const auto plan = steps.prepare("demo", Switchover{.candidate = "pg2"});
     ASSERT_FALSE(plan.refusal);
-    const auto result = operations.execute(plan);
+    const auto result = steps.execute(plan);
     EXPECT_EQ(result.outcome.kind, OutcomeKind::done) << to_line(result.outcome);
-    const auto verified = operations.verify(plan, result, k_enough);
+    const auto verified = steps.verify(plan, result, k_enough);
     EXPECT_TRUE(verified.as_asked()) << to_line(verified);
     EXPECT_EQ(verified.new_leader, "pg2");
     EXPECT_EQ(sim.leader("demo"), "pg2");
@@ -493,54 +420,54 @@ TEST_F(RunningCluster, SwitchesOver) {
 
 TEST_F(RunningCluster, SwitchesOverWithALostResponse) {
     sim.fault("pg1", Fault::reset_after_request().on("POST /switchover").once());
-    Operations operations = this->operations();
-    const auto plan = operations.prepare("demo", Switchover{.candidate = "pg2"});
-    const auto result = operations.execute(plan);
+    SingleSteps steps = this->steps();
+    const auto plan = steps.prepare("demo", Switchover{.candidate = "pg2"});
+    const auto result = steps.execute(plan);
     ASSERT_EQ(result.steps.size(), 1U);
     ASSERT_TRUE(result.steps[0].outcome);  // It was sent.
     EXPECT_EQ(result.steps[0].outcome->kind, OutcomeKind::unknown);
-    const auto verified = operations.verify(plan, result, k_enough);
+    const auto verified = steps.verify(plan, result, k_enough);
     EXPECT_EQ(verified.kind, OutcomeKind::done) << to_line(verified);
     EXPECT_EQ(verified.new_leader, "pg2");
 }
 
 TEST_F(RunningCluster, PausesWithAnyMember) {
     sim.fault("pg1", Fault::empty_reply());
-    Operations operations = this->operations();
-    const auto plan = operations.prepare("demo", SetPause{});
-    const auto result = operations.execute(plan);
+    SingleSteps steps = this->steps();
+    const auto plan = steps.prepare("demo", SetPause{});
+    const auto result = steps.execute(plan);
     EXPECT_EQ(result.outcome.kind, OutcomeKind::done) << to_line(result.outcome);
     ASSERT_EQ(result.steps.size(), 2U);
     EXPECT_EQ(result.steps[1].member, "pg2");
-    EXPECT_EQ(operations.verify(plan, result, k_enough).kind, OutcomeKind::done);
-    const auto resume = operations.prepare("demo", SetPause{false});
+    EXPECT_EQ(steps.verify(plan, result, k_enough).kind, OutcomeKind::done);
+    const auto resume = steps.prepare("demo", SetPause{false});
     EXPECT_FALSE(resume.refusal);
-    EXPECT_EQ(operations.execute(resume).outcome.kind, OutcomeKind::done);
+    EXPECT_EQ(steps.execute(resume).outcome.kind, OutcomeKind::done);
 }
 
 TEST_F(RunningCluster, RestartsPendingMembers) {
     sim.pending_restart("pg3");
-    Operations operations = this->operations();
+    SingleSteps steps = this->steps();
     ASSERT_TRUE(sim.wait_until([&] {
-        return !operations.prepare("demo", RestartMembers{{}, {.only_if_pending = true}}).refusal;
+        return !steps.prepare("demo", RestartMembers{{}, {.only_if_pending = true}}).refusal;
     }));
-    const auto plan = operations.prepare("demo", RestartMembers{{}, {.only_if_pending = true}});
-    const auto result = operations.execute(plan);
+    const auto plan = steps.prepare("demo", RestartMembers{{}, {.only_if_pending = true}});
+    const auto result = steps.execute(plan);
     ASSERT_EQ(result.steps.size(), 1U);
     EXPECT_EQ(result.steps[0].member, "pg3");
     EXPECT_EQ(result.outcome.kind, OutcomeKind::done) << to_line(result.outcome);
-    EXPECT_EQ(operations.verify(plan, result, k_enough).kind, OutcomeKind::done);
+    EXPECT_EQ(steps.verify(plan, result, k_enough).kind, OutcomeKind::done);
 }
 
 TEST_F(RunningCluster, ReloadsAndReinitializes) {
-    Operations operations = this->operations();
-    const auto reload = operations.execute(operations.prepare("demo", ReloadMembers{}));
+    SingleSteps steps = this->steps();
+    const auto reload = steps.execute(steps.prepare("demo", ReloadMembers{}));
     EXPECT_EQ(reload.steps.size(), 3U);
     EXPECT_EQ(reload.outcome.kind, OutcomeKind::done) << to_line(reload.outcome);
-    const auto plan = operations.prepare("demo", ReinitializeMembers{{{"pg2"}, {}}, {}});
-    const auto result = operations.execute(plan);
+    const auto plan = steps.prepare("demo", ReinitializeMembers{{{"pg2"}, {}}, {}});
+    const auto result = steps.execute(plan);
     EXPECT_EQ(result.outcome.kind, OutcomeKind::done) << to_line(result.outcome);
-    EXPECT_EQ(operations.verify(plan, result, k_enough).kind, OutcomeKind::done);
+    EXPECT_EQ(steps.verify(plan, result, k_enough).kind, OutcomeKind::done);
 }
 
 /// A server that records redirected requests.
@@ -556,13 +483,11 @@ TEST(Redirect, DoesNotForwardCredentials) {
             request.target == "/near" ? "/here" : "http://" + away.text() + "/there";
         return "HTTP/1.0 307 Moved\r\nLocation: " + target + "\r\nContent-Length: 0\r\n\r\n";
     });
-    OperationsOptions options{.member = {.user = "u", .password = Secret("p")},
-                              .more_attempts = 3,
-                              .follow_redirects = true};
-    Operations operations{seeds_of(sim), options};
+    const MemberOptions login{.user = "u", .password = Secret("p")};
+    SingleSteps steps{seeds_of(sim), {.retry = {.more_attempts = 3, .follow_redirects = true}}};
     const Origin origin{false, home.address()};
-    EXPECT_EQ(operations.ask(origin, {.method = "POST", .target = "/near"}).body, "\"here\"");
-    EXPECT_EQ(operations.ask(origin, {.method = "POST", .target = "/far", .body = "{}"}).body,
+    EXPECT_EQ(steps.ask(origin, {.method = "POST", .target = "/near"}, login).body, "\"here\"");
+    EXPECT_EQ(steps.ask(origin, {.method = "POST", .target = "/far", .body = "{}"}, login).body,
               "\"away\"");
     const auto seen = away.requests().at(0);
     EXPECT_EQ(seen.method, "POST");
@@ -578,9 +503,9 @@ TEST(Redirect, IsLimitedAndOptional) {
         return "HTTP/1.0 302 Found\r\nLocation: /again\r\nContent-Length: 0\r\n\r\n";
     });
     const Origin origin{false, loop.address()};
-    Operations plain{seeds_of(sim)};
+    SingleSteps plain{seeds_of(sim)};
     EXPECT_EQ(plain.ask(origin, {.method = "GET", .target = "/"}).status, 302);
-    Operations follows{seeds_of(sim), {.more_attempts = 3, .follow_redirects = true}};
+    SingleSteps follows{seeds_of(sim), {.retry = {.more_attempts = 3, .follow_redirects = true}}};
     EXPECT_EQ(failure_of([&] { follows.ask(origin, {.method = "GET", .target = "/"}); }).kind,
               ErrorKind::protocol);
     EXPECT_EQ(loop.requests().size(), 5U);
