@@ -7,8 +7,8 @@ namespace patroni::codec {
 namespace {
 
 bool is_leader_change(const OperationPlan& plan) {
-    return std::holds_alternative<SwitchLeader>(plan.action) ||
-           std::holds_alternative<FailOver>(plan.action);
+    return std::holds_alternative<Switchover>(plan.action) ||
+           std::holds_alternative<Failover>(plan.action);
 }
 
 /// null if the change needs no new leader.

@@ -28,10 +28,10 @@ std::string source_name(const Seeds& source) {
         {"proxy", source.endpoints.empty() || !source.endpoints.front().way
                       ? ""
                       : source.endpoints.front().way->text()}};
-    std::string name = std::string(to_string(source.kind)) + " " +
-                       joined(source.endpoints, ",", &Origin::text) + " " + source.etcd_options.srv_domain +
-                       " " + source.zookeeper_options.chroot + " " + source.registrator_options.directory + " " + source.name_space +
-                       " " + source.scope;
+    std::string name =
+        std::string(to_string(source.kind)) + " " + joined(source.endpoints, ",", &Origin::text) +
+        " " + source.etcd_options.srv_domain + " " + source.zookeeper_options.chroot + " " +
+        source.registrator_options.directory + " " + source.name_space + " " + source.scope;
     for (const auto& [what, value] : parts) {
         name += value.empty() ? "" : " " + std::string(what) + "=" + value;
     }

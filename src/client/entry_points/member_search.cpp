@@ -231,7 +231,8 @@ private:
             }
             if (!is_in_cluster(container.scope.value_or("")) ||
                 (!seeds_.registrator_options.system_identifier.empty() &&
-                 container.memory.system_identifier != seeds_.registrator_options.system_identifier)) {
+                 container.memory.system_identifier !=
+                     seeds_.registrator_options.system_identifier)) {
                 continue;
             }
             if (!container.memory.system_identifier.empty()) {
@@ -264,7 +265,8 @@ private:
     bool is_listing_enough_for(RosterEntry container) const {
         container.memory.patroni_name.clear();
         return !query_.is_for_change && query_.cluster.empty() &&
-               seeds_.registrator_options.system_identifier.empty() && codec::all_names(container).has(query_.member);
+               seeds_.registrator_options.system_identifier.empty() &&
+               codec::all_names(container).has(query_.member);
     }
 
     /// A new container can have the key and the address of a known one.

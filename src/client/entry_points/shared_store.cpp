@@ -151,11 +151,16 @@ private:
 /// here.
 bool is_same_store(const Seeds& left, const Seeds& right) {
     const auto fields = [](const Seeds& seeds) {
-        const auto& [kind, endpoints, scope, name_space, addresses, user, password, token, credential_file, tls, etcd, consul, zookeeper, kubernetes, registrator] = seeds;
+        const auto& [kind, endpoints, scope, name_space, addresses, user, password, token,
+                     credential_file, tls, etcd, consul, zookeeper, kubernetes, registrator] =
+            seeds;
         const auto& [uses_proxies, srv_domain, srv_suffix, srv_with_tls] = etcd;
         const auto& [datacenter] = consul;
-        const auto& [chroot, auth_data, acl, exhibitors, exhibitor_poll_interval, exhibitor_with_tls] = zookeeper;
-        const auto& [labels, scope_label, uses_endpoints, selector, node, token_file, token_command, token_environment, impersonation, login, login_place, path, through_api_server, uses_kubectl, context, kubeconfig] = kubernetes;
+        const auto& [chroot, auth_data, acl, exhibitors, exhibitor_poll_interval,
+                     exhibitor_with_tls] = zookeeper;
+        const auto& [labels, scope_label, uses_endpoints, selector, node, token_file, token_command,
+                     token_environment, impersonation, login, login_place, path, through_api_server,
+                     uses_kubectl, context, kubeconfig] = kubernetes;
         return std::tie(kind, endpoints, name_space, user, password.reveal(), token.reveal(),
                         datacenter, chroot, acl, srv_domain, srv_suffix, exhibitors,
                         exhibitor_poll_interval, srv_with_tls, exhibitor_with_tls, labels,
@@ -165,9 +170,11 @@ bool is_same_store(const Seeds& left, const Seeds& right) {
     };
     return fields(left) == fields(right) &&
            (left.credential_file == nullptr) == (right.credential_file == nullptr) &&
-           std::ranges::equal(left.zookeeper_options.auth_data, right.zookeeper_options.auth_data, [](const auto& a, const auto& b) {
-               return a.first == b.first && a.second.reveal() == b.second.reveal();
-           });
+           std::ranges::equal(left.zookeeper_options.auth_data, right.zookeeper_options.auth_data,
+                              [](const auto& a, const auto& b) {
+                                  return a.first == b.first &&
+                                         a.second.reveal() == b.second.reveal();
+                              });
 }
 
 }  // namespace

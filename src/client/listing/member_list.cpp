@@ -69,7 +69,8 @@ roster::Observations observations_of(roster::Members& members, const observe::Co
 std::unique_ptr<MemberList> MemberList::make(Seeds seeds, roster::Roster& roster,
                                              observe::Contacts& contacts,
                                              IsWantedCluster is_wanted) {
-    seeds.registrator_options.system_identifier.clear();  // An upgrade changes it; see ClusterChoice.
+    seeds.registrator_options.system_identifier
+        .clear();  // An upgrade changes it; see ClusterChoice.
     if (is_store(seeds.kind)) {
         return std::make_unique<MembersOfLostDcs>(std::move(seeds), roster, contacts);
     }

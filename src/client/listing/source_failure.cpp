@@ -17,8 +17,9 @@ std::optional<Census> members_after_failure(const Seeds& source, const Error& er
     Census members;
     if (source.kind == Seeds::Kind::registrator && error.kind == ErrorKind::not_found) {
         // In Consul, a directory ends with its last key.
-        members = roster::make_census(discovery::members_of_registrator(source.registrator_options.directory, {}, {}),
-                                      std::move(known), source.kind, wall_now());
+        members = roster::make_census(
+            discovery::members_of_registrator(source.registrator_options.directory, {}, {}),
+            std::move(known), source.kind, wall_now());
     } else if (discovery::is_temporary(error.kind) || has_worked) {
         members = roster::recall(std::move(known));
     } else {

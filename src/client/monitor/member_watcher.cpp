@@ -334,7 +334,8 @@ bool MemberWatcher::on_namesakes(const Name& name, const observe::Namesakes& nam
     }
     cluster.addresses = addresses_of(namesakes, list_->spare_seeds());
     observe::ClusterChoice& choice =
-        clusters_.choices.try_emplace(name, seeds_.registrator_options.system_identifier).first->second;
+        clusters_.choices.try_emplace(name, seeds_.registrator_options.system_identifier)
+            .first->second;
     const ObservedCluster* observed = choice.choose(namesakes);
     cluster.live.set_outlived(choice.is_outlived());
     if (observed == nullptr && !choice.refusal()) {

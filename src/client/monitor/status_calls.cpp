@@ -77,7 +77,8 @@ std::shared_ptr<StatusReader> StatusCalls::reader_of(const std::string& scope) {
     if (!reader) {
         Seeds seeds = discoverer_.seeds();
         if (std::exchange(seeds.scope, scope) != scope && !discoverer_.seeds().scope.empty()) {
-            seeds.registrator_options.system_identifier.clear();  // It belongs to the scope of the seeds.
+            seeds.registrator_options.system_identifier
+                .clear();  // It belongs to the scope of the seeds.
         }
         reader = std::make_shared<StatusReader>(loop_, std::move(seeds), options_, roster_);
     }

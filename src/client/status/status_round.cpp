@@ -502,15 +502,15 @@ Result<StatusReport> StatusRound::make_report() {
         roster::use_patroni_names(found.discovery.members, found.clusters());
     }
     members_.discovery().alarm = memory_->alarm;
-    StatusReport report =
-        report::assemble_report(members_.discovery(), members_.observations(), overviews_,
-                                {.has_other_clusters = found.has_other_clusters(),
-                                 .system_identifier = seeds_.registrator_options.system_identifier});
+    StatusReport report = report::assemble_report(
+        members_.discovery(), members_.observations(), overviews_,
+        {.has_other_clusters = found.has_other_clusters(),
+         .system_identifier = seeds_.registrator_options.system_identifier});
     if (report.clusters.empty() && !seeds_.registrator_options.system_identifier.empty()) {
-        report.problems.push_back({std::string(to_string(ErrorKind::not_found)), seeds_.registrator_options.directory,
-                                   "no cluster there is known to have the system identifier " +
-                                       seeds_.registrator_options.system_identifier +
-                                       ". To see all clusters, omit it"});
+        report.problems.push_back(
+            {std::string(to_string(ErrorKind::not_found)), seeds_.registrator_options.directory,
+             "no cluster there is known to have the system identifier " +
+                 seeds_.registrator_options.system_identifier + ". To see all clusters, omit it"});
     }
     if (unread_alarms_ && memory_->alarm == StoreAlarm::none && !report.is_remembered) {
         report.problems.push_back(*unread_alarms_);

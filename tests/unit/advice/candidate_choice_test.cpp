@@ -1,6 +1,7 @@
 #include "advice/candidate_choice.hpp"
 
 #include "advice/next_commands.hpp"
+#include "observe/member_notes.hpp"
 
 #include <gmock/gmock.h>
 
@@ -49,7 +50,7 @@ TEST(ChooseCandidate, WaitsForTheEndOfFailsafeMode) {
     cluster.primary = "pg1";
     cluster.members = {successor("pg1", false), successor("pg2", false)};
     cluster.members[0].can_take_over.reset();
-    cluster.members[1].reports_failsafe = true;
+    observe::set_notes(cluster.members[1], {.reports_failsafe = true});
     EXPECT_THAT(advice::choose_candidate(cluster).error().message,
                 HasSubstr("pg2 is still in failsafe mode"));
     cluster.primary.reset();
@@ -61,7 +62,7 @@ TEST(ChooseCandidate, PrefersAMemberThatHasLeftFailsafeMode) {
     cluster.primary = "pg1";
     cluster.members = {successor("pg1", false), successor("pg2", false), successor("pg3", false)};
     cluster.members[0].can_take_over.reset();
-    cluster.members[1].reports_failsafe = true;
+    observe::set_notes(cluster.members[1], {.reports_failsafe = true});
     EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg3");
     cluster.members[2].received_lsn = Lsn(1U << 30U);
     cluster.members[2].replayed_lsn = Lsn(1U << 29U);
@@ -75,7 +76,7 @@ TEST(LeaderChangeAdvice, HasNoSwitchoverUntilTheEndOfFailsafeMode) {
     cluster.members[0].can_take_over.reset();
     cluster.members[1].takes_over = cluster.members[1].takes_switchover = true;
     EXPECT_THAT(advice::leader_change_advice(cluster).value().command, HasSubstr("switchover"));
-    cluster.members[1].reports_failsafe = true;
+    observe::set_notes(cluster.members[1], {.reports_failsafe = true});
     EXPECT_EQ(advice::leader_change_advice(cluster).value().command, "");
 }
 

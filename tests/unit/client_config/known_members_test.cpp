@@ -24,8 +24,8 @@ protected:
         };
     }
 
-    static Discovery listing(const std::string& name, const std::string& host = "127.0.0.1") {
-        Discovery listed;
+    static RosterState listing(const std::string& name, const std::string& host = "127.0.0.1") {
+        RosterState listed;
         listed.found_at = wall_now();
         listed.members.push_back({.name = name,
                                   .scope = "demo",
@@ -35,6 +35,10 @@ protected:
         return listed;
     }
 
+    RosterState loaded(const Seeds& source) const {
+        return to_roster_state(client_config::load_known_members(source, around_));
+    }
+
     /// `gone` is the member that the last report had without a response.
     bool forget(const Seeds& source, const std::string& name, const std::string& gone) const {
         StatusReport report;
@@ -42,25 +46,23 @@ protected:
         cluster.scope = "demo";
         MemberHealth& row = cluster.members.emplace_back();
         row.discovered.name = row.name = gone;
-        roster::Roster roster(
-            to_roster_state(patroni::client_config::load_known_members(source, around_)));
+        roster::Roster roster(loaded(source));
         roster.on_report(report);
         const bool is_forgotten = roster.forget(name, "demo", wall_now()).value();
-        patroni::client_config::save_forgotten_members(source, to_public(roster.known()), around_);
+        patroni::client_config::save_forgotten_members(source, to_known(roster.known()), around_);
         return is_forgotten;
     }
 
     std::vector<std::string> known(const Seeds& source) const {
         std::vector<std::string> names;
-        for (const auto& member :
-             patroni::client_config::load_known_members(source, around_).members) {
-            names.push_back(*member.name + (member.is_forgotten ? " forgotten" : ""));
+        for (const RosterState state = loaded(source); const auto& member : state.members) {
+            names.push_back(*member.name + (member.memory.is_forgotten ? " forgotten" : ""));
         }
         return names;
     }
 
     void save(const Seeds& source, const std::string& name) const {
-        patroni::client_config::save_known_members(source, listing(name), around_);
+        patroni::client_config::save_known_members(source, to_known(listing(name)), around_);
     }
 
     client_config::Environment around_;
@@ -114,7 +116,8 @@ TEST_F(KnownMembers, AMemberOfTheSameNameElsewhereIsNotForgotten) {
     const Seeds other_cluster = *Seeds::etcd3("127.0.0.3:2379", "demo");
     save(source, "pg2");
     save(same_cluster, "pg2");
-    patroni::client_config::save_known_members(other_cluster, listing("pg2", "127.0.0.9"), around_);
+    patroni::client_config::save_known_members(other_cluster, to_known(listing("pg2", "127.0.0.9")),
+                                               around_);
     EXPECT_FALSE(forget(source, "pg2", "pg3")) << "it is there";
     EXPECT_TRUE(forget(source, "pg2", "pg2"));
     EXPECT_THAT(known(source), ElementsAre("pg2 forgotten"));
@@ -125,20 +128,20 @@ TEST_F(KnownMembers, AMemberOfTheSameNameElsewhereIsNotForgotten) {
 TEST_F(KnownMembers, AnotherStoreAtTheSameAddressHasOtherMembers) {
     const Seeds source = *Seeds::etcd3("127.0.0.1:2379", "demo");
     for (const char* store : {"1", "2"}) {
-        Discovery listed = listing(std::string("pg") + store);
+        RosterState listed = listing(std::string("pg") + store);
         listed.store.id = store;
-        patroni::client_config::save_known_members(source, listed, around_);
+        patroni::client_config::save_known_members(source, to_known(listed), around_);
     }
     EXPECT_THAT(known(source), ElementsAre("pg2"));
 }
 
 TEST_F(KnownMembers, OfAConfigurationOnlyTheSynchronousModeIsKept) {
     const Seeds source = *Seeds::etcd3("127.0.0.1:2379", "demo");
-    Discovery listed = listing("pg1");
+    RosterState listed = listing("pg1");
     listed.configs["demo"] =
         Value::object({{"synchronous_mode", "quorum"}, {"password", "secret"}});
-    patroni::client_config::save_known_members(source, listed, around_);
-    const auto configs = patroni::client_config::load_known_members(source, around_).configs;
+    patroni::client_config::save_known_members(source, to_known(listed), around_);
+    const auto configs = loaded(source).configs;
     EXPECT_EQ(*configs.at("demo").find("synchronous_mode"), Value("quorum"));
     EXPECT_EQ(configs.at("demo").find("password"), nullptr);
 }

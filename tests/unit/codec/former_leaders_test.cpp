@@ -1,6 +1,7 @@
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/roster_types.hpp"
+#include "roster/merge.hpp"
 
 #include <gtest/gtest.h>
 
@@ -142,18 +143,22 @@ TEST(VanishedMembers, OmitsForgottenMembers) {
 }
 
 TEST(VanishedMembers, SameAddressesAreARename) {
-    Known known;
+    roster::Members known;
     const auto now = at("2026-12-20T10:00:00+00:00");
-    known.remember({to_public(seen_as("pg3"))}, now);
-    known.remember({to_public(seen_as("db3"))}, now);
-    ASSERT_EQ(known.members.size(), 2U);
-    EXPECT_EQ(known.members[1].name, "pg3");
-    EXPECT_TRUE(known.members[1].is_forgotten);
+    WallTime listed_at = now;
+    const auto list = [&](const std::string& name, WallTime time) {
+        known = roster::merge_members({seen_as(name)}, known, std::exchange(listed_at, time), time);
+    };
+    list("pg3", now);
+    list("db3", now);
+    ASSERT_EQ(known.size(), 2U);
+    EXPECT_EQ(known[1].name, "pg3");
+    EXPECT_TRUE(known[1].memory.is_forgotten);
     const auto later = now + std::chrono::hours(24 * 30);
-    known.remember({to_public(seen_as("db3"))}, later);
-    EXPECT_EQ(known.members.size(), 2U) << "its slot may be there for as long";
-    known.remember({to_public(seen_as("pg3"))}, later);
-    EXPECT_FALSE(known.members[0].is_forgotten) << "it is back";
+    list("db3", later);
+    EXPECT_EQ(known.size(), 2U) << "its slot may be there for as long";
+    list("pg3", later);
+    EXPECT_FALSE(known[0].memory.is_forgotten) << "it is back";
 }
 
 }  // namespace

@@ -57,6 +57,10 @@ protected:
         return environment;
     }
 
+    patroni::RosterState cached_for(const patroni::Seeds& source) const {
+        return to_roster_state(patroni::client_config::load_known_members(source, with_cache()));
+    }
+
     std::unique_ptr<console::EventHistory> open_history() const {
         return console::EventHistory::open(file("history.db"),
                                            [](const std::string& line) { ADD_FAILURE() << line; })
@@ -86,8 +90,7 @@ TEST_P(StoredFiles, TellWhoMayComeToTheConsole) {
 }
 
 TEST_P(StoredFiles, TellWhichMembersWereFoundLast) {
-    const auto known = patroni::client_config::load_known_members(
-        patroni::Seeds::etcd3("127.0.0.1:2379", "demo").value(), with_cache());
+    const auto known = cached_for(patroni::Seeds::etcd3("127.0.0.1:2379", "demo").value());
     std::vector<std::string> names;
     for (const auto& member : known.members) {
         names.push_back(member.name.value() + " " + member.api.value().text() + " " +
@@ -146,7 +149,7 @@ protected:
 constexpr const char* k_shop_identifier = "7725529784178797970";
 constexpr const char* k_east_identifier = "7725529811357126166";
 
-std::vector<std::string> lines_of(const std::vector<patroni::DiscoveredMember>& members) {
+std::vector<std::string> lines_of(const std::vector<patroni::RosterEntry>& members) {
     std::vector<std::string> lines;
     for (const auto& member : members) {
         lines.push_back(member.scope.value() + " " + member.name.value() + " " +
@@ -171,8 +174,8 @@ void expect_past_time(patroni::WallTime time, const std::string& stored) {
 }
 
 TEST_F(StoredBy44b8e4a5, CacheKeepsContainersWithEqualAndUniqueNames) {
-    const auto known = patroni::client_config::load_known_members(
-        patroni::Seeds::registrator("etcd://127.0.0.1:2379/patroni-8008").value(), with_cache());
+    const auto known =
+        cached_for(patroni::Seeds::registrator("etcd://127.0.0.1:2379/patroni-8008").value());
 
     EXPECT_THAT(lines_of(known.members),
                 ElementsAre("east db1 http://127.0.0.1:8004 127.0.0.1:5404",
@@ -184,25 +187,24 @@ TEST_F(StoredBy44b8e4a5, CacheKeepsContainersWithEqualAndUniqueNames) {
     std::set<std::string> keys;
     for (const auto& member : known.members) {
         SCOPED_TRACE(member.api.value().text());
-        EXPECT_EQ(member.system_identifier,
+        EXPECT_EQ(member.memory.system_identifier,
                   member.scope == "shop" ? k_shop_identifier : k_east_identifier);
         EXPECT_EQ(member.alias, member.name.value());
-        EXPECT_FALSE(member.seen_at || member.silent_since || member.is_forgotten);
+        EXPECT_FALSE(member.seen_at || member.memory.silent_since || member.memory.is_forgotten);
         // The file has only the name of each leader, which fits all containers of "shop".
-        EXPECT_EQ(member.notes.was_primary, member.name == "db1");
-        keys.insert(member.notes.key);
+        EXPECT_EQ(member.memory.was_primary, member.name == "db1");
+        keys.insert(member.memory.key);
     }
     EXPECT_EQ(keys.size(), known.members.size());
 }
 
 TEST_F(StoredBy44b8e4a5, CacheKeepsTheDcsOfAStandbyCluster) {
-    const auto known = patroni::client_config::load_known_members(
-        patroni::Seeds::etcd3("127.0.0.1:2379", "west").value(), with_cache());
+    const auto known = cached_for(patroni::Seeds::etcd3("127.0.0.1:2379", "west").value());
 
     ASSERT_THAT(lines_of(known.members),
                 ElementsAre("west west1 http://127.0.0.1:8006 127.0.0.1:5406"));
-    EXPECT_EQ(known.members.front().led_by, "west1");
-    EXPECT_EQ(known.members.front().system_identifier, k_east_identifier);
+    EXPECT_EQ(known.members.front().memory.led_by, "west1");
+    EXPECT_EQ(known.members.front().memory.system_identifier, k_east_identifier);
     EXPECT_THAT(known.configs.at("west").find("synchronous_mode"),
                 ::testing::Pointee(patroni::Value(false)));
     EXPECT_EQ(known.store.id, "17487600843014386348");
@@ -243,12 +245,12 @@ TEST_F(StoredBy44b8e4a5, HistoryKeepsTheLimitsOfAnOutage) {
 TEST_F(StoredBy44b8e4a5, HistoryKeepsAVanishedMember) {
     console::EventLog log;
     log.set_history(open_history());
-    const auto vanished = to_public(log.vanished("etcd3", "shop"));
+    const auto vanished = log.vanished("etcd3", "shop");
 
     ASSERT_THAT(lines_of(vanished), ElementsAre("shop shop1 http://127.0.0.1:8001 127.0.0.1:5401"));
-    EXPECT_EQ(vanished.front().led_by, "shop1");
+    EXPECT_EQ(vanished.front().memory.led_by, "shop1");
     expect_past_time(vanished.front().seen_at.value(), "2026-12-31T18:02:05.697Z");
-    expect_past_time(vanished.front().silent_since.value(), "2026-12-31T18:01:47.311Z");
+    expect_past_time(vanished.front().memory.silent_since.value(), "2026-12-31T18:01:47.311Z");
     EXPECT_EQ(log.all().size(), 1U);  // The failover.
 }
 
@@ -288,16 +290,16 @@ protected:
 };
 
 TEST_F(StoredBy030, CacheKeepsContainers) {
-    const auto known = patroni::client_config::load_known_members(
-        patroni::Seeds::registrator("etcd://127.0.0.1:56111/patroni-8008").value(), with_cache());
+    const auto known =
+        cached_for(patroni::Seeds::registrator("etcd://127.0.0.1:56111/patroni-8008").value());
 
     ASSERT_THAT(lines_of(known.members),
                 ElementsAre("shop container-pg1 http://127.0.0.1:43347 127.0.0.1:46723",
                             "shop container-pg2 http://127.0.0.1:45771 127.0.0.1:51571",
                             "shop container-pg3 http://127.0.0.1:40817 127.0.0.1:57065"));
-    EXPECT_TRUE(known.members[0].notes.was_primary);
-    EXPECT_EQ(known.members[0].notes.key, "762876273594537");
-    EXPECT_EQ(known.members[1].led_by, "pg1");
+    EXPECT_TRUE(known.members[0].memory.was_primary);
+    EXPECT_EQ(known.members[0].memory.key, "762876273594537");
+    EXPECT_EQ(known.members[1].memory.led_by, "pg1");
 }
 
 TEST_F(StoredBy030, HistoryKeepsAnOutageAndTheLeader) {
@@ -320,15 +322,15 @@ protected:
 TEST_F(StoredBy040, CacheKeepsContainers) {
     const auto seeds =
         patroni::Seeds::registrator("etcd://127.0.0.1:18811/dingo-postgresql95-8008").value();
-    const auto known = patroni::client_config::load_known_members(seeds, with_cache());
+    const auto known = cached_for(seeds);
 
     const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
     ASSERT_THAT(lines_of(known.members),
                 ElementsAre(prefix + "000000000001 http://127.0.0.1:22935 127.0.0.1:18154",
                             prefix + "000000000002 http://127.0.0.1:24230 127.0.0.1:17534",
                             prefix + "000000000003 http://127.0.0.1:21331 127.0.0.1:30669"));
-    EXPECT_EQ(known.members[0].led_by, "node2");
-    EXPECT_TRUE(known.members[1].notes.was_primary);
+    EXPECT_EQ(known.members[0].memory.led_by, "node2");
+    EXPECT_TRUE(known.members[1].memory.was_primary);
 }
 
 TEST_F(StoredBy040, HistoryKeepsAMeasuredOutageAndTheLeader) {
@@ -353,17 +355,17 @@ protected:
 TEST_F(StoredBy050, CacheKeepsAForgottenContainer) {
     const auto seeds =
         patroni::Seeds::registrator("etcd://127.0.0.1:26407/dingo-postgresql95-8008").value();
-    const auto known = patroni::client_config::load_known_members(seeds, with_cache());
+    const auto known = cached_for(seeds);
 
     const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
     ASSERT_THAT(lines_of(known.members),
                 ElementsAre(prefix + "000000000001 http://127.0.0.1:15793 127.0.0.1:31438",
                             prefix + "000000000002 http://127.0.0.1:27121 127.0.0.1:18389",
                             prefix + "000000000003 http://127.0.0.1:29856 127.0.0.1:31965"));
-    EXPECT_TRUE(known.members[0].notes.was_primary);
-    EXPECT_TRUE(known.members[1].is_forgotten);
-    EXPECT_FALSE(known.members[2].is_forgotten);
-    EXPECT_EQ(known.members[2].led_by, "node1");
+    EXPECT_TRUE(known.members[0].memory.was_primary);
+    EXPECT_TRUE(known.members[1].memory.is_forgotten);
+    EXPECT_FALSE(known.members[2].memory.is_forgotten);
+    EXPECT_EQ(known.members[2].memory.led_by, "node1");
 }
 
 TEST_F(StoredBy050, HistoryKeepsAnOutageAndAnOpenProblem) {
@@ -390,17 +392,17 @@ protected:
 TEST_F(StoredBy060, CacheKeepsASilentPrimary) {
     const auto seeds =
         patroni::Seeds::registrator("etcd://127.0.0.1:19372/dingo-postgresql95-8008").value();
-    const auto known = patroni::client_config::load_known_members(seeds, with_cache());
+    const auto known = cached_for(seeds);
 
     const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
     ASSERT_THAT(lines_of(known.members),
                 ElementsAre(prefix + "000000000001 http://127.0.0.1:26518 127.0.0.1:24145",
                             prefix + "000000000002 http://127.0.0.1:16364 127.0.0.1:31072",
                             prefix + "000000000003 http://127.0.0.1:22880 127.0.0.1:27426"));
-    EXPECT_FALSE(known.members[0].silent_since);
-    EXPECT_TRUE(known.members[1].silent_since);
-    EXPECT_TRUE(known.members[1].notes.was_primary);
-    EXPECT_EQ(known.members[2].led_by, "node1");
+    EXPECT_FALSE(known.members[0].memory.silent_since);
+    EXPECT_TRUE(known.members[1].memory.silent_since);
+    EXPECT_TRUE(known.members[1].memory.was_primary);
+    EXPECT_EQ(known.members[2].memory.led_by, "node1");
 }
 
 TEST_F(StoredBy060, HistoryKeepsWhichOutageIsUnconfirmed) {

@@ -1,3 +1,5 @@
+#include "base/logging.hpp"
+#include "codec/roster_types.hpp"
 #include "support/failure_of.hpp"
 #include "support/store_samples.hpp"
 #include "unit/entry_points/fake_member.hpp"
@@ -217,7 +219,7 @@ TEST(BlockingClient, TraceHasNoSecrets) {
     auto seeds = Seeds::etcd3("user:password-hush@" + store.text()).value();
     std::string lines;
     ClientOptions options;
-    options.trace = [&](std::string_view line) { lines += std::string(line) + "\n"; };
+    options.log = trace_log([&](std::string_view line) { lines += std::string(line) + "\n"; });
     Client client(std::move(seeds), options);
     EXPECT_EQ(failure_of([&] { client.discover(); }).kind, ErrorKind::not_found);
     ASSERT_EQ(store.requests().size(), 3U) << "the diagnosis also reads with the v2 API";
@@ -233,7 +235,7 @@ TEST(BlockingClient, AcceptsOnlyNodesOfTheSameDcs) {
     });
     for (const auto* id : {"7", "8"}) {
         ClientOptions options;
-        options.known.store = {.id = id, .nodes = {{false, node.address()}}};
+        options.known = to_known({.store = {.id = id, .nodes = {{false, node.address()}}}});
         Client client(Seeds::etcd3("127.0.0.1:1", "demo").value(), options);
         const Error error = failure_of([&] { client.discover(); });
         EXPECT_EQ(error.kind,

@@ -1,3 +1,4 @@
+#include "base/logging.hpp"
 #include "support/scripted_server.hpp"
 
 #include <patroni/client.hpp>
@@ -30,12 +31,12 @@ TEST(BlockingCall, TheWaitForAnotherThreadIsPartOfItsTimeout) {
     std::promise<void> release;
     std::once_flag once;
     ClientOptions options;
-    options.trace = [&](std::string_view) {
+    options.log = trace_log([&](std::string_view) {
         std::call_once(once, [&] {
             running.set_value();
             release.get_future().wait_for(30s);
         });
-    };
+    });
     Client client(Seeds::members(closed_port().text()).value(), options);
     auto first = std::async(std::launch::async, [&] { client.status(60s); });
     running.get_future().wait();

@@ -1,6 +1,8 @@
 // The library keeps working after a callback of the user has thrown.
+#include "base/logging.hpp"
+
 #include <patroni/asio.hpp>
-#include <patroni/operations.hpp>
+#include <patroni/maintenance.hpp>
 #include <patroni/simulator.hpp>
 
 #include <boost/asio/io_context.hpp>
@@ -86,7 +88,7 @@ TEST_F(CallbackException, OfASelectionOrAPoolDoesNotStopTheMonitor) {
 }
 
 TEST_F(CallbackException, OfATraceDoesNotStopTheMonitor) {
-    const Monitor monitor{runtime_, seeds(), {.trace = throwing()}};
+    const Monitor monitor{runtime_, seeds(), {.log = trace_log(throwing())}};
     ASSERT_TRUE(run_until_writable(monitor, "pg1"));
     sim_.promote("pg2");
     EXPECT_TRUE(run_until_writable(monitor, "pg2"));
@@ -96,10 +98,10 @@ TEST_F(CallbackException, OfATraceDoesNotStopTheMonitor) {
 TEST_F(CallbackException, OnTheMonitorsOwnThreadIsTraced) {
     std::vector<std::string> lines;
     {
-        Monitor monitor{seeds(), {.trace = [&](std::string_view line) {
-                            lines.emplace_back(line);
-                            throw Thrown();
-                        }}};
+        Monitor monitor{seeds(), {.log = trace_log([&](std::string_view line) {
+                                      lines.emplace_back(line);
+                                      throw Thrown();
+                                  })}};
         monitor.start_events(throwing());
         PoolGuard guard{monitor, {}};
         guard.on_clear(throwing());
@@ -120,23 +122,16 @@ TEST_F(CallbackException, DoesNotEndAWatch) {
         }
         throw Thrown();
     });
-    Operations operations{runtime_, seeds()};
-    std::optional<std::string> planned;
-    operations.start_watch(Operations(seeds()).prepare("batman", SwitchLeader{}),
-                           [&](const std::shared_ptr<const Cluster>& cluster) {
-                               planned = cluster->leader;
-                               throw Thrown();
-                           });
-    ASSERT_TRUE(run_until([&] { return stored == "pg1" && planned == "pg1"; }));
+    ASSERT_TRUE(run_until([&] { return stored == "pg1"; }));
     sim_.promote("pg2");
-    EXPECT_TRUE(run_until([&] { return stored == "pg2" && planned == "pg2"; }));
+    EXPECT_TRUE(run_until([&] { return stored == "pg2"; }));
 }
 
 TEST_F(CallbackException, DoesNotDisturbOtherCalls) {
     Client client{runtime_, seeds()};
     Store store{runtime_, seeds()};
     Member member{runtime_, {false, sim_.api("pg1")}};
-    Operations operations{runtime_, seeds()};
+    Maintenance maintenance{runtime_, seeds()};
     int succeeded = 0;
     const auto done = [&](const auto& result) {
         succeeded += result ? 1 : 0;
@@ -146,7 +141,7 @@ TEST_F(CallbackException, DoesNotDisturbOtherCalls) {
         client.start_status(k_ample, done);
         store.start_clusters("batman", k_ample, done);
         member.start(GetStatus{}, {.timeout = k_ample}, done);
-        operations.start_prepare("batman", SwitchLeader{}, std::nullopt, done);
+        maintenance.start(Switchover{}, {.scope = "batman", .dry_run = true}, done);
     }
     EXPECT_TRUE(run_until([&] { return caught_ == 12; }));
     EXPECT_EQ(succeeded, 12);
@@ -154,11 +149,11 @@ TEST_F(CallbackException, DoesNotDisturbOtherCalls) {
 
 TEST_F(CallbackException, EndsOnlyTheCurrentBlockingCall) {
     bool is_throwing = true;
-    Store store{seeds(), {.trace = [&](std::string_view) {
-                    if (is_throwing) {
-                        throw Thrown();
-                    }
-                }}};
+    Store store{seeds(), {.log = trace_log([&](std::string_view) {
+                              if (is_throwing) {
+                                  throw Thrown();
+                              }
+                          })}};
     EXPECT_THROW(store.clusters("batman"), Thrown);
     is_throwing = false;
     EXPECT_EQ(store.clusters("batman").size(), 1U);
@@ -167,7 +162,7 @@ TEST_F(CallbackException, EndsOnlyTheCurrentBlockingCall) {
 TEST_F(CallbackException, DoesNotStopAnAsioMonitor) {
     boost::asio::io_context io;
     const AsioLoop loop;
-    AsioMonitor monitor{io.get_executor(), loop, seeds(), {.trace = throwing()}};
+    AsioMonitor monitor{io.get_executor(), loop, seeds(), {.log = trace_log(throwing())}};
     const auto guard = monitor.guard();
     guard->on_clear(throwing());
     const Selector primary;

@@ -5,8 +5,8 @@
 #include "transport/no_fork.hpp"
 
 #include <patroni/asio.hpp>
+#include <patroni/maintenance.hpp>
 #include <patroni/member_group.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/simulator.hpp>
 
 #include <boost/asio/io_context.hpp>
@@ -92,13 +92,11 @@ TEST_F(Fork, AMonitorFailsInTheChildAndContinuesInTheParent) {
 TEST_F(Fork, BlockingObjectsFailInTheChildAndCanBeReplaced) {
     Client client{seeds_};
     Store store{seeds_};
-    Operations operations{seeds_};
     Member member{api_};
     MemberGroup group{{api_}};
     const std::vector<std::function<void()>> calls = {
         [&] { client.status(k_ample); },
         [&] { store.clusters("batman", k_ample); },
-        [&] { operations.prepare("batman", SwitchLeader{}); },
         [&] { member.call(GetStatus{}, {.timeout = k_ample}); },
         [&] { group.first_good(GetStatus{}, {.timeout = k_ample}); },
     };
@@ -108,7 +106,6 @@ TEST_F(Fork, BlockingObjectsFailInTheChildAndCanBeReplaced) {
         std::ranges::for_each(calls, expect_refusal);
         client = Client{seeds_};
         store = Store{seeds_};
-        operations = Operations{seeds_};
         member = Member{api_};
         group = MemberGroup{{api_}};
         call_all();

@@ -1,4 +1,8 @@
 // GET /patroni blocks a thread of Patroni while its PostgreSQL is hung, so clients do not send it.
+#include "base/logging.hpp"
+#include "codec/roster_types.hpp"
+#include "observe/member_notes.hpp"
+
 #include <patroni/client.hpp>
 #include <patroni/member.hpp>
 #include <patroni/monitor.hpp>
@@ -30,7 +34,7 @@ protected:
         for (auto limit = 300ms;; limit *= 2) {
             try {
                 const MemberHealth found = *client.status(limit).clusters.at(0).find(member);
-                if (found.is_postgres_hung || limit > 30s) {
+                if (observe::notes_of(found).is_postgres_hung || limit > 30s) {
                     return found;
                 }
             } catch (const Failure&) {
@@ -50,10 +54,11 @@ TEST_F(ClientsOfAHungPostgres, ARepeatedStatusDoesNotQueryItsPatroniUntilItRespo
     sim_.hang_postgres("pg2");
     const auto before = sim_.traffic("pg2").requests;
     const MemberHealth hung = until_hung(client, "pg2");
-    EXPECT_TRUE(hung.is_postgres_hung);
+    EXPECT_TRUE(observe::notes_of(hung).is_postgres_hung);
     EXPECT_THAT(hung.reasons, ::testing::ElementsAre("no_answer"));
     // This does not take the minute, because the first connection is still unanswered.
-    EXPECT_TRUE(client.status(60s).clusters.at(0).find("pg2")->is_postgres_hung);
+    EXPECT_TRUE(
+        observe::notes_of(client.status(60s).clusters.at(0).member("pg2")).is_postgres_hung);
     EXPECT_EQ(sim_.traffic("pg2").requests, before);
 
     sim_.hang_postgres("pg2", false);
@@ -64,16 +69,16 @@ TEST_F(ClientsOfAHungPostgres, ARepeatedStatusDoesNotQueryItsPatroniUntilItRespo
 }
 
 TEST_F(ClientsOfAHungPostgres, ANewRunChecksAMemberThatDidNotRespondToTheLastOne) {
-    Known known = Client(dcs()).discover(60s);
+    RosterState known{.members = to_entries(Client(dcs()).discover(60s).members)};
     known.found_at =
         std::chrono::time_point_cast<WallTime::duration>(std::chrono::system_clock::now());
-    known.members.at(1).silent_since = known.found_at;
+    known.members.at(1).memory.silent_since = known.found_at;
     sim_.hang_postgres("pg2");
     const auto before = sim_.traffic("pg2").requests;
     ClientOptions options;
-    options.known = known;
+    options.known = to_known(known);
     Client client(dcs(), options);
-    EXPECT_TRUE(until_hung(client, "pg2").is_postgres_hung);
+    EXPECT_TRUE(observe::notes_of(until_hung(client, "pg2")).is_postgres_hung);
     EXPECT_EQ(sim_.traffic("pg2").requests, before);
 }
 
@@ -82,7 +87,7 @@ TEST_F(ClientsOfAHungPostgres, AMemberUrlIsCheckedAfterItsKeyHasExpired) {
     client.status(60s);
     sim_.hang_postgres("pg2");
     const auto before = sim_.traffic("pg2").requests;
-    EXPECT_TRUE(until_hung(client, "pg2").is_postgres_hung);
+    EXPECT_TRUE(observe::notes_of(until_hung(client, "pg2")).is_postgres_hung);
     sim_.expire();
     sim_.promote("pg3");  // So that the client reads the list of members again.
     for (int round = 0; round < 3; ++round) {
@@ -94,11 +99,11 @@ TEST_F(ClientsOfAHungPostgres, AMemberUrlIsCheckedAfterItsKeyHasExpired) {
 TEST_F(ClientsOfAHungPostgres, AMemberUrlIsNotQueriedWhenTheOtherMembersFail) {
     std::vector<std::string> trace;
     ClientOptions options;
-    options.trace = [&](std::string_view line) { trace.emplace_back(line); };
+    options.log = trace_log([&](std::string_view line) { trace.emplace_back(line); });
     Client client(Seeds::api(url("pg1") + "," + url("pg2")).value(), options);
     client.status(60s);
     sim_.hang_postgres("pg1");
-    EXPECT_TRUE(until_hung(client, "pg1").is_postgres_hung);
+    EXPECT_TRUE(observe::notes_of(until_hung(client, "pg1")).is_postgres_hung);
     sim_.kill("pg2");
     sim_.kill("pg3");
     trace.clear();

@@ -71,15 +71,12 @@ TEST_F(Logging, WarnsOnceOfEachOutageOfAMember) {
     }
 }
 
-TEST_F(Logging, AndATraceEachGetTheirOwnLines) {
-    std::vector<std::string> lines;
-    Member member(sim_.api("pg1").text(),
-                  {.trace = [&](std::string_view line) { lines.emplace_back(line); },
-                   .log = log(LogLevel::debug)});
-    member.call(GetStatus{});
-    ASSERT_EQ(events_.size(), 1U);
-    EXPECT_THAT(lines, Contains(HasSubstr("request sent")));
-    EXPECT_THAT(lines, Not(Contains(events_[0].message)));
+TEST_F(Logging, HasTheStepsOfARequestOnlyAtTheMostDetailedLevel) {
+    const auto step = ::testing::Field(&LogEvent::message, HasSubstr("request sent"));
+    Member(sim_.api("pg1").text(), {.log = log(LogLevel::debug)}).call(GetStatus{});
+    EXPECT_THAT(events_, ::testing::ElementsAre(Not(step)));
+    Member(sim_.api("pg1").text(), {.log = log(LogLevel::trace)}).call(GetStatus{});
+    EXPECT_THAT(events_, Contains(step));
 }
 
 TEST_F(Logging, OfAMonitorHasItsEvents) {
@@ -95,7 +92,7 @@ TEST_F(Logging, OfAMonitorHasItsEvents) {
 }
 
 TEST_F(Logging, OfATaskCoversTheDcsAndTheMembers) {
-    Maintenance(seeds(), {.member = {.log = log(LogLevel::debug)}}).run(Change{ReloadMembers{}});
+    Maintenance(seeds(), {.member = {.log = log(LogLevel::debug)}}).run(ReloadMembers{});
     for (const char* path : {"/v3/kv/range", "/patroni", "/reload"}) {
         EXPECT_THAT(events_, Contains(Field(&LogEvent::message, HasSubstr(path))));
     }

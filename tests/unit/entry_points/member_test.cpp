@@ -1,3 +1,4 @@
+#include "base/logging.hpp"
 #include "support/failure_of.hpp"
 #include "support/scripted_server.hpp"
 
@@ -98,7 +99,7 @@ TEST(Member, SendsCredentialsOnlyWithWrites) {
     FakeApi api("4.1.5", python_answer(202, "reload scheduled", "text/html"));
     std::string trace;
     MemberOptions options{.user = "admin", .password = Secret("top:secret")};
-    options.trace = [&](std::string_view line) { trace.append(line).append("\n"); };
+    options.log = trace_log([&](std::string_view line) { trace.append(line).append("\n"); });
     auto member = api.member(options);
     member.call(GetStatus{});
     EXPECT_EQ(member.call(Reload{}).data.kind, OutcomeKind::done);
@@ -341,11 +342,11 @@ TEST(Member, DestroyedBeforeARetry) {
     Runtime runtime;
     std::optional<Member> member;
     MemberOptions options;
-    options.trace = [&](std::string_view line) {
+    options.log = trace_log([&](std::string_view line) {
         if (line.find("connect_refused") != std::string_view::npos) {
             runtime.post([&] { runtime.post([&] { member.reset(); }); });
         }
-    };
+    });
     member.emplace(runtime, Origin{false, closed_port()}, options);
     int calls = 0;
     member->start(GetStatus{}, {.timeout = std::chrono::seconds(5), .attempts = 100},

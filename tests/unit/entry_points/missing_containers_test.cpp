@@ -1,4 +1,6 @@
 // Registrator removes the entry of a container that has ended.
+#include "base/wall_now.hpp"
+#include "codec/roster_types.hpp"
 #include "support/test_with_folder.hpp"
 #include "unit/patctl/command_line.hpp"
 
@@ -125,14 +127,11 @@ TEST_F(EndedContainers, AreNotHiddenByAFormerLeaderThatIsStillListed) {
 
 TEST_F(EndedContainersOfOldPatroni, AreNoMembersForRouting) {
     const Seeds seeds = Seeds::registrator(url_).value();
-    Known known;
-    known.remember(
-        {{.name = "container-pg3",
-          .scope = "batman",
-          .api = Origin{false, sim_.api("pg3")},
-          .postgres = sim_.postgres("pg3"),
-          .registrator = {}}},
-        std::chrono::time_point_cast<WallTime::duration>(std::chrono::system_clock::now()));
+    const Known known = to_known({.members = {{.name = "container-pg3",
+                                               .scope = "batman",
+                                               .api = Origin{false, sim_.api("pg3")},
+                                               .postgres = sim_.postgres("pg3")}},
+                                  .found_at = wall_now()});
     end_container_of("pg3");
     Client client(seeds, {.known = known});
     ASSERT_THAT(gone_members(client), ElementsAre("container-pg3"));

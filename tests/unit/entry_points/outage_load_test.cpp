@@ -1,6 +1,7 @@
 // Which requests the servers get while they are in trouble.
 #include "base/wall_now.hpp"
 #include "client_config/known_members.hpp"
+#include "codec/roster_types.hpp"
 #include "discovery/discover.hpp"
 #include "monitor/known_members_writer.hpp"
 #include "status/seed_members.hpp"
@@ -9,8 +10,8 @@
 #include "support/test_with_folder.hpp"
 
 #include <patroni/client.hpp>
+#include <patroni/maintenance.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/simulator.hpp>
 
 #include <boost/asio/io_context.hpp>
@@ -138,13 +139,19 @@ TEST_P(LoadWithoutDcsSource, AHungMemberGetsOneRequest) {
 }
 
 TEST_P(LoadWithoutDcsSource, AVerificationSendsAHungMemberOneRequest) {
-    Operations operations{seeds_of(member_, GetParam())};
-    const OperationPlan plan = operations.prepare("", SetPause{});
-    EXPECT_EQ(member_.count("/config"), 1);
-    const auto before = member_.count("/patroni");
-    member_.is_hung = true;
-    const auto start = std::chrono::steady_clock::now();
-    EXPECT_EQ(operations.verify(plan, {}, 6s).kind, OutcomeKind::unknown);
+    auto before = member_.count("/patroni");
+    auto start = std::chrono::steady_clock::now();
+    const auto hang = [&](const ChangeReport&) {
+        EXPECT_EQ(member_.count("/config"), 1);
+        before = member_.count("/patroni");
+        start = std::chrono::steady_clock::now();
+        member_.is_hung = true;
+        return true;
+    };
+    const ChangeReport report = Maintenance(seeds_of(member_, GetParam()))
+                                    .run(SetPause{}, {.timeout = 6s}, {.confirm = hang});
+    ASSERT_TRUE(member_.is_hung);
+    EXPECT_FALSE(report.is_verified);
     const auto allowed = 1 + (std::chrono::steady_clock::now() - start) / 12s;
     EXPECT_LE(member_.count("/patroni") - before, allowed);
 }
@@ -309,12 +316,9 @@ TEST(TimeLimitOfStatus, LeavesTheHandshakeOfAMemberAllOfItsTime) {
 
 TEST(LoadWithALostDcs, MembersGetOnlyStatusRequests) {
     LonePrimary member;  // It still has its DCS, but the client cannot know that.
-    Known known;
-    known.members.push_back({.name = "pg1",
-                             .scope = "demo",
-                             .api = member.api(),
-                             .postgres = closed_port(),
-                             .registrator = {}});
+    const Known known = to_known(
+        {.members = {
+             {.name = "pg1", .scope = "demo", .api = member.api(), .postgres = closed_port()}}});
     const Seeds seeds = Seeds::etcd3(closed_port().text(), "demo").value();
     ClientOptions options;
     options.known = known;
@@ -422,7 +426,7 @@ TEST(StartInFailsafeMode, FindsAPrimaryWhoseKeysHaveExpired) {
     sim.put(SimulatedStore::etcd3, "/service/batman/config",
             R"({"ttl": 30, "failsafe_mode": true})");
     sim.advance(30s);
-    const Known known = Client(seeds).discover(30s);
+    const Known known = to_known({.members = to_entries(Client(seeds).discover(30s).members)});
     sim.partition("pg1");
     sim.advance(60s);
     ASSERT_EQ(sim.leader(), std::nullopt);
@@ -450,7 +454,7 @@ TEST_F(RestartWithoutDcs, FindsTheMembersOfTheEarlierMonitor) {
         Monitor earlier{runtime, seeds};
         keep_known_members(runtime, earlier, seeds, environment);
         const auto known = [&] { return client_config::load_known_members(seeds, environment); };
-        for (int turn = 0; turn < 3000 && known().members.size() < 3; ++turn) {
+        for (int turn = 0; turn < 3000 && to_roster_state(known()).members.size() < 3; ++turn) {
             runtime.run_for(10ms);
         }
         sim.fault_etcd(Fault::refuse());

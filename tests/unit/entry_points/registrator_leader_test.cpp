@@ -32,9 +32,10 @@ protected:
         sim_.advance(40s);
     }
     OperationPlan plan_failover(bool requires_catch_up) const {
-        const FailOver action{
-            .candidate = "pg2", .accept_data_loss = true, .requires_catch_up = requires_catch_up};
-        return Maintenance(seeds_).run(Change{action}, {.dry_run = true}).plan;
+        const Failover action{.candidate = "pg2", .requires_catch_up = requires_catch_up};
+        return Maintenance(seeds_)
+            .run(action, {.accept = {.data_loss = true}, .dry_run = true})
+            .plan;
     }
     ClusterStatus status() const { return Client(seeds_).status(30s).clusters.at(0); }
 

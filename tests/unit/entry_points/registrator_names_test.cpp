@@ -1,11 +1,11 @@
 // Registrator's keys have the names of containers, and Patroni needs those of its members.
 #include "base/wall_now.hpp"
+#include "observe/member_identity.hpp"
 #include "support/version_name.hpp"
 
 #include <patroni/client.hpp>
 #include <patroni/maintenance.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/pool_guard.hpp>
 #include <patroni/simulator.hpp>
 
@@ -23,6 +23,11 @@ namespace {
 
 using namespace std::chrono_literals;
 
+template <class Task>
+OperationPlan plan_of(const Seeds& seeds, const Task& task) {
+    return Maintenance(seeds).run(task, {.dry_run = true}).plan;
+}
+
 class ThroughRegistrator : public ::testing::TestWithParam<std::string> {
 protected:
     ThroughRegistrator() {
@@ -39,6 +44,34 @@ TEST_P(ThroughRegistrator, StatusHasEitherName) {
     ClientOptions options;
     options.uses_member_names = true;
     EXPECT_EQ(Client(seeds_, options).status(30s).clusters.at(0).primary, "pg1");
+}
+
+TEST_P(ThroughRegistrator, AClusterIsLedByEitherName) {
+    for (const bool uses_member_names : {false, true}) {
+        Client client(seeds_, {.uses_member_names = uses_member_names});
+        const ClusterStatus cluster = client.status(30s).cluster("batman");
+        EXPECT_TRUE(cluster.is_led_by("container-pg1"));
+        EXPECT_TRUE(cluster.is_led_by("pg1"));
+        for (const char* other : {"container-pg2", "pg2", "pg9", ""}) {
+            EXPECT_FALSE(cluster.is_led_by(other)) << other;
+        }
+    }
+}
+
+TEST_P(ThroughRegistrator, TheNamesOfTheSourceCanBeRestored) {
+    const ClusterStatus restored = observe::with_source_names(
+        Client(seeds_, {.uses_member_names = true}).status(30s).cluster("batman"));
+    EXPECT_EQ(restored.primary, "container-pg1");
+    const MemberHealth& replica = restored.member("pg2");
+    EXPECT_EQ(replica.name, "container-pg2");
+    EXPECT_EQ(replica.discovered.name, "container-pg2");
+    EXPECT_EQ(replica.discovered.alias, "container-pg2");
+}
+
+TEST_P(ThroughRegistrator, ThePublishedMembersOfAPlanHaveEitherName) {
+    const Cluster seen = plan_of(seeds_, ReloadMembers{}).seen;
+    ASSERT_NE(seen.find("pg2"), nullptr);
+    EXPECT_EQ(seen.find("container-pg2"), seen.find("pg2"));
 }
 
 TEST_P(ThroughRegistrator, AProbeConfirmsThePrimary) {
@@ -61,11 +94,10 @@ TEST_P(ThroughRegistrator, AProbeConfirmsThePrimary) {
 }
 
 TEST_P(ThroughRegistrator, ASwitchoverHasTheNamesOfPatroni) {
-    Operations operations{seeds_};
-    const OperationPlan plan = operations.prepare("", SwitchLeader{.candidate = "container-pg2"});
-    EXPECT_EQ(operations.prepare("", SwitchLeader{.candidate = "pg2"}).summary, plan.summary);
-    const OperationResult result = operations.execute(plan);
-    EXPECT_TRUE(result.outcome.as_asked()) << to_line(result.outcome);
+    const OperationPlan plan = plan_of(seeds_, Switchover{.candidate = "container-pg2"});
+    EXPECT_EQ(plan_of(seeds_, Switchover{.candidate = "pg2"}).summary, plan.summary);
+    const ChangeReport report = Maintenance(seeds_).run(Switchover{.candidate = "pg2"});
+    EXPECT_TRUE(report.succeeded()) << report;
     EXPECT_EQ(sim_.leader(), "pg2");
 }
 
@@ -103,15 +135,19 @@ TEST_P(ThroughRegistrator, EachTaskAcceptsEitherName) {
 
         const WaitFor running{
             .state = WaitFor::State::member_state, .member = name, .member_state = "running"};
-        EXPECT_EQ(maintenance.run(running, {.timeout = 60s}).find(name)->name, "container-pg1");
+        EXPECT_EQ(maintenance.run(running, {.timeout = 60s}).member(name).name, "container-pg1");
     }
 }
 
 TEST_P(ThroughRegistrator, ANewLeaderHasBothNames) {
-    const auto report = Maintenance(seeds_).run(Change{SwitchLeader{.candidate = "container-pg2"}});
+    const auto report = Maintenance(seeds_).run(Switchover{.candidate = "container-pg2"});
     ASSERT_TRUE(report.succeeded());
     EXPECT_EQ(report.outcome->new_leader, "pg2");
     EXPECT_EQ(report.outcome->new_leader_alias, "container-pg2");
+    const ClusterStatus& after = report.status_after.value();
+    EXPECT_EQ(after.primary, Client(seeds_).status(30s).cluster("batman").primary);
+    EXPECT_TRUE(after.is_led_by("pg2"));
+    EXPECT_TRUE(after.is_led_by("container-pg2"));
 }
 
 TEST(UnreachableContainer, MayHaveAScheduledRestart) {
@@ -120,7 +156,7 @@ TEST(UnreachableContainer, MayHaveAScheduledRestart) {
     sim.register_in_etcd("pg");
     sim.fault("pg3", Fault::refuse());
     Maintenance maintenance{Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value()};
-    const auto report = maintenance.run(Change{CancelRestarts{}}, {.dry_run = true});
+    const auto report = maintenance.run(CancelRestarts{}, {.dry_run = true});
     ASSERT_EQ(report.plan.requests.size(), 1U);
     EXPECT_EQ(report.plan.requests[0].member, "pg3");
 }
@@ -130,9 +166,8 @@ TEST(AnnouncedSwitchover, HoldsTheWritesToAContainer) {
     sim.add_cluster({});
     sim.register_in_etcd("pg");
     const Seeds seeds = Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value();
-    Operations operations{seeds};
     const WallTime at = std::max(sim.now(), wall_now()) + 30min;
-    operations.execute(operations.prepare("", SwitchLeader{.at = at}));
+    Maintenance(seeds).run(Switchover{.at = at}, {.waits = false});
     Monitor monitor{seeds, {.planned_hold = 1h}};
     monitor.select({.target = Selector::Target::replica}, 30s);
     EXPECT_THAT([&] { monitor.select({}, 1s); },
@@ -183,7 +218,7 @@ TEST_P(ThroughRegistrator, AKeyWithAServiceIdIsNoMemberName) {
     sim_.put(SimulatedStore::etcd2, "/other/first", sim_.api("pg1").text());
     const Seeds seeds = Seeds::registrator("etcd://" + sim_.etcd().text() + "/other").value();
     EXPECT_EQ(Client(seeds).status(30s).clusters.at(0).primary, "first");
-    EXPECT_EQ(Operations(seeds).prepare("", RestartMembers{}).requests.at(0).member, "pg1");
+    EXPECT_EQ(plan_of(seeds, RestartMembers{}).requests.at(0).member, "pg1");
 }
 
 TEST(WithoutMemberNames, ALeaderChangeIsRefusedWithTheSourceThatWorks) {
@@ -193,10 +228,9 @@ TEST(WithoutMemberNames, ALeaderChangeIsRefusedWithTheSourceThatWorks) {
     for (const Seeds& seeds :
          {Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value(),
           Seeds::members(sim.api("pg1").text() + "," + sim.api("pg2").text()).value()}) {
-        Operations operations{seeds};
-        EXPECT_THAT(operations.prepare("", SwitchLeader{}).refusal.value().message,
+        EXPECT_THAT(plan_of(seeds, Switchover{}).refusal.value().message,
                     ::testing::HasSubstr("Use Patroni's DCS as the source"));
-        EXPECT_FALSE(operations.prepare("", RestartMembers{}).refusal) << "it needs no names";
+        EXPECT_FALSE(plan_of(seeds, RestartMembers{}).refusal) << "it needs no names";
     }
 }
 

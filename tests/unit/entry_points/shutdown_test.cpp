@@ -4,7 +4,6 @@
 #include <patroni/maintenance.hpp>
 #include <patroni/member.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/pool_guard.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/simulator.hpp>
@@ -143,10 +142,7 @@ TEST_P(SpecialTimeout, DoesNotEndACall) {
     EXPECT_EQ(Store(seeds).clusters("batman", timeout).size(), 1U);
     EXPECT_EQ(Member(sim.api("pg1").text()).call(GetStatus{}, {.timeout = timeout}).status, 200);
     EXPECT_FALSE(diagnose_endpoints(seeds, {.timeout = timeout}).value().at(0).error);
-    Operations operations(
-        seeds, {.store_timeout = timeout, .member_timeout = timeout, .connect_timeout = timeout});
-    const OperationPlan plan = operations.prepare("batman", ReloadMembers{});
-    EXPECT_TRUE(operations.execute(plan).outcome.as_asked());
+    EXPECT_TRUE(Maintenance(seeds).run(ReloadMembers{}, {.timeout = timeout}).succeeded());
     EXPECT_EQ(Maintenance(seeds).run(WaitFor{}, {.timeout = timeout}).primary, "pg1");
 }
 
@@ -155,24 +151,25 @@ INSTANTIATE_TEST_SUITE_P(ZeroAndLongest, SpecialTimeout,
                                            std::chrono::milliseconds::max()));
 
 TEST(EmptyCallback, IsRefusedAtTheCall) {
-    const auto is_refused = ::testing::Throws<Failure>(
-        ::testing::Property(&Failure::error, ::testing::Field(&Error::kind, ErrorKind::config)));
+    const auto is_refused = ::testing::Throws<Failure>(::testing::ResultOf(
+        [](const Failure& failure) { return failure.error().kind; }, ErrorKind::config));
     const Seeds seeds = Seeds::etcd3("127.0.0.1:1").value();
     const std::chrono::seconds timeout(1);
     Runtime runtime;
     Client client(runtime, seeds);
     Store store(runtime, seeds);
     Member member(runtime, seeds.endpoints.at(0));
-    Operations operations(runtime, seeds);
+    Maintenance maintenance(runtime, seeds);
     Monitor monitor(runtime, seeds);
     void (*no_function)() = nullptr;
     EXPECT_THAT([&] { runtime.post(no_function); }, is_refused);
     EXPECT_THAT([&] { runtime.post(std::function<void()>()); }, is_refused);
     EXPECT_THAT([&] { client.start_status(timeout, nullptr); }, is_refused);
     EXPECT_THAT([&] { store.start_fleet(timeout, nullptr); }, is_refused);
+    EXPECT_THAT([&] { store.start_snapshot("/", timeout, nullptr); }, is_refused);
     EXPECT_THAT([&] { store.start_watch("demo", {}, nullptr); }, is_refused);
     EXPECT_THAT([&] { member.start(GetStatus{}, {}, nullptr); }, is_refused);
-    EXPECT_THAT([&] { operations.start_prepare("demo", SetPause{}, {}, nullptr); }, is_refused);
+    EXPECT_THAT([&] { maintenance.start(SetPause{}, {}, nullptr); }, is_refused);
     EXPECT_THAT([&] { monitor.start_select({}, timeout, nullptr); }, is_refused);
     EXPECT_THAT([&] { monitor.start_events(nullptr); }, is_refused);
 }

@@ -1,3 +1,4 @@
+#include "observe/member_notes.hpp"
 #include "support/version_name.hpp"
 #include "unit/entry_points/listed.hpp"
 
@@ -60,7 +61,8 @@ TEST_P(SimulatedVersion, StatusFromEachSource) {
                 cluster.members, named ? shown : simulator.api(name).text(), &MemberHealth::name);
             ASSERT_NE(member, cluster.members.end());
             EXPECT_EQ(member->healthy, std::string_view(name) != "pg3");
-            EXPECT_EQ(member->is_stalled, false) << "that field is about synchronous standbys";
+            EXPECT_EQ(observe::notes_of(*member).is_stalled, false)
+                << "that field is about synchronous standbys";
             EXPECT_EQ(member->error, std::nullopt);
             EXPECT_TRUE(std::string_view(member->patroni_version).starts_with(GetParam()));
             if (std::string_view(name) == "pg1") {

@@ -53,6 +53,20 @@ TEST_P(StoreOfBothApis, ReadsAClusterWithItsKeys) {
     EXPECT_EQ(reading.snapshot("/service/demo/").at("/service/demo/leader").value, "pg1");
 }
 
+TEST_P(StoreOfBothApis, TakesASnapshotAsynchronously) {
+    Runtime runtime;
+    Store reading{runtime, seeds()};
+    std::map<std::string, StoredKey> keys;
+    const auto done = [&](Result<std::map<std::string, StoredKey>> read) {
+        runtime.stop();
+        keys = std::move(read).value();
+    };
+    EXPECT_THROW(reading.start_snapshot("service", std::chrono::seconds(60), done), Failure);
+    reading.start_snapshot("/service/demo/", std::chrono::seconds(60), done);
+    runtime.run();
+    EXPECT_EQ(keys.at("/service/demo/leader").value, "pg1");
+}
+
 TEST_P(StoreOfBothApis, ComparesAndSets) {
     Store store = this->store();
     const StoredKey before = key_of(store, "config");

@@ -1,3 +1,4 @@
+#include "codec/roster_types.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"
 
@@ -19,13 +20,9 @@ class LocalDcsNodeIsDown : public ::testing::Test {
 protected:
     LocalDcsNodeIsDown() { sim.add_cluster({}); }
 
-    Discovery only(const std::string& name) const {
-        Known known;
-        DiscoveredMember& own = known.members.emplace_back();
-        own.name = name;
-        own.scope = "batman";
-        own.api = Origin{false, sim.api(name)};
-        return known;
+    Known only(const std::string& name) const {
+        return to_known(
+            {.members = {{.name = name, .scope = "batman", .api = Origin{false, sim.api(name)}}}});
     }
 
     Simulator sim;
@@ -55,7 +52,9 @@ TEST_F(OwnMemberOfAFile, IsKnownFromTheStart) {
     std::ofstream(path)
         << "scope: demo\nname: pg2\netcd3: {host: localhost}\n"
            "restapi: {listen: '127.0.0.1:8009', connect_address: '127.0.0.1:8009'}\n";
-    EXPECT_EQ(PatroniFile::read(path).value().known.members.at(0).api->address.port, 8009);
+    EXPECT_EQ(
+        to_roster_state(PatroniFile::read(path).value().known).members.at(0).api->address.port,
+        8009);
 }
 
 TEST_F(LocalDcsNodeIsDown, AMemberWithoutItsDcsGetsNoSecondRequest) {

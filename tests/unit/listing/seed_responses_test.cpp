@@ -66,15 +66,14 @@ TEST_F(SeedResponses, IgnoreANamesakeOnAReusedPort) {
 }
 
 TEST_F(SeedResponses, GetNoChangeOfOneMember) {
-    const auto report =
-        Maintenance(all_seeds()).run(Change{RestartMembers{.which = {.names = {"pg2"}}}});
+    const auto report = Maintenance(all_seeds()).run(RestartMembers{.which = {.names = {"pg2"}}});
     EXPECT_THAT(report.plan.refusal.value().message, HasSubstr("--address"));
     EXPECT_TRUE(report.steps.empty());
 }
 
 TEST_F(SeedResponses, GetAChangeOfTheCluster) {
     const auto report =
-        Maintenance(all_seeds()).run(Change{SwitchLeader{.candidate = "pg2"}}, {.dry_run = true});
+        Maintenance(all_seeds()).run(Switchover{.candidate = "pg2"}, {.dry_run = true});
     EXPECT_TRUE(report.succeeded());
     EXPECT_EQ(report.plan.requests.at(0).api.address.text(), url("pg1"));
 }

@@ -121,7 +121,7 @@ void ConformancePlayer::start_client(const Value& file, const Phase& first) {
     routing::LiveCluster::Options options;
     options.rules.early_hold = file.find("early_hold") != nullptr;
     watcher_ = std::make_shared<ClusterWatcher>(http_, seeds, has_store_ ? &dcs_ : nullptr, nullptr,
-                                                Discovery(), options);
+                                                Known(), options);
     client_.run([this] {
         watcher_->start();
         watcher_->add(ClusterWatcher::Observer{

@@ -1,4 +1,5 @@
 // Monitor::select on simulated clusters, as the first call of a program.
+#include "base/logging.hpp"
 #include "support/failure_of.hpp"
 #include "support/version_name.hpp"
 #include "unit/entry_points/fake_member.hpp"
@@ -69,8 +70,9 @@ class Seen {
 public:
     explicit Seen(std::string text) : text_(std::move(text)) {}
 
-    std::function<void(std::string_view)> trace() {
-        return [this](std::string_view line) { count_ += line.find(text_) != line.npos ? 1 : 0; };
+    Log log() {
+        return trace_log(
+            [this](std::string_view line) { count_ += line.find(text_) != line.npos ? 1 : 0; });
     }
     void wait(int count) const {
         while (count_ < count) {

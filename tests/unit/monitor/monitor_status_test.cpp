@@ -1,3 +1,5 @@
+#include "codec/roster_types.hpp"
+
 #include <patroni/client.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/runtime.hpp>
@@ -48,7 +50,7 @@ protected:
     Client client_of(const std::string& scope, Known known = {}) const {
         Seeds seeds = directory;
         seeds.scope = scope;
-        return Client(seeds, {.known = std::move(known), .reports_only_scope = true});
+        return Client(seeds, {.known = std::move(known)});
     }
 
     Simulator sim;
@@ -62,7 +64,7 @@ TEST_F(TwoTenants, AStatusOfOneScopeQueriesTheOthersOnlyOnce) {
     client.status(30s);
     client_of("crm", client.known()).status(30s);
     EXPECT_EQ(sim.traffic("shop1").requests, 1U);
-    EXPECT_EQ(client.known().members.size(), 4U);
+    EXPECT_EQ(to_roster_state(client.known()).members.size(), 4U);
 }
 
 TEST_F(TwoTenants, AMissingLeaderIsSoughtOnceAmongTheOthers) {
@@ -90,7 +92,8 @@ TEST_F(TwoTenants, AMonitorReportsAllClustersOrOne) {
                     ::testing::UnorderedElementsAre("crm", "shop"));
         EXPECT_THAT(scopes_in(monitor.status("shop", 30s)), ::testing::ElementsAre("shop"));
         EXPECT_EQ(failure_of([&] { monitor.status("shpo", 30s); }), ErrorKind::not_found);
-        for (const DiscoveredMember& member : monitor.known().members) {
+        for (const auto known = to_roster_state(monitor.known());
+             const auto& member : known.members) {
             EXPECT_FALSE(member.seen_at) << member.display_name() << " is taken for missing";
         }
         monitor.close();
@@ -126,13 +129,13 @@ TEST_F(TwoTenants, OneForgetEndsAClusterForTheStatusToo) {
     sim.kill("crm1");
     sim.kill("crm2");
     sim.expire();
-    for (const DiscoveredMember& member : monitor.known().members) {
+    for (const auto known = to_roster_state(monitor.known()); const auto& member : known.members) {
         if (member.scope == "crm") {
             sim.remove(SimulatedStore::etcd2, "/patroni-8008/" + member.registrator_id);
         }
     }
     EXPECT_THAT(scopes_in(monitor.status("", 30s)), ::testing::Contains("crm"));
-    monitor.forget("crm");
+    monitor.forget_cluster("crm");
     EXPECT_THAT(scopes_in(monitor.status("", 30s)), ::testing::ElementsAre("shop"));
 }
 
@@ -144,7 +147,7 @@ TEST_F(TwoTenants, AStatusEndsWhileClustersAreBeingForgotten) {
     monitor.start_status("", 500ms, [&](const Result<StatusReport>&) { has_ended = true; });
     for (int turn = 0; turn < 500 && !has_ended; ++turn) {
         runtime.run_for(20ms);
-        monitor.forget("removed");
+        monitor.forget_cluster("removed");
     }
     EXPECT_TRUE(has_ended);
 }
@@ -171,7 +174,7 @@ TEST_F(TwoTenants, AForgottenContainerDoesNotPassItsClusterToANewOneWithItsName)
     sim.expire();
     sim.remove(SimulatedStore::etcd2, key);
     client.status(30s);
-    ASSERT_TRUE(client.forget("container-shop2"));
+    ASSERT_TRUE(client.forget_member("container-shop2"));
     std::string saved = known_to_json(client.known());
     const std::string identifier = client.status(30s).clusters.at(1).system_identifier.value();
     for (auto at = saved.find(identifier); at != std::string::npos; at = saved.find(identifier)) {

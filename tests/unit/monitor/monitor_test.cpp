@@ -1,11 +1,12 @@
 // Monitor and PoolGuard against simulated clusters.
 #include "base/wall_now.hpp"
+#include "codec/roster_types.hpp"
 #include "support/failure_of.hpp"
 #include "support/version_name.hpp"
 #include "unit/entry_points/listed.hpp"
 
+#include <patroni/maintenance.hpp>
 #include <patroni/monitor.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/pool_guard.hpp>
 #include <patroni/simulator.hpp>
 
@@ -159,12 +160,12 @@ TEST(Monitor, StartsWithoutTheDcs) {
         Simulator sim;
         sim.add_cluster({});
         sim.fault_etcd(fault);
-        Known known;
+        RosterState known;
         for (const char* name : {"pg2", "pg1"}) {
             known.members.emplace_back().api = Origin{false, sim.api(name)};
             known.members.back().postgres = sim.postgres(name);
         }
-        Monitor monitor{store_of(sim), {.known = std::move(known)}};
+        Monitor monitor{store_of(sim), {.known = to_known(known)}};
         EXPECT_EQ(monitor.select({}, milliseconds(2500)).member.name, "pg1");
     }
 }
@@ -282,9 +283,8 @@ TEST(PoolGuard, HasNoCurrentConnectionsBeforeAnAnnouncedSwitchover) {
     const auto generation = guard.generation(primary);
     std::promise<PoolClear> cleared;
     guard.on_clear([&](const PoolClear& clear) { cleared.set_value(clear); });
-    Operations operations{store_of(sim)};
     const WallTime at = wall_now() + seconds(2);
-    operations.execute(operations.prepare("batman", SwitchLeader{.at = at}));
+    Maintenance(store_of(sim)).run(Switchover{.at = at}, {.scope = "batman", .waits = false});
     events.wait(Kind::switchover_scheduled);
     const bool is_current = guard.is_current(primary, generation);
     EXPECT_TRUE(is_current || wall_now() >= at - milliseconds(700)) << "until the hold begins";

@@ -1,4 +1,5 @@
 #include "base/text.hpp"
+#include "observe/member_notes.hpp"
 #include "unit/report/picture.hpp"
 
 #include <gmock/gmock.h>
@@ -161,7 +162,7 @@ TEST(ClusterFacts, FailsafeModeEndsLaterOnAReplica) {
     Picture picture;
     picture.answers("p", primary_at(5)).answers("r", replica);
     EXPECT_EQ(picture.only().failsafe, false);
-    EXPECT_TRUE(picture.only().find("r")->reports_failsafe);
+    EXPECT_TRUE(observe::notes_of(picture.only().member("r")).reports_failsafe);
 }
 
 TEST(ClusterFacts, FailsafeLeaderNeedsNoLock) {

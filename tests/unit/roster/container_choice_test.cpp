@@ -1,3 +1,4 @@
+#include "codec/roster_types.hpp"
 #include "entry_points/member_search.hpp"
 #include "unit/roster/directory_fixture.hpp"
 
@@ -63,14 +64,15 @@ TEST_F(ChoiceOfCluster, ReachesEachContainerByTheNameThatDiscoverLists) {
 TEST_F(ChoiceOfCluster, DoesNotTrustItsMemoryWhenAKeyLeadsToAnotherCluster) {
     Client client(seeds());
     client.status(k_limit);
-    Known known = client.known();
-    for (DiscoveredMember& member : known.members) {
+    RosterState known = to_roster_state(client.known());
+    for (RosterEntry& member : known.members) {
         if (member.api->address == sim_.api("a3")) {
             member.scope = "b";
         }
     }
-    const auto chosen = choose_members(
-        seeds(), {.known = known}, {.cluster = "b", .member = "patroni@a3", .timeout = k_limit});
+    const auto chosen =
+        choose_members(seeds(), {.known = to_known(known)},
+                       {.cluster = "b", .member = "patroni@a3", .timeout = k_limit});
     ASSERT_FALSE(chosen);
     EXPECT_THAT(chosen.error().message, HasSubstr("there is no member patroni@a3"));
 }
@@ -78,16 +80,15 @@ TEST_F(ChoiceOfCluster, DoesNotTrustItsMemoryWhenAKeyLeadsToAnotherCluster) {
 TEST_F(ChoiceOfCluster, AChangeFindsAMemberThatItRemembersInAnotherCluster) {
     Client client(seeds());
     client.status(k_limit);
-    Known known = client.known();
-    for (DiscoveredMember& member : known.members) {
+    RosterState known = to_roster_state(client.known());
+    for (RosterEntry& member : known.members) {
         if (member.api->address == sim_.api("b1")) {
             member.scope = "a";
-            member.system_identifier = "9";
+            member.memory.system_identifier = "9";
         }
     }
-    const auto report =
-        Maintenance(seeds(), {.known = known})
-            .run(Change{.action = ReloadMembers{}, .cluster = "b"}, {.dry_run = true});
+    const auto report = Maintenance(seeds(), {.known = to_known(known)})
+                            .run(ReloadMembers{}, {.scope = "b", .dry_run = true});
     EXPECT_EQ(report.plan.requests.size(), 2U);
 }
 
@@ -95,8 +96,7 @@ TEST_F(ChoiceOfCluster, AChangeWithoutAScopeDoesNotGoToTheFasterCluster) {
     sim_.fault("b1", Fault::silent());
     sim_.fault("b2", Fault::silent());
     const auto reload = [&](const std::string& cluster) {
-        return Maintenance(seeds()).run(Change{.action = ReloadMembers{}, .cluster = cluster},
-                                        {.dry_run = true});
+        return Maintenance(seeds()).run(ReloadMembers{}, {.scope = cluster, .dry_run = true});
     };
     try {
         reload("");
@@ -114,7 +114,7 @@ TEST_F(ChoiceOfCluster, AStaleKeyDoesNotHideTheOnlyClusterFromAChange) {
     twin_.put(SimulatedStore::etcd2, "/pg-8008/host:ended:8008", sim_.api("b2").text());
     sim_.kill("b2");
     Maintenance maintenance("registrator+etcd://" + twin_.etcd().text() + "/pg-8008");
-    EXPECT_EQ(maintenance.run(Change{SetPause{.on = true}}, {.dry_run = true}).plan.scope, "only");
+    EXPECT_EQ(maintenance.run(SetPause{.on = true}, {.dry_run = true}).plan.scope, "only");
 }
 
 TEST_F(ChoiceOfCluster, AWaitDoesNotSaveTheMissingContainersOfOtherClusters) {
@@ -122,27 +122,27 @@ TEST_F(ChoiceOfCluster, AWaitDoesNotSaveTheMissingContainersOfOtherClusters) {
     client.status(k_limit);
     unlist("b1");
     unlist("b2");
-    Discovery saved;
+    Known saved;
     Maintenance(seeds(), {.known = client.known(),
                           .save_known = [&](auto&, const Known& known) { saved = known; }})
-        .run(WaitFor{.cluster = "a"}, {.timeout = k_limit});
-    EXPECT_EQ(saved.members.size(), 3U);
+        .run(WaitFor{}, {.scope = "a", .timeout = k_limit});
+    EXPECT_EQ(to_roster_state(saved).members.size(), 3U);
 }
 
 TEST_F(ChoiceOfCluster, AMaintenanceKnowsWhatItsMonitorKnows) {
     Monitor monitor(seeds());
     Maintenance maintenance(monitor);
-    const WaitFor healthy{.state = WaitFor::State::healthy, .cluster = "b"};
+    const WaitFor healthy{.state = WaitFor::State::healthy};
     const auto members = [&](const WaitFor& task) {
-        return maintenance.run(task, {.timeout = k_limit}).members.size();
+        return maintenance.run(task, {.scope = "b", .timeout = k_limit}).members.size();
     };
     monitor.status({}, k_limit);
     sim_.kill("b2");
     unlist("b2");
     sim_.expire();
-    EXPECT_EQ(members({.cluster = "b"}), 2U) << "only the Monitor has seen b2";
+    EXPECT_EQ(members({}), 2U) << "only the Monitor has seen b2";
 
-    EXPECT_TRUE(maintenance.forget("b2", "b"));
+    EXPECT_TRUE(maintenance.forget_member("b2", "b"));
     EXPECT_EQ(members(healthy), 1U);
     EXPECT_EQ(monitor.status("b", k_limit).clusters.at(0).members.size(), 1U);
     EXPECT_EQ(monitor.status("a", k_limit).clusters.at(0).members.size(), 3U);
@@ -154,17 +154,17 @@ TEST_F(ChoiceOfCluster, OneForgetIsEnoughForAMonitorAndItsMaintenance) {
     Maintenance maintenance(monitor, {.on_status = [&](auto&, const StatusReport& report) {
                                 clusters_named_b = report.clusters.size();
                             }});
-    const WaitFor healthy{.state = WaitFor::State::healthy, .cluster = "b"};
+    const WaitFor healthy{.state = WaitFor::State::healthy};
     monitor.status({}, k_limit);
-    maintenance.run(healthy, {.timeout = k_limit});
+    maintenance.run(healthy, {.scope = "b", .timeout = k_limit});
     for (const char* member : {"b1", "b2"}) {
         sim_.kill(member);
         unlist(member);
     }
-    monitor.forget("b");
+    monitor.forget_cluster("b");
     twin_.add_cluster({.scope = "b", .members = {"b1"}, .system_identifier = "9"});
     put("host1:new1", twin_, "b1");
-    EXPECT_EQ(maintenance.run(healthy, {.timeout = k_limit}).system_identifier, "9");
+    EXPECT_EQ(maintenance.run(healthy, {.scope = "b", .timeout = k_limit}).system_identifier, "9");
     EXPECT_EQ(clusters_named_b, 1U);
 }
 

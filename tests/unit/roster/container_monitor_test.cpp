@@ -1,4 +1,5 @@
 #include "observe/cluster_choice.hpp"
+#include "observe/member_notes.hpp"
 #include "unit/roster/directory_fixture.hpp"
 
 namespace patroni::testing {
@@ -92,8 +93,8 @@ ObservedCluster running_cluster(const std::string& identifier,
     cluster.primary = keys.front();
     for (const std::string& key : keys) {
         MemberHealth& member = cluster.members.emplace_back();
-        member.name = member.discovered.notes.key = key;
-        member.discovered.system_identifier = identifier;
+        member.name = key;
+        observe::set_notes(member, {}, {.key = key, .system_identifier = identifier});
         member.state = "running";
         member.observed_at = WallTime();
     }
@@ -103,7 +104,8 @@ ObservedCluster running_cluster(const std::string& identifier,
 TEST(FirstChoice, IgnoresAMemberWithOtherDataThatASeedLists) {
     ObservedCluster own = running_cluster("2", {"x"});
     ObservedCluster stray = running_cluster("1", {"y"});
-    own.members[0].discovered.notes = stray.members[0].discovered.notes = {};
+    observe::set_notes(own.members[0], {}, {.system_identifier = "2"});
+    observe::set_notes(stray.members[0], {}, {.system_identifier = "1"});
     own.lock_holder = "x";
     EXPECT_EQ(observe::ClusterChoice().choose({&stray, &own}), &own);
 }

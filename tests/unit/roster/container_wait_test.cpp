@@ -21,8 +21,8 @@ protected:
         stop_ = {};
         reads_ = 0;
         try {
-            maintenance_.run(WaitFor{.state = state, .cluster = "b", .members = members},
-                             {.stop = stop_.get_token()});
+            maintenance_.run(WaitFor{.state = state, .members = members},
+                             {.scope = "b", .stop = stop_.get_token()});
             return "";
         } catch (const Failure& failure) {
             return failure.error().message;
@@ -82,9 +82,9 @@ TEST_F(WaitForContainers, NoticesAMemberThatIsForgottenInTheMeantime) {
     sim_.kill("b2");
     client.status(k_limit);
     Maintenance shared(seeds(), {.load_known = [&](auto&) { return client.known(); },
-                                 .on_status = [&](auto&, auto&) { client.forget("b2"); }});
+                                 .on_status = [&](auto&, auto&) { client.forget_member("b2"); }});
     EXPECT_NO_THROW(
-        shared.run(WaitFor{.state = State::healthy, .cluster = "b"}, {.timeout = k_limit}));
+        shared.run(WaitFor{.state = State::healthy}, {.scope = "b", .timeout = k_limit}));
 }
 
 TEST_F(WaitForContainers, ForgetsARemovedMember) {
@@ -92,8 +92,8 @@ TEST_F(WaitForContainers, ForgetsARemovedMember) {
     sim_.kill("b2");
     sim_.expire();
     unlist("b2");
-    EXPECT_FALSE(maintenance_.forget("b3", "b"));
-    EXPECT_TRUE(maintenance_.forget("b2", "b"));
+    EXPECT_FALSE(maintenance_.forget_member("b3", "b"));
+    EXPECT_TRUE(maintenance_.forget_member("b2", "b"));
     EXPECT_EQ(missing(State::healthy), "");
 }
 

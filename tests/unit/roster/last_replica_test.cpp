@@ -87,7 +87,7 @@ protected:
         for (RosterEntry& member : known.members) {
             member.memory.responded_at = known.found_at;
         }
-        Discovery stored = to_public(known);
+        Known stored = to_known(known);
         for (int run = 0; run < 2; ++run) {
             Client next(source, {.known = known_from_json(known_to_json(stored)).value()});
             EXPECT_EQ(next.status(k_limit).clusters.at(0).verdict, Verdict::degraded);
@@ -95,7 +95,7 @@ protected:
         }
         Client last(source, {.known = stored});
         last.status(k_limit);
-        EXPECT_TRUE(last.forget("b2", "b"));
+        EXPECT_TRUE(last.forget_member("b2", "b"));
         EXPECT_EQ(last.status(k_limit).clusters.at(0).verdict, Verdict::ok);
     }
 };

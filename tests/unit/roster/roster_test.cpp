@@ -1,6 +1,8 @@
 #include "base/wall_now.hpp"
+#include "codec/roster_types.hpp"
 #include "discovery/registrator.hpp"
 #include "observe/cluster_choice.hpp"
+#include "observe/member_notes.hpp"
 #include "roster/placement.hpp"
 #include "unit/roster/directory_fixture.hpp"
 
@@ -50,12 +52,52 @@ TEST_F(RememberedMembers, OfADcsCanBeForgottenBeforeTheirKeyExpires) {
     Client client(dcs);
     sim_.kill("a3");
     client.status(k_limit);
-    EXPECT_FALSE(client.forget("a2")) << "it responds";
-    EXPECT_TRUE(client.forget("a3"));
+    EXPECT_FALSE(client.forget_member("a2")) << "it responds";
+    EXPECT_TRUE(client.forget_member("a3"));
     client.status(k_limit);
     sim_.expire();
     Client next(dcs, {.known = known_from_json(known_to_json(client.known())).value()});
     EXPECT_EQ(next.status(k_limit).clusters.at(0).find("a3"), nullptr);
+}
+
+TEST_F(RememberedMembers, OfARemovedClusterAreForgottenTogether) {
+    Client client(seeds());
+    client.status(k_limit);
+    EXPECT_FALSE(client.forget_cluster("b")) << "it responds";
+    sim_.kill("b1");
+    sim_.kill("b2");
+    unlist("b1");
+    unlist("b2");
+    ASSERT_EQ(client.status(k_limit).clusters.size(), 2U);
+    EXPECT_FALSE(client.forget_member("b")) << "that is no member";
+    EXPECT_FALSE(client.forget_cluster("b1")) << "that is no cluster";
+    EXPECT_FALSE(client.forget_cluster(""));
+    EXPECT_TRUE(client.forget_cluster("b"));
+    EXPECT_THAT(client.status(k_limit).clusters, ElementsAre(Field(&ClusterStatus::scope, "a")));
+}
+
+TEST_F(RememberedMembers, OfAClusterThatLeftTheDcsAreNotQueriedAfterItIsForgotten) {
+    Client client(Seeds::etcd3(sim_.etcd().text()).value());
+    client.status(k_limit);
+    sim_.kill("b1");
+    sim_.kill("b2");
+    client.status(k_limit);
+    EXPECT_FALSE(client.forget_cluster("b")) << "the DCS lists its members";
+    sim_.expire();
+    client.status(k_limit);
+    EXPECT_TRUE(client.forget_cluster("b"));
+    sim_.fault_etcd(Fault::refuse());
+    EXPECT_THAT(client.status(k_limit).clusters, ElementsAre(Field(&ClusterStatus::scope, "a")));
+}
+
+TEST_F(RememberedMembers, OfOtherClustersAreNotReportedWithAScope) {
+    Client all(Seeds::etcd3(sim_.etcd().text()).value());
+    all.status(k_limit);
+    const auto only_b = ElementsAre(Field(&ClusterStatus::scope, "b"));
+    EXPECT_THAT(Client(seeds("b")).status(k_limit).clusters, only_b);
+    sim_.fault_etcd(Fault::refuse());
+    Client one(Seeds::etcd3(sim_.etcd().text(), "b").value(), {.known = all.known()});
+    EXPECT_THAT(one.status(k_limit).clusters, only_b);
 }
 
 TEST_F(RememberedMembers, StayForgottenWhenAnotherProcessSavesLater) {
@@ -66,38 +108,37 @@ TEST_F(RememberedMembers, StayForgottenWhenAnotherProcessSavesLater) {
     sim_.kill("a3");
     sim_.kill("b2");
     user.status(k_limit);
-    EXPECT_THROW(user.forget("patroni"), Failure);
-    ASSERT_TRUE(user.forget("patroni", "a"));
+    EXPECT_THROW(user.forget_member("patroni"), Failure);
+    ASSERT_TRUE(user.forget_member("patroni", "a"));
     router.status(k_limit);
     user.remember(router.known());
-    EXPECT_EQ(user.known().members.size(), 5U);
+    EXPECT_EQ(to_roster_state(user.known()).members.size(), 5U);
     EXPECT_EQ(user.status(k_limit).clusters.at(0).verdict, Verdict::ok);
 }
 
 TEST_F(RememberedMembers, OfAnEarlierReleaseAreNotCountedTwice) {
-    Discovery old = Client(seeds()).discover(k_limit);
-    for (DiscoveredMember& member : old.members) {
+    RosterState old{.members = to_entries(Client(seeds()).discover(k_limit).members)};
+    for (RosterEntry& member : old.members) {
         member = {.name = "patroni",
                   .scope = member.registrator->host.substr(0, 1),
                   .api = member.api,
                   .postgres = member.postgres,
-                  .registrator = {},
-                  .led_by = "patroni"};
+                  .memory = {.led_by = "patroni"}};
     }
     old.found_at = wall_now();
     sim_.kill("a3");
     sim_.expire();
-    const StatusReport report = Client(seeds(), {.known = old}).status(k_limit);
+    const StatusReport report = Client(seeds(), {.known = to_known(old)}).status(k_limit);
     EXPECT_THAT(report.problems, ElementsAre());
     EXPECT_EQ(report.clusters.at(0).members.size(), 3U);
-    EXPECT_FALSE(report.clusters.at(0).find("patroni@a3")->may_have_led);
+    EXPECT_FALSE(observe::notes_of(report.clusters.at(0).member("patroni@a3")).may_have_led);
 }
 
 TEST_F(RememberedMembers, ThatWereForgottenTooEarlyAreFoundWithoutTheDcs) {
     Client client(Seeds::etcd3(sim_.etcd().text(), "a").value());
     sim_.kill("a3");
     client.status(k_limit);
-    ASSERT_TRUE(client.forget("a3"));
+    ASSERT_TRUE(client.forget_member("a3"));
     sim_.start("a3");
     sim_.promote("a3");
     sim_.fault_etcd(Fault::reset_after_request());
@@ -106,7 +147,7 @@ TEST_F(RememberedMembers, ThatWereForgottenTooEarlyAreFoundWithoutTheDcs) {
 
 TEST_F(RememberedMembers, AreNotMistakenForANamesakeWithoutData) {
     Client client(seeds());
-    const std::string key = client.status(k_limit).clusters.at(0).leader()->discovered.notes.key;
+    const std::string key = observe::memory_of(*client.status(k_limit).clusters.at(0).leader()).key;
     twin_.add_cluster({.scope = "a", .members = {"first"}, .system_identifier = "9"});
     twin_.add_member("a1");
     put("twin:patroni", twin_, "a1");
@@ -116,8 +157,8 @@ TEST_F(RememberedMembers, AreNotMistakenForANamesakeWithoutData) {
     EXPECT_EQ(own().lock_holder, "patroni@a1");
     sim_.kill("a1");
     unlist("a1");
-    const DiscoveredMember ended = own().members.at(0).discovered;
-    EXPECT_EQ(ended.notes.key, key);
+    const RosterEntry ended = observe::entry_of(own().members.at(0));
+    EXPECT_EQ(ended.memory.key, key);
     EXPECT_EQ(ended.api.value().address, sim_.api("a1"));
 }
 

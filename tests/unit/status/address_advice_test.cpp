@@ -32,8 +32,7 @@ TEST_F(AddressAdvice, IsInTheTimeoutOfASelection) {
 
 TEST_F(AddressAdvice, IsInTheResultOfAChange) {
     Maintenance maintenance(etcd());
-    EXPECT_THAT(maintenance.run(Change{ReloadMembers{}}).outcome.value().message,
-                HasSubstr("--address"));
+    EXPECT_THAT(maintenance.run(ReloadMembers{}).outcome.value().message, HasSubstr("--address"));
     const Change reload_one{ReloadMembers{.which = {.names = {"pg2"}}}};
     EXPECT_THAT(failure_of([&] { maintenance.run(reload_one); }).message, HasSubstr("--address"));
 }

@@ -1,6 +1,7 @@
 // What counts as progress of a standby that lacks WAL.
 #include "status/progress_check.hpp"
 
+#include "observe/member_notes.hpp"
 #include "support/scripted_server.hpp"
 
 #include <patroni/client.hpp>
@@ -51,7 +52,7 @@ std::optional<bool> is_stalled_with(const std::string& later) {
         return member_with(has_responded.exchange(true) ? later : standby_at(4000), "pg2");
     });
     Client client(Seeds::members(primary.text() + "," + standby.text()).value());
-    return client.status(60s).clusters.at(0).find("pg2")->is_stalled;
+    return observe::notes_of(client.status(60s).clusters.at(0).member("pg2")).is_stalled;
 }
 
 TEST(StallCheck, TakesALaterPositionForProgress) {

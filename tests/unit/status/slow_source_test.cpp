@@ -26,7 +26,7 @@ protected:
         known = earlier.known();
     }
 
-    StatusReport status_with_late_login(Discovery members) {
+    StatusReport status_with_late_login(Known members) {
         sim.etcd_login_time(1s);
         Runtime runtime;
         Client client(runtime, seeds, {.known = std::move(members)});

@@ -1,3 +1,6 @@
+#include "base/logging.hpp"
+#include "observe/member_notes.hpp"
+
 #include <patroni/client.hpp>
 #include <patroni/simulator.hpp>
 
@@ -81,8 +84,8 @@ TEST_F(StatusOfAList, CountsTheSilenceOfEachMemberSeparately) {
         const StatusReport report = client.status(10s);
         std::set<WallTime> times;
         for (const MemberHealth& member : report.clusters.at(0).members) {
-            if (member.discovered.silent_since) {
-                times.insert(*member.discovered.silent_since);
+            if (const auto& since = observe::memory_of(member).silent_since) {
+                times.insert(*since);
             }
         }
         return times;
@@ -169,11 +172,11 @@ TEST_F(StatusOfAList, EndsOnceIfItIsCancelledBetweenTwoBatches) {
     Operation status;
     int steps = 0;
     ClientOptions options;
-    options.trace = [&](std::string_view) {
+    options.log = trace_log([&](std::string_view) {
         if (++steps == 1) {
             runtime.post([&] { status.cancel(); });
         }
-    };
+    });
     Client client(runtime, seeds, options);
     int calls = 0;
     status = client.start_status(60s, [&](Result<StatusReport> result) {

@@ -1,6 +1,7 @@
 #include "report/analysis/failover_candidates.hpp"
 
 #include "codec/json.hpp"
+#include "report/cluster_notes.hpp"
 #include "unit/report/picture.hpp"
 
 #include <gtest/gtest.h>
@@ -191,7 +192,7 @@ protected:
 };
 
 TEST_F(OverduePromotion, NeedsTwoHaLoopsAndTheirRetries) {
-    EXPECT_EQ(checked().promotion_due_since, now);
+    EXPECT_EQ(report::promotion_due_since(checked()), now);
     EXPECT_FALSE(is_overdue(30));
     EXPECT_TRUE(is_overdue(31));
     EXPECT_EQ(report::forecast_failover(checked(31)).text,
@@ -210,15 +211,15 @@ TEST_F(OverduePromotion, KubernetesShowsWhenTheLockHasExpired) {
 TEST_F(OverduePromotion, AFailedAttemptDoesNotRestartTheTime) {
     cluster.lock_holder = "pg2";
     EXPECT_FALSE(is_overdue(600)) << "it may be replaying its WAL";
-    EXPECT_EQ(checked(600).promotion_due_since, ago(600));
+    EXPECT_EQ(report::promotion_due_since(checked(600)), ago(600));
 }
 
 TEST_F(OverduePromotion, IsNotDueWithoutAnAutomaticFailover) {
     cluster.paused = true;
-    EXPECT_FALSE(checked(600).promotion_due_since);
+    EXPECT_FALSE(report::promotion_due_since(checked(600)));
     cluster.paused = false;
     cluster.problems = {{problem_kind::store_unseen, "", ""}};
-    EXPECT_FALSE(checked(600).promotion_due_since);
+    EXPECT_FALSE(report::promotion_due_since(checked(600)));
 }
 
 TEST(FailoverDescription, DescribesTheFailover) {

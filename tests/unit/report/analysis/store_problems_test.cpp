@@ -1,3 +1,4 @@
+#include "observe/member_notes.hpp"
 #include "report/analysis/failover_candidates.hpp"
 #include "unit/report/picture.hpp"
 
@@ -64,7 +65,7 @@ TEST(StoreProblem, AReplicaOfADemotedPrimaryIsNoSignOfAnotherOne) {
     picture.discovery.is_remembered = true;
     ClusterStatus cluster = picture.only();
     cluster.members = {*cluster.find("p"), *cluster.find("r"), *cluster.find("off")};
-    cluster.members[1].postgres_addresses = {"10.0.0.2"};
+    observe::set_notes(cluster.members[1], {.postgres_addresses = {"10.0.0.2"}});
     EXPECT_FALSE(report::has_streaming_replica(cluster));
     cluster.members[0].replication.clear();
     EXPECT_TRUE(report::has_streaming_replica(cluster));
