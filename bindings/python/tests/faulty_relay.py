@@ -6,7 +6,7 @@ import contextlib
 import select
 import socket
 import threading
-from typing import Callable
+from collections.abc import Callable
 
 from postgres import ENCRYPTION, message
 

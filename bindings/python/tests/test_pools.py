@@ -7,6 +7,7 @@ import asyncio
 import concurrent.futures
 import contextlib
 import functools
+import itertools
 import os
 import signal
 import sys
@@ -567,7 +568,7 @@ def test_no_acknowledged_row_is_lost(cluster, patctl, end):
     for name, written in writers.written.items():
         found = {int(row) for row in new.sql(f"SELECT n FROM written WHERE writer = '{name}'").split()}
         acknowledged = {number for _, number in written}
-        waited = max(later[0] - one[0] for one, later in zip(written, written[1:]))
+        waited = max(later[0] - one[0] for one, later in itertools.pairwise(written))
         print(f"{name}: {len(acknowledged)} rows, nothing for {waited:.1f} s, errors: {writers.errors[name]}")
         assert acknowledged <= found, f"{name}: lost {sorted(acknowledged - found)}"
         assert written[-1][0] > promoted + 2, f"{name} does not write after the failover: {writers.errors[name][-3:]}"
