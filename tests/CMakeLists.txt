@@ -224,7 +224,7 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(libpq REQUIRED IMPORTED_TARGET libpq)
 pkg_check_modules(libpqxx REQUIRED IMPORTED_TARGET libpqxx)
 foreach(source IN ITEMS examples/08_always_write examples/09_pool examples/10_near_replica examples/11_maintenance bench/failover_writer
-        bench/pool_load bench/replica_reader examples/13_failover)
+        bench/pool_load bench/replica_reader examples/13_failover examples/15_broker)
     cmake_path(GET source FILENAME program)
     add_executable(${program} "${PROJECT_SOURCE_DIR}/${source}.cpp")
     target_link_libraries(${program} PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)

@@ -170,8 +170,11 @@ public:
     /// Reads a status, and then works like `Client::forget_member`, so that a removed member does
     /// not delay later waits. It blocks, also on a Runtime. Throws Failure.
     bool forget_member(std::string_view member, std::string_view scope = {});
+    /// Asynchronous version of `forget_member`; see `start`.
+    Operation start_forget_member(std::string_view member, std::string_view scope,
+                                  Callback<void(Result<bool>)> done);
     /// Forgets the members of a deleted cluster, so that later waits do not ask or miss them. An
-    /// empty `scope` is `Seeds::scope`. It sends no request.
+    /// empty `scope` is `Seeds::scope`. It sends no request, and is thread-safe.
     void forget_cluster(std::string_view scope);
 
 private:

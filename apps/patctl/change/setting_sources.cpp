@@ -135,8 +135,8 @@ std::vector<SettingSource> sources_in(const patroni::MemberHealth& member, const
     if (change == nullptr) {
         return {{.setting = parameter}};
     }
-    const bool will_change =
-        patroni::cluster_settings::pending_changes(reason, config).find(parameter) != nullptr;
+    const Value pending = patroni::cluster_settings::pending_changes(reason, config);
+    const bool will_change = pending.find(parameter) != nullptr;
     return {
         {.setting = parameter, .value = shown(change->find("old_value")), .state = State::counts},
         {.setting = parameter,

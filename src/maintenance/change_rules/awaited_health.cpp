@@ -71,7 +71,7 @@ bool may_be_removed(const MemberHealth& member) {
     if (member.postgres_listens == true || advice::is_responding(member)) {
         return false;
     }
-    return member.role == Role::gone || observe::is_container(member.discovered);
+    return member.role == Role::gone || observe::is_container(member);
 }
 
 }  // namespace

@@ -7,11 +7,11 @@
 #include "base/text.hpp"
 #include "change_rules/catch_up.hpp"
 #include "change_rules/check_parts.hpp"
+#include "change_rules/plan.hpp"
 #include "codec/pod_text.hpp"
 #include "observe/member_kind.hpp"
 #include "observe/member_notes.hpp"
 #include "report/standby_progress.hpp"
-#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -145,8 +145,8 @@ std::string why_ineligible(const CheckedChange& change, const MemberHealth* cand
 /// Only a doubt, because Patroni may reach more members than this host.
 void check_eligibility(CheckedChange& change) {
     if (std::string reason = why_ineligible(change, named_candidate(change)); !reason.empty()) {
-        change.doubt(Finding::Kind::ineligible_candidate,
-                     candidate_of(change.plan).value_or(""), std::move(reason));
+        change.doubt(Finding::Kind::ineligible_candidate, candidate_of(change.plan).value_or(""),
+                     std::move(reason));
     }
 }
 
@@ -289,15 +289,15 @@ void check_replay(CheckedChange& change) {
 
 /// Patroni starts a change by the clock of the member that carries it out.
 void check_clock(CheckedChange& change, const MemberHealth* member, const std::string& what) {
-    if (member == nullptr || !member->clock_lag || member->clock_lag->count() == 0) {
+    const auto lag = member != nullptr ? observe::notes_of(*member).clock_lag : std::nullopt;
+    if (!lag || lag->count() == 0) {
         return;
     }
-    const bool is_behind = member->clock_lag->count() > 0;
+    const bool is_behind = lag->count() > 0;
     change.warn(Finding::Kind::clock_skew, member->name,
                 "the clock of " + in_quotes(member->name) + " is " +
-                    duration_text(std::chrono::abs(*member->clock_lag)) +
-                    (is_behind ? " behind" : " ahead of") + " this host: the " + what +
-                    " will start that much " +
+                    duration_text(std::chrono::abs(*lag)) + (is_behind ? " behind" : " ahead of") +
+                    " this host: the " + what + " will start that much " +
                     (is_behind ? "later" : "earlier, or Patroni refuses the time"));
 }
 

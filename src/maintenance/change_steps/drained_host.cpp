@@ -36,7 +36,11 @@ DrainedHost::DrainedHost(Session& session, Drain task, std::string named)
         node_error = find_pods(session);
         exists_ = node_error.empty();
     }
-    Client client(session.seeds(), session.client_options());
+    Seeds all = session.seeds();
+    if (all.kind != Seeds::Kind::api) {
+        all.scope.clear();  // Other clusters can have members on the host.
+    }
+    Client client(std::move(all), session.client_options());
     if (session.has_dcs()) {
         add_published_members(client.discover(session.request_timeout()));
     } else {
@@ -93,7 +97,8 @@ std::string DrainedHost::find_pods(Session& session) {
 }
 
 void DrainedHost::add_published_members(const Discovery& found) {
-    if (found.is_remembered) {
+    // Without a response of the DCS, it has only remembered members.
+    if (found.clusters.empty() && !found.problems.empty()) {
         throw Failure(refused("the DCS does not respond, so the leaders on " + name() +
                               " are unknown: " + found.problems.front().message));
     }

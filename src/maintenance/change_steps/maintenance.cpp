@@ -148,9 +148,9 @@ Seeds choose_scope(Seeds seeds, const Task& /*task*/, std::string& scope) {
     return seeds;
 }
 
-/// A drain is about all clusters of a DCS or of registrator.
+/// A drain is about all clusters of a DCS.
 Seeds choose_scope(Seeds seeds, const Drain& /*task*/, std::string& /*scope*/) {
-    if (is_store(seeds.kind) || seeds.kind == Seeds::Kind::registrator) {
+    if (is_store(seeds.kind)) {
         seeds.scope.clear();
     }
     return seeds;
@@ -262,29 +262,30 @@ public:
 
     bool forget_member(std::string_view member, std::string_view scope) {
         refuse_if_inherited(owner_);
-        Seeds seeds = seeds_;
-        if (!scope.empty()) {
-            seeds.scope = scope;
-        }
-        return memory_.forget_member(seeds, options_, member);
+        return memory_.forget_member(seeds_of(scope), options_, member);
+    }
+
+    Operation start_forget_member(std::string member, std::string_view scope,
+                                  Callback<void(Result<bool>)> done) {
+        const auto thread = new_thread(done, {});
+        return threads_.start<bool>(
+            thread,
+            [this, connection = options_for(*thread), seeds = seeds_of(scope),
+             member = std::move(member)] {
+                return memory_.forget_member(seeds, connection, member);
+            },
+            user_callback(*runtime_, std::move(done)));
     }
 
     template <class Task, class Report>
     Operation start(Task task, RunOptions options, Callback<void(Result<Report>)> done,
                     Dialog<Report> dialog) {
-        refuse_if_inherited(owner_);
-        refuse_if_empty(done);
-        if (runtime_ == nullptr) {
-            change_steps::refuse_task("start needs an object that was created on a Runtime");
-        }
-        const auto thread = std::make_shared<change_steps::TaskThread>(*runtime_, options.stop);
+        const std::shared_ptr<change_steps::TaskThread> thread = new_thread(done, options.stop);
         options.stop = thread->stop_token();
         options.on_progress = thread->on_runtime<Progress>(std::move(options.on_progress));
-        MaintenanceOptions connection = options_;
-        connection.member = thread->on_runtime(options_.member);
         return threads_.start<Report>(
             thread,
-            [this, connection = std::move(connection), task = std::move(task),
+            [this, connection = options_for(*thread), task = std::move(task),
              options = std::move(options), dialog = std::move(dialog)] {
                 return change_steps::run_task(seeds_, connection, memory_, task, options, dialog);
             },
@@ -292,6 +293,32 @@ public:
     }
 
 private:
+    Seeds seeds_of(std::string_view scope) const {
+        Seeds seeds = seeds_;
+        if (!scope.empty()) {
+            seeds.scope = scope;
+        }
+        return seeds;
+    }
+
+    template <class Done>
+    std::shared_ptr<change_steps::TaskThread> new_thread(const Done& done,
+                                                         const std::stop_token& stop) {
+        refuse_if_inherited(owner_);
+        refuse_if_empty(done);
+        if (runtime_ == nullptr) {
+            change_steps::refuse_task("start needs an object that was created on a Runtime");
+        }
+        return std::make_shared<change_steps::TaskThread>(*runtime_, stop);
+    }
+
+    /// Their log is called on the Runtime's thread.
+    MaintenanceOptions options_for(change_steps::TaskThread& thread) const {
+        MaintenanceOptions options = options_;
+        options.member = thread.on_runtime(options_.member);
+        return options;
+    }
+
     OwningProcess owner_;
     Runtime* runtime_;
     Seeds seeds_;
@@ -329,6 +356,11 @@ Maintenance& Maintenance::operator=(Maintenance&& other) noexcept {
 
 bool Maintenance::forget_member(std::string_view member, std::string_view scope) {
     return impl_->forget_member(member, scope);
+}
+
+Operation Maintenance::start_forget_member(std::string_view member, std::string_view scope,
+                                           Callback<void(Result<bool>)> done) {
+    return impl_->start_forget_member(std::string(member), scope, std::move(done));
 }
 
 void Maintenance::forget_cluster(std::string_view scope) {

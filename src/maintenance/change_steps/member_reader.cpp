@@ -66,7 +66,7 @@ private:
         if (!report || !has_containers()) {
             return on_report(report);
         }
-        reads_.known = to_public(request_.roster->known());
+        reads_.known = to_known(request_.roster->known());
         reads_.has_queried_all_containers |= !memory_->has_skipped_containers;
         if (reads_.has_queried_all_containers || !may_have_skipped_member(*report, scope_)) {
             return on_report(report);

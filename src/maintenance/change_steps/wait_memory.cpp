@@ -102,7 +102,7 @@ void WaitMemory::forget_cluster(Seeds seeds, const MaintenanceOptions& options,
             by_scope_.try_emplace(scope_to_read(cluster), to_roster_state(options.known))
                 .first->second;
         std::erase_if(known.members, [&](const RosterEntry& member) {
-            return selects_cluster(cluster, member.scope);
+            return member.scope && selects_cluster(cluster, *member.scope);
         });
     } else if (options.save_known) {
         seeds.scope = name.scope;

@@ -1,5 +1,7 @@
 #include "change_rules/checks.hpp"
 
+#include "observe/member_notes.hpp"
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -96,7 +98,7 @@ TEST(RisksOfAChange, IncludeReplayLag) {
 
 TEST(RisksOfAChange, IncludeACandidateThatIsStillInFailsafeMode) {
     ClusterStatus cluster = with_late_replay();
-    cluster.members[2].reports_failsafe = true;
+    observe::set_notes(cluster.members[2], {.reports_failsafe = true});
     const auto doubts_failsafe = [&](const OperationPlan& plan) {
         return std::ranges::any_of(
             change_rules::check_change(plan, cluster, false), [](const Finding& finding) {
@@ -114,8 +116,8 @@ TEST(RisksOfAChange, IncludeACandidateThatIsStillInFailsafeMode) {
 
 TEST(RisksOfAChange, IncludeWrongClocks) {
     ClusterStatus cluster = with_late_replay();
-    cluster.members[0].clock_lag = seconds(300);
-    cluster.members[2].clock_lag = seconds(-300);
+    observe::set_notes(cluster.members[0], {.clock_lag = seconds(300)});
+    observe::set_notes(cluster.members[2], {.clock_lag = seconds(-300)});
     EXPECT_THAT(risks_of(switchover_plan("pg3"), cluster, false), IsEmpty());
     const auto late = ElementsAre(HasSubstr("the clock of \"pg1\" is 5 min behind"));
     EXPECT_THAT(risks_of(switchover_plan("pg3"), cluster, true), late);

@@ -284,7 +284,7 @@ TEST(FaultMemberVersion, AWriteThatNeedsAVersionIsNotSentWithoutOne) {
         server.fault(fault.on("/patroni"));
         Member member(server.address().text());
         const auto error = thrown_by(
-            [&] { member.call(Switchover{.leader = "pg1"}, {.timeout = milliseconds(200)}); });
+            [&] { member.call(PostSwitchover{.leader = "pg1"}, {.timeout = milliseconds(200)}); });
         ASSERT_TRUE(error);
         EXPECT_EQ(error->delivery, k_not_sent) << to_line(*error);
         EXPECT_EQ(server.answered("POST /switchover"), 0U);

@@ -21,7 +21,9 @@ int main(int argc, char** argv) try {
     const patroni::RunOptions options{.on_progress = [](const patroni::Progress& now) {
         std::cout << (now.step ? now.step->plan.summary : now.message) << std::endl;
     }};
-    const auto restart = maintenance.run(patroni::RollingRestart{.cluster = argv[2]}, options);
+    patroni::RunOptions of_cluster = options;
+    of_cluster.scope = argv[2];
+    const auto restart = maintenance.run(patroni::RollingRestart{}, of_cluster);
     if (!print(restart.findings) || !print(restart.problems) || !restart.succeeded()) {
         return 1;
     }
