@@ -215,7 +215,8 @@ TEST(Cluster, LagNeedsBothPositions) {
     const char* replica =
         R"({"state":"running","xlog_location":40,"receive_lsn":120,"replay_lsn":30})";
     const auto decode = [&](std::vector<Entry> keys) {
-        return *decode_cluster("x", "/x/", std::move(keys)).find("r");
+        const Cluster cluster = decode_cluster("x", "/x/", std::move(keys));
+        return *cluster.find("r");
     };
     const PublishedMember known = decode({{"status", status}, {"members/r", replica}});
     EXPECT_EQ(known.lag, 60U);

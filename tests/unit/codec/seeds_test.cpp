@@ -69,9 +69,9 @@ TEST(Seeds, ConsulAndZooKeeper) {
     const auto ensemble = Seeds::zookeeper("a,b:1,[::1]/pg/x//", "demo").value();
     EXPECT_THAT(endpoints(ensemble),
                 ElementsAre("http://a:2181", "http://b:1", "http://[::1]:2181"));
-    EXPECT_EQ(ensemble.chroot, "/pg/x");
+    EXPECT_EQ(ensemble.zookeeper_options.chroot, "/pg/x");
     EXPECT_EQ(to_string(ensemble.kind), "zookeeper");
-    EXPECT_EQ(Seeds::zookeeper("https://a:2281/").value().chroot, "");
+    EXPECT_EQ(Seeds::zookeeper("https://a:2281/").value().zookeeper_options.chroot, "");
     const auto split = Seeds::zookeeper("a/pg,b/pg");
     ASSERT_FALSE(split);
     EXPECT_THAT(split.error().message, HasSubstr("after the last host"));
@@ -106,7 +106,7 @@ TEST(Seeds, RegistratorUrls) {
     const auto seeds = Seeds::registrator("etcd://127.0.0.1:2379/dingo-postgresql95-8008").value();
     EXPECT_EQ(seeds.registrator_options.directory, "/dingo-postgresql95-8008");
     EXPECT_EQ(seeds.endpoints.at(0).text(), "http://127.0.0.1:2379");
-    EXPECT_EQ(Seeds::registrator("etcd://h/a/b//").value().directory, "/a/b");
+    EXPECT_EQ(Seeds::registrator("etcd://h/a/b//").value().registrator_options.directory, "/a/b");
     EXPECT_THAT(endpoints(Seeds::registrator("etcd://a,b:1,[::1]:2/d")),
                 ElementsAre("http://a:2379", "http://b:1", "http://[::1]:2"));
     EXPECT_THAT(endpoints(Seeds::registrator("etcd-tls://a/d")), ElementsAre("https://a:2379"));
@@ -116,13 +116,14 @@ TEST(Seeds, RegistratorUrls) {
 
 TEST(Seeds, RegistratorWithConsul) {
     const auto keys = Seeds::registrator("consulkv://h1,h2:1/registry/pg-8008").value();
-    EXPECT_EQ(keys.registry, Seeds::Registry::consul_kv);
-    EXPECT_EQ(keys.directory, "/registry/pg-8008");
+    EXPECT_EQ(keys.registrator_options.registry, Seeds::Registry::consul_kv);
+    EXPECT_EQ(keys.registrator_options.directory, "/registry/pg-8008");
     EXPECT_THAT(endpoints(keys), ElementsAre("http://h1:8500", "http://h2:1"));
     const auto catalog = Seeds::registrator("consul-tls://h/pg-8008").value();
-    EXPECT_EQ(catalog.registry, Seeds::Registry::consul_catalog);
+    EXPECT_EQ(catalog.registrator_options.registry, Seeds::Registry::consul_catalog);
     EXPECT_THAT(endpoints(catalog), ElementsAre("https://h:8500"));
-    EXPECT_EQ(Seeds::registrator("etcd://h/d").value().registry, Seeds::Registry::etcd2);
+    EXPECT_EQ(Seeds::registrator("etcd://h/d").value().registrator_options.registry,
+              Seeds::Registry::etcd2);
 }
 
 TEST(Seeds, InvalidRegistratorUrls) {

@@ -296,7 +296,8 @@ TEST(PoolGuard, HasNoCurrentConnectionsBeforeAnAnnouncedSwitchover) {
     EXPECT_EQ(monitor.topology()->writable, "pg1");
     EXPECT_THAT(failure_of([&] { monitor.select({}, milliseconds(10)); }).message,
                 HasSubstr("pg1 is about to stop: a switchover is announced for "));
-    operations.execute(operations.prepare("batman", CancelScheduledSwitchover{}));
+    Maintenance(store_of(sim))
+        .run(CancelScheduledSwitchover{}, {.scope = "batman", .waits = false});
     const auto next = monitor.select({}, seconds(10));
     EXPECT_TRUE(guard.is_current(primary, guard.generation(next.postgres)));
 }

@@ -133,7 +133,8 @@ TEST(RecordedScenes, HaveNoInvalidLag) {
             EXPECT_EQ(some, member.lag_source != FactSource::none) << member.name;
             EXPECT_LT(member.lag_bytes.value_or(0), 1U << 30) << member.name;
             if (member.lag_source == FactSource::live) {
-                EXPECT_NE(scene.picture.only().leader(), nullptr) << "nothing to compare with";
+                const ClusterStatus cluster = scene.picture.only();
+                EXPECT_NE(cluster.leader(), nullptr) << "nothing to compare with";
             }
         }
     }

@@ -33,7 +33,7 @@ TEST_F(AddressAdvice, IsInTheTimeoutOfASelection) {
 TEST_F(AddressAdvice, IsInTheResultOfAChange) {
     Maintenance maintenance(etcd());
     EXPECT_THAT(maintenance.run(ReloadMembers{}).outcome.value().message, HasSubstr("--address"));
-    const Change reload_one{ReloadMembers{.which = {.names = {"pg2"}}}};
+    const ReloadMembers reload_one{.which = {.names = {"pg2"}}};
     EXPECT_THAT(failure_of([&] { maintenance.run(reload_one); }).message, HasSubstr("--address"));
 }
 

@@ -117,7 +117,7 @@ TEST_F(AddressMap, AcceptsACertificateForTheMappedHostButNoThirdOne) {
 }
 
 TEST_F(AddressMap, ServesAChangeUnlessAnotherMemberResponds) {
-    const Change reload{.action = ReloadMembers{.which = {.names = {"pg2"}}}};
+    const ReloadMembers reload{.which = {.names = {"pg2"}}};
     Seeds swapped = mapped(etcd());
     std::swap(swapped.addresses["pg2"], swapped.addresses["pg3"]);
     EXPECT_EQ(Maintenance(swapped).run(reload).outcome.value().kind, OutcomeKind::rejected);

@@ -16,7 +16,7 @@ std::vector<std::string> faults_of(const char* tags, std::uint64_t to_receive,
                                    std::uint64_t to_replay) {
     MemberStatus replica = replica_at(k_end - to_receive, k_end - to_receive - to_replay);
     replica.tags = codec::parse_json(tags).value();
-    return two_members("{}", primary_at(k_end), replica).only().find("r")->reasons;
+    return two_members("{}", primary_at(k_end), replica).only().member("r").reasons;
 }
 
 TEST(IntendedLag, OfADelayedReplicaIsOnlyInItsReplay) {
@@ -38,7 +38,7 @@ TEST(IntendedLag, OfAStandbyLeaderInArchiveRecoveryDependsOnItsHost) {
         MemberStatus leader = replica_at(k_end, k_end);
         leader.role = Role::standby_leader;
         leader.replication_state = "in archive recovery";
-        return two_members(config, leader, replica_at(k_end, k_end)).only().find("p")->reasons;
+        return two_members(config, leader, replica_at(k_end, k_end)).only().member("p").reasons;
     };
     EXPECT_THAT(faults_with(R"({"standby_cluster": {"restore_command": "cp"}})"), IsEmpty());
     EXPECT_THAT(faults_with(R"({"standby_cluster": {"restore_command": "cp", "host": "db1"}})"),
