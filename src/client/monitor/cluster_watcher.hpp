@@ -63,7 +63,7 @@ public:
     void remove(int number);
     /// Ends the pending selections, and all later ones.
     void refuse_selections();
-    /// See `Monitor::forget`.
+    /// See `Monitor::forget_cluster`.
     void forget(const std::string& requested);
     /// See `ClusterTable::resolve`.
     std::string resolve(const std::string& scope) const { return clusters_.resolve(scope); }
