@@ -1,5 +1,6 @@
 #include "simulation/broker.hpp"
 
+#include "codec/roster_types.hpp"
 #include "simulation/dice.hpp"
 #include "simulation/tenant.hpp"
 #include "simulation/violations.hpp"
@@ -149,7 +150,8 @@ private:
         if (host_.packets_to_free_ports() > packets || application_.warnings() > warnings) {
             violations_.report(14, "the Monitor", "still queries or warns of deleted containers");
         }
-        for (const DiscoveredMember& member : application_.monitor().known().members) {
+        const RosterState known = to_roster_state(application_.monitor().known());
+        for (const RosterEntry& member : known.members) {
             if (member.scope.value_or("bystander") != "bystander") {
                 violations_.report(14, "the Monitor", "still knows " + *member.scope);
             }

@@ -104,7 +104,7 @@ void read_zookeeper(Section& section, StoreSettings& settings) {
         return section.fail("hosts", parsed.error().message);
     }
     seeds.endpoints = std::move(parsed->endpoints);
-    seeds.zookeeper_options.chroot = std::move(parsed->chroot);
+    seeds.zookeeper_options.chroot = std::move(parsed->zookeeper_options.chroot);
     read_access(section, seeds);
     std::ranges::move(section.unknown_keys(k_zookeeper_keys),
                       std::back_inserter(settings.warnings));

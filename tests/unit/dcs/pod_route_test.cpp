@@ -31,7 +31,8 @@ protected:
     Result<http_protocol::Response> send(const HostPort& address, const char* method = "GET") {
         routes = routes ? routes : kubernetes::access_of(seeds).routes();
         transport::Call call;
-        call.origin = {false, address, dcs::kubernetes::make_pod_route(routes, {"pg", "demo-0"})};
+        call.origin = {.address = address,
+                       .proxy = dcs::kubernetes::make_pod_route(routes, {"pg", "demo-0"})};
         call.request.method = method;
         call.request.target = "/patroni?x=1";
         call.request.headers = {{"Authorization", "Basic cGF0cm9uaTpwdw=="}};

@@ -2,6 +2,7 @@
 #include "base/base64.hpp"
 #include "codec/json.hpp"
 #include "etcd_watcher.hpp"
+#include "unit/simulator/field_of.hpp"
 
 #include <patroni/simulator.hpp>
 
@@ -206,7 +207,7 @@ TEST(EtcdLife, a_removed_cluster_comes_back_with_the_next_loops) {
         EtcdWatcher watcher(sim, store, "/service/batman/");
         if (store == etcd2) {
             ask(sim.etcd(), "DELETE", "/v2/keys/service/batman?recursive=true");
-            EXPECT_THAT(watcher.next().find("node")->find("key")->if_string(),
+            EXPECT_THAT(field_of(watcher.next(), "node")->find("key")->if_string(),
                         ::testing::Pointee(std::string("/service/batman")));
         } else {
             call(sim, "kv/deleterange",
@@ -351,7 +352,7 @@ TEST(EtcdLife, compaction_makes_old_watches_read_anew) {
     sim.put(etcd2, "/k/a", "2");
     sim.compact_etcd();
     EtcdWatcher late(sim, etcd3, "/k/", "", R"(,"start_revision":"2")");
-    EXPECT_EQ(*late.next().find("result")->find("compact_revision"), Value("3"));
+    EXPECT_EQ(*field_of(late.next(), "result")->find("compact_revision"), Value("3"));
     EXPECT_EQ(ask(sim.etcd(), "GET", "/v2/keys/k?wait=true&recursive=true&waitIndex=4").status,
               400);
 }
@@ -360,7 +361,8 @@ TEST(EtcdLife, forgotten_tokens_are_refused_and_watches_go_on) {
     Simulator sim;
     sim.require_etcd_login("patroni", "pw", "/k/");
     const std::string login = R"({"name":"patroni","password":"pw"})";
-    const std::string token = *call(sim, "auth/authenticate", login).find("token")->if_string();
+    const std::string token =
+        *field_of(call(sim, "auth/authenticate", login), "token")->if_string();
     const std::string header = "Authorization: " + token + "\r\n";
     EtcdWatcher watcher(sim, etcd3, "/k/", header);
     const std::string other = R"({"key":")" + encode_base64("/other") + "\"}";
@@ -379,7 +381,7 @@ TEST(EtcdLife, progress_is_told_when_nothing_happens) {
     sim.advance(std::chrono::minutes(9));
     sim.put(etcd3, "/k/a", "1");
     sim.advance(std::chrono::minutes(11));
-    EXPECT_NE(watcher.next().find("result")->find("events"), nullptr);
+    EXPECT_NE(field_of(watcher.next(), "result")->find("events"), nullptr);
     const Value progress = watcher.next();
     EXPECT_EQ(progress.find("result")->find("events"), nullptr);
     EXPECT_EQ(*progress.find("result")->find("header")->find("revision"), Value("2"));

@@ -1,6 +1,7 @@
 #include "base/base64.hpp"
 #include "codec/json.hpp"
 #include "raw_exchange.hpp"
+#include "unit/simulator/field_of.hpp"
 
 #include <patroni/simulator.hpp>
 
@@ -109,8 +110,8 @@ TEST(SimulatedEtcd2, member_keys_carry_a_ttl_that_runs_out) {
     sim.kill("pg1");
     sim.advance(std::chrono::seconds(20));
     const auto leader = [&] { return ask(sim.etcd(), "GET", "/v2/keys/service/batman/leader"); };
-    EXPECT_EQ(*json(leader()).find("node")->find("ttl"), Value(10));
-    EXPECT_NE(json(leader()).find("node")->find("expiration"), nullptr);
+    EXPECT_EQ(*field_of(json(leader()), "node")->find("ttl"), Value(10));
+    EXPECT_NE(field_of(json(leader()), "node")->find("expiration"), nullptr);
     sim.expire();
     EXPECT_EQ(leader().status, 404);
     EXPECT_EQ(ask(sim.etcd(), "GET", "/v2/keys/service/batman/members/pg1").status, 404);
@@ -126,7 +127,7 @@ TEST(SimulatedEtcd2, listings) {
               R"({"key":"/a","dir":true,"nodes":[{"key":"/a/b","dir":true,"modifiedIndex":4,)"
               R"("createdIndex":4}],"modifiedIndex":4,"createdIndex":4})");
     sim.remove(SimulatedStore::etcd2, "/a/b/c");
-    EXPECT_EQ(codec::to_json(*json(ask(sim.etcd(), "GET", "/v2/keys/a/b")).find("node")),
+    EXPECT_EQ(codec::to_json(*field_of(json(ask(sim.etcd(), "GET", "/v2/keys/a/b")), "node")),
               R"({"key":"/a/b","dir":true,"modifiedIndex":4,"createdIndex":4})");
     const Value root = json(ask(sim.etcd(), "GET", "/v2/keys/"));
     EXPECT_EQ(root.find("node")->find("key"), nullptr);

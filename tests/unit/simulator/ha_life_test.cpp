@@ -2,6 +2,7 @@
 // restart, configuration and a lost DCS.
 #include "codec/json.hpp"
 #include "raw_exchange.hpp"
+#include "unit/simulator/field_of.hpp"
 
 #include <patroni/simulator.hpp>
 
@@ -19,7 +20,7 @@ Value status(const Simulator& sim, std::string_view member) {
 }
 
 std::string state(const Simulator& sim, std::string_view member) {
-    return *status(sim, member).find("state")->if_string();
+    return *field_of(status(sim, member), "state")->if_string();
 }
 
 /// Sends a request that takes simulated time. Returns when the request has arrived.
@@ -44,11 +45,11 @@ TEST(SimulatedLife, automatic_failover_after_the_ttl) {
     EXPECT_EQ(sim.leader(), "pg3");  // It has received more WAL than pg2.
     // The lock is acquired first: pg3 responds as the leader before it is promoted.
     EXPECT_EQ(ask(sim.api("pg3"), "GET", "/primary").status, 200);
-    EXPECT_EQ(*status(sim, "pg3").find("role"), Value("replica"));
+    EXPECT_EQ(*field_of(status(sim, "pg3"), "role"), Value("replica"));
     sim.advance(seconds(3));
-    EXPECT_EQ(*status(sim, "pg3").find("role"), Value("primary"));
-    EXPECT_EQ(*status(sim, "pg3").find("timeline"), Value(2));
-    EXPECT_EQ(*status(sim, "pg2").find("replication_state"), Value("streaming"));
+    EXPECT_EQ(*field_of(status(sim, "pg3"), "role"), Value("primary"));
+    EXPECT_EQ(*field_of(status(sim, "pg3"), "timeline"), Value(2));
+    EXPECT_EQ(*field_of(status(sim, "pg2"), "replication_state"), Value("streaming"));
 }
 
 TEST(SimulatedLife, nobody_leads_by_itself_in_manual_time) {
@@ -79,8 +80,8 @@ TEST(SimulatedLife, switchover_by_rest) {
     const RawAnswer answer = parse_answer(connection.read_all());
     EXPECT_EQ(answer.status, 200);
     EXPECT_EQ(answer.body, "Successfully switched over to \"pg2\"");
-    EXPECT_EQ(*status(sim, "pg1").find("role"), Value("replica"));
-    EXPECT_EQ(*status(sim, "pg2").find("timeline"), Value(2));
+    EXPECT_EQ(*field_of(status(sim, "pg1"), "role"), Value("replica"));
+    EXPECT_EQ(*field_of(status(sim, "pg2"), "timeline"), Value(2));
 }
 
 TEST(SimulatedLife, failover_key_written_by_a_client) {
@@ -97,7 +98,7 @@ TEST(SimulatedLife, config_key_written_by_a_client) {
     sim.add_cluster({});
     sim.put(SimulatedStore::etcd3, "/service/batman/config", R"({"ttl":30,"pause":true})");
     sim.advance(seconds(10));
-    EXPECT_EQ(*status(sim, "pg2").find("pause"), Value(true));
+    EXPECT_EQ(*field_of(status(sim, "pg2"), "pause"), Value(true));
 }
 
 TEST(SimulatedLife, restart_by_rest_takes_its_time) {
@@ -138,7 +139,7 @@ TEST(SimulatedLife, real_time_failover) {
     ASSERT_TRUE(sim.wait_until([&] { return sim.leader() && sim.leader() != "pg1"; }));
     const std::string leader = *sim.leader();
     EXPECT_TRUE(
-        sim.wait_until([&] { return *status(sim, leader).find("role") == Value("primary"); }));
+        sim.wait_until([&] { return *field_of(status(sim, leader), "role") == Value("primary"); }));
 }
 
 }  // namespace

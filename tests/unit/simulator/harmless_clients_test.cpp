@@ -25,7 +25,9 @@ protected:
         sim_.put(SimulatedStore::etcd3, "/service/batman/config",
                  R"({"loop_wait": 2, "failsafe_mode": true})");
         sim_.advance(5s);
-        known_ = Client(dcs()).discover(60s);
+        Client client(dcs());
+        client.status(60s);
+        known_ = client.known();
     }
 
     Seeds dcs() const { return Seeds::etcd3(sim_.etcd().text(), "batman").value(); }

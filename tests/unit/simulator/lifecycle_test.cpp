@@ -1,5 +1,6 @@
 #include "codec/json.hpp"
 #include "raw_exchange.hpp"
+#include "unit/simulator/field_of.hpp"
 
 #include <patroni/simulator.hpp>
 
@@ -52,7 +53,7 @@ TEST(Simulator, keys_expire_after_the_ttl) {
     EXPECT_EQ(sim.leader(), "pg1");
     sim.advance(std::chrono::seconds(1));
     EXPECT_EQ(sim.leader(), std::nullopt);
-    EXPECT_NE(status_of_member(sim, "pg2").find("cluster_unlocked"), nullptr);
+    EXPECT_NE(field_of(status_of_member(sim, "pg2"), "cluster_unlocked"), nullptr);
 }
 
 TEST(Simulator, failover_starts_a_timeline_that_the_others_follow) {
@@ -77,7 +78,7 @@ TEST(Simulator, no_two_members_started_at_the_same_moment) {
         std::set<std::string> starts;
         for (const char* member : {"a", "b", "c", "d"}) {
             starts.insert(
-                *status_of_member(sim, member).find("postmaster_start_time")->if_string());
+                *field_of(status_of_member(sim, member), "postmaster_start_time")->if_string());
         }
         return starts.size();
     };
@@ -169,10 +170,10 @@ TEST(Simulator, a_created_replica_joins) {
     Simulator sim;
     sim.add_cluster({.members = {"pg1"}});
     sim.add_member("pg4");
-    EXPECT_EQ(*status_of_member(sim, "pg4").find("state"), Value("creating replica"));
+    EXPECT_EQ(*field_of(status_of_member(sim, "pg4"), "state"), Value("creating replica"));
     sim.start("pg4");
     EXPECT_EQ(ask(sim.api("pg4"), "GET", "/replica").status, 200);
-    EXPECT_EQ(*status_of_member(sim, "pg4").find("replication_state"), Value("streaming"));
+    EXPECT_EQ(*field_of(status_of_member(sim, "pg4"), "replication_state"), Value("streaming"));
 }
 
 TEST(Simulator, resumed_after_maintenance_everything_runs) {
@@ -184,7 +185,7 @@ TEST(Simulator, resumed_after_maintenance_everything_runs) {
     sim.maintenance(false);
     EXPECT_EQ(sim.leader(), "pg1");
     EXPECT_EQ(ask(sim.api("pg1"), "GET", "/primary").status, 200);
-    EXPECT_EQ(status_of_member(sim, "pg1").find("pause"), nullptr);
+    EXPECT_EQ(field_of(status_of_member(sim, "pg1"), "pause"), nullptr);
 }
 
 TEST(Simulator, two_clusters) {
@@ -194,8 +195,8 @@ TEST(Simulator, two_clusters) {
     EXPECT_THROW(sim.api("a"), std::invalid_argument);
     EXPECT_THROW(sim.leader(), std::invalid_argument);
     EXPECT_NE(sim.api("old/a"), sim.api("new/a"));
-    EXPECT_EQ(*status_of_member(sim, "old/a").find("patroni")->find("version"), Value("0.90"));
-    EXPECT_EQ(*status_of_member(sim, "c").find("patroni")->find("version"), Value("4.1.1"));
+    EXPECT_EQ(*field_of(status_of_member(sim, "old/a"), "patroni")->find("version"), Value("0.90"));
+    EXPECT_EQ(*field_of(status_of_member(sim, "c"), "patroni")->find("version"), Value("4.1.1"));
     sim.kill("old/a");
     EXPECT_EQ(sim.leader("new"), "a");
     EXPECT_TRUE(accepts(sim.api("new/a")));

@@ -4,6 +4,7 @@
 #include "simulator/patroni/health.hpp"
 #include "simulator/patroni/status_document.hpp"
 #include "simulator/patroni/transitions.hpp"
+#include "unit/simulator/field_of.hpp"
 
 #include <gtest/gtest.h>
 
@@ -34,7 +35,7 @@ protected:
     }
     MemberState& member(std::string_view name) { return *cluster.find(name); }
     Value status(std::string_view name) { return status_document(cluster, member(name), {}); }
-    Value stream_of(std::string_view name) { return *status(name).find("replication_state"); }
+    Value stream_of(std::string_view name) { return *field_of(status(name), "replication_state"); }
     bool passes(std::string_view name, std::string_view path) {
         return is_healthy(cluster, member(name), path);
     }
@@ -60,7 +61,7 @@ TEST_F(SimulatedWalSources, an_archive_has_only_complete_segments) {
     EXPECT_EQ(member("pg2").replayed, streamed);
 
     write(cluster, k_segment, {});
-    const Value xlog = *status("pg2").find("xlog");
+    const Value xlog = *field_of(status("pg2"), "xlog");
     EXPECT_EQ(*xlog.find("received_location"), Value(streamed));
     EXPECT_EQ(*xlog.find("replayed_location"), Value((streamed / k_segment + 1) * k_segment));
 }
@@ -98,25 +99,25 @@ TEST_F(SimulatedWalSources, a_standby_leader_can_have_only_an_archive) {
 TEST_F(SimulatedWalSources, without_a_replication_login_only_a_stream_shows_the_timeline) {
     start({});
     cluster.has_local_replication_login = false;
-    EXPECT_EQ(*status("pg1").find("timeline"), Value(1));
-    EXPECT_TRUE(status("pg2").find("timeline")->is_null());
-    EXPECT_NE(member_key(cluster, member("pg2")).find("timeline"), nullptr);
+    EXPECT_EQ(*field_of(status("pg1"), "timeline"), Value(1));
+    EXPECT_TRUE(field_of(status("pg2"), "timeline")->is_null());
+    EXPECT_NE(field_of(member_key(cluster, member("pg2")), "timeline"), nullptr);
 
     kill(cluster, member("pg1"));
-    EXPECT_EQ(member_key(cluster, member("pg2")).find("timeline"), nullptr);
+    EXPECT_EQ(field_of(member_key(cluster, member("pg2")), "timeline"), nullptr);
 }
 
 TEST_F(SimulatedWalSources, a_replica_that_was_promoted_by_hand_is_rewound_and_stays_behind) {
     start({});
     end_recovery(member("pg2"));
-    EXPECT_EQ(*status("pg2").find("role"), Value("primary"));
-    EXPECT_EQ(*status("pg2").find("timeline"), Value(2));
+    EXPECT_EQ(*field_of(status("pg2"), "role"), Value("primary"));
+    EXPECT_EQ(*field_of(status("pg2"), "timeline"), Value(2));
     EXPECT_FALSE(passes("pg2", "/primary") || passes("pg2", "/read-only"));
 
     clock.advance(2 * cluster.loop_wait);
     write(cluster, 2 * k_segment, {});
     EXPECT_EQ(cluster.lock, "pg1");
-    EXPECT_EQ(*status("pg2").find("timeline"), Value(1));
+    EXPECT_EQ(*field_of(status("pg2"), "timeline"), Value(1));
     EXPECT_EQ(stream_of("pg2"), Value("in archive recovery"));
     EXPECT_EQ(member("pg2").replayed, member("pg1").location - 2 * k_segment);
 }

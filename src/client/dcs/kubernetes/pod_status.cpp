@@ -108,7 +108,8 @@ void set_fault(const Value& object, const Value& status, const Value& own, Pod& 
     if (text_field(scheduled, "status") == "False") {
         return set("Pending", text_field(scheduled, "message"));
     }
-    if (object_field(object, "metadata").find("deletionTimestamp") != nullptr) {
+    if (const Value metadata = object_field(object, "metadata");
+        metadata.find("deletionTimestamp") != nullptr) {
         return set("Terminating",
                    text_field(item_with(conditions, "type", "DisruptionTarget"), "message"));
     }
@@ -151,8 +152,9 @@ Pod pod_of(const Value& object) {
             .container = patronis_container(object),
             .role_label = role_label_of(object)};
     const Value own = item_with(list_field(status, "containerStatuses"), "name", pod.container);
+    const Value state = object_field(own, "state");
     pod.is_running = (phase.empty() || phase == "Running") &&
-                     (own.is_null() || object_field(own, "state").find("running") != nullptr);
+                     (own.is_null() || state.find("running") != nullptr);
     if (phase == "Failed" || phase == "Succeeded") {
         pod.ip.clear();  // The status keeps the address, although another pod can get it.
     }
