@@ -5,7 +5,7 @@
 #include <memory>
 #include <string_view>
 
-namespace patroni::testing {
+namespace patroni {
 
 /// Like `Value::find`, but returns a copy, so `object` can be a temporary.
 inline std::unique_ptr<const Value> field_of(const Value& object, std::string_view key) {
@@ -13,4 +13,4 @@ inline std::unique_ptr<const Value> field_of(const Value& object, std::string_vi
     return found != nullptr ? std::make_unique<const Value>(*found) : nullptr;
 }
 
-}  // namespace patroni::testing
+}  // namespace patroni
