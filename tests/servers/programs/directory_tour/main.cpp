@@ -50,7 +50,7 @@ int main(int argc, char** argv) {
         Seeds seeds = Seeds::from_url(words.at(1)).value();
         seeds.scope = words.size() > 2 ? words[2] : "";
         if (words[0] == "client") {
-            serve(Client(seeds, {.reports_only_scope = true}));
+            serve(Client(seeds));
         } else {
             serve(Monitor(seeds));
         }
