@@ -74,7 +74,7 @@ TEST_F(AsioFunctions, AMonitorDiscoversRemembersAndForgets) {
 
 TEST_F(AsioFunctions, AMonitorEndsSelectionsOfAForgottenClusterAndAfterClose) {
     AsioMonitor monitor(executor_, loop_, source());
-    const Selector none{.scope = "batman", .tags = {{"site", "none"}}};
+    const Selector none{.tags = {{"site", "none"}}, .scope = "batman"};
     auto waiting = monitor.async_select(none, std::chrono::hours(1), future_);
     EXPECT_EQ(members_of(monitor), 3U);
     monitor.forget_cluster("batman");
