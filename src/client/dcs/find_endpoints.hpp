@@ -41,7 +41,7 @@ std::vector<Origin> client_urls(std::string_view body);
 /// The servers in Exhibitor's list: {"servers":["zk1"],"port":2181}.
 std::vector<Origin> exhibitor_servers(std::string_view body);
 
-/// Remembers the result of find_endpoints() for Seeds::exhibitor_poll_interval. Shared by all
+/// Remembers the result of find_endpoints() for `exhibitor_poll_interval`. Shared by all
 /// operations of a backend.
 class EndpointSearch : public std::enable_shared_from_this<EndpointSearch> {
 public:
