@@ -40,8 +40,6 @@ struct ClientOptions {
     TlsSettings member_tls = {};
     /// The limit for all members together. Each member gets at most one connection at a time.
     std::size_t max_connections = 256;
-    /// Called with one line for each step of each request. Lines never contain a secret.
-    std::function<void(std::string_view)> trace = {};
     /// Called once if a response takes longer than `waiting_after`. The argument has the names of
     /// the members that have not responded, or the endpoint of the source.
     std::function<void(const std::vector<std::string>&)> on_waiting = {};

@@ -30,8 +30,6 @@ struct MemberOptions {
     Secret password = {};
     bool authenticate_reads = false;  ///< Also sends them with reads, for example for a proxy.
     TlsSettings tls = {};             ///< For a member that uses HTTPS.
-    /// Called with one line for each step of each request. Lines never contain a secret.
-    std::function<void(std::string_view)> trace = {};
     /// Receives events with a level, including one for each request.
     Log log = {};
 };

@@ -34,8 +34,6 @@ struct MonitorOptions {
     /// If true, writes wait as soon as a switchover is requested, not only when the leader refuses
     /// them. Fewer connections fail, but all clients wait slightly longer.
     bool early_hold = false;
-    /// Called with one line for each step of each request. Lines never contain a secret.
-    std::function<void(std::string_view)> trace = {};
     /// How long before an announced switchover or restart the member stops receiving new
     /// connections. Connections returned to a pool are not reused; see `TopologyMember::draining`.
     /// 0: only when the member has stopped.
@@ -141,7 +139,7 @@ public:
     /// - `timeout`, with the reason for each member;
     /// - `unsupported` if waiting cannot help, for example for the primary of a standby cluster;
     /// - `config` if the scope is missing or no cluster can be watched, or if a name fits two
-    ///   members or two clusters (see `Seeds::system_identifier`);
+    ///   members or two clusters (see `Seeds::RegistratorOptions::system_identifier`);
     /// - `cancelled` after `close`;
     /// - the error of the source if it has never responded. If waiting cannot cure that mistake,
     ///   such as another protocol, it is thrown within 2 seconds. The monitor keeps trying.

@@ -93,7 +93,7 @@ struct Seeds {
 
     /// For registrator's entries.
     struct RegistratorOptions {
-        Registry registry = Registry::etcd2;
+        Registry registry = Registry::etcd2;  ///< Where it stores its entries.
         /// Such as "/dingo-postgresql95-8008", or the service in Consul's catalog.
         std::string directory = {};
         /// Chooses one of several clusters with the same scope. In a URL, append
@@ -173,11 +173,11 @@ struct Seeds {
     /// For a DCS that uses HTTPS. For members, see `ClientOptions::member_tls`.
     TlsSettings tls = {};
 
-    EtcdOptions etcd_options = {};
-    ConsulOptions consul_options = {};
-    ZookeeperOptions zookeeper_options = {};
-    KubernetesAccess kubernetes = {};
-    RegistratorOptions registrator_options = {};
+    EtcdOptions etcd_options = {};                ///< Only for etcd.
+    ConsulOptions consul_options = {};            ///< Only for Consul.
+    ZookeeperOptions zookeeper_options = {};      ///< Only for ZooKeeper.
+    KubernetesAccess kubernetes = {};             ///< Only for Kubernetes.
+    RegistratorOptions registrator_options = {};  ///< Only for registrator.
 
     /// Parses a source URL. Separate several hosts with commas. The scheme selects the kind:
     /// - `http://HOST`, `https://HOST` or no scheme: `api`;

@@ -39,7 +39,7 @@ struct ConfiguredLogin {
 
     /// The two addresses of a PostgreSQL.
     struct OwnServer {
-        HostPort published;
+        HostPort published;  ///< The address that the member publishes.
         HostPort local;  ///< Where its Patroni logs in. The host can be the directory of a socket.
     };
     /// Set if the PostgreSQL of the file's member is running on this host.

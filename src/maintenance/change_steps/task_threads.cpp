@@ -21,7 +21,6 @@ TaskThread::~TaskThread() {
 }
 
 MemberOptions TaskThread::on_runtime(MemberOptions options) {
-    options.trace = on_runtime<std::string>(std::move(options.trace));
     options.log.write = on_runtime<LogEvent>(std::move(options.log.write));
     return options;
 }

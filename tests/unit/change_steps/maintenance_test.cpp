@@ -1,4 +1,5 @@
 // The tasks of Maintenance, on a simulated cluster.
+#include "base/logging.hpp"
 #include "change_steps/session.hpp"
 #include "support/failure_of.hpp"
 
@@ -426,7 +427,8 @@ std::optional<ErrorKind> error_after_early_stop(const Seeds& seeds, const std::s
         }
     };
     try {
-        Maintenance(seeds, {.member = {.trace = trace}}).run(task, {.stop = stop.get_token()});
+        Maintenance(seeds, {.member = {.log = trace_log(trace)}})
+            .run(task, {.stop = stop.get_token()});
     } catch (const Failure& failure) {
         return failure.error().kind;
     }

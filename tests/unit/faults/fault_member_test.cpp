@@ -1,5 +1,6 @@
 // Every fault of a member, for every query and every command. A write that may have been sent has
 // an unknown outcome and is sent once.
+#include "base/logging.hpp"
 #include "support/descriptors.hpp"
 #include "support/hung_name_service.hpp"
 #include "unit/faults/fault_lab.hpp"
@@ -215,11 +216,11 @@ TEST(FaultCancel, EveryCallAfterItWasSent) {
         Operation operation;
         MemberOptions options;
         bool silent = false;
-        options.trace = [&](std::string_view line) {
+        options.log = trace_log([&](std::string_view line) {
             if (silent && line.ends_with("request sent")) {
                 runtime.post([&] { operation.cancel(); });
             }
-        };
+        });
         Member member(runtime, Origin{.tls = false, .address = server.address()}, options);
         member.start(GetStatus{}, {}, [](const auto&) {});
         runtime.run();
