@@ -117,7 +117,8 @@ void Commands::run_wait(testing::VirtualClient& process, const WaitFor& task,
                   .run = {.scope = servers_.cluster().scope,
                           .timeout = timeout,
                           .stop = stopped_.get_token()},
-                  .partners = {.are_read = task.state == WaitFor::State::healthy}});
+                  .partners = {.are_read = task.state == WaitFor::State::healthy},
+                  .runtime = std::shared_ptr<Runtime>(&process.runtime, [](Runtime*) {})});
     change_steps::Changer changer(session);
     const Result<ClusterStatus> reached = change_steps::wait_for(changer, task);
     note(process.number,

@@ -91,7 +91,7 @@ Error expired_wait(const std::string& last) {
 }
 
 Session::Session(const Seeds& seeds, Options options)
-    : loop_(std::move(options.run)),
+    : loop_(std::move(options.run), std::move(options.runtime)),
       given_seeds_(seeds),
       seeds_(seeds),
       options_(std::move(options.maintenance)),

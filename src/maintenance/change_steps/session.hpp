@@ -33,6 +33,7 @@ public:
         RunOptions run = {};
         bool accepts_published = false;              ///< See `ClientOptions::accepts_published`.
         PartnerOptions partners = {};                ///< For each status.
+        std::shared_ptr<Runtime> runtime = nullptr;  ///< See `StepLoop`.
     };
 
     Session(const Seeds& seeds, Options options);

@@ -24,7 +24,9 @@ StepLoop::Waiting::Waiting(StepLoop& loop, std::string what) : loop_(loop) {
     loop_.next_progress_ = steady_clock::now() + k_progress_interval;
 }
 
-StepLoop::StepLoop(RunOptions options) : options_(std::move(options)) {
+StepLoop::StepLoop(RunOptions options, std::shared_ptr<Runtime> runtime)
+    : options_(std::move(options)),
+      runtime_(runtime ? std::move(runtime) : std::make_shared<Runtime>()) {
     impl_of(*runtime_).awaits_logins = true;
     if (options_.timeout == milliseconds(0)) {
         options_.timeout.reset();

@@ -36,7 +36,8 @@ public:
         StepLoop& loop_;
     };
 
-    explicit StepLoop(RunOptions options);
+    /// Without a `runtime`, it has one of its own. No other thread may use it meanwhile.
+    explicit StepLoop(RunOptions options, std::shared_ptr<Runtime> runtime = nullptr);
 
     Runtime& runtime() { return *runtime_; }
     const RunOptions& options() const { return options_; }
@@ -110,7 +111,7 @@ private:
     void explain_timeout(Error& error) const;
 
     RunOptions options_;
-    std::unique_ptr<Runtime> runtime_ = std::make_unique<Runtime>();
+    std::shared_ptr<Runtime> runtime_;
     Time begun_ = std::chrono::steady_clock::now();
     Time change_begun_ = begun_;
     std::chrono::seconds notice_{};
