@@ -54,9 +54,9 @@ TEST_F(ConsoleFleet, CountsMembersWithoutAKey) {
         return member != nullptr && member->has_reason("gone");
     }));
     const auto row = fleet_.find("eu1", "one");
-    const patroni::Value document = cluster_document(*row);
-    EXPECT_EQ(*document.find("members"), patroni::Value(3));
-    const patroni::Value step = document.find("next_steps")->if_array()->at(0);
+    const patroni::Value cluster = cluster_document(*row);
+    EXPECT_EQ(*cluster.find("members"), patroni::Value(3));
+    const patroni::Value step = cluster.find("next_steps")->if_array()->at(0);
     EXPECT_THAT(*step.find("command")->if_string(), testing::StartsWith("patctl doctor "));
     EXPECT_THAT(metrics(fleet_, {}, ""),
                 HasSubstr("patroni_cluster_members{scope=\"one\",store=\"eu1\"} 3\n"));
