@@ -241,7 +241,9 @@ class Drivers(PoolTestCase):
         prepare = "SET work_mem = '7MB'; PREPARE checked AS SELECT 1 / (current_setting('work_mem') = '7MB')::int"
         self.assertEqual(results(prepare), ["ok ok hooks=1 idle=1 withdrawn=0"] * 4)
         for sqlstate in ("42704", "57P01", "08006", "53300", "25006"):
-            self.assertEqual(results(f"SELECT fail('{sqlstate}')"), [f"{sqlstate} {sqlstate} hooks=2 idle=0 withdrawn=0"] * 4)
+            failed = "{0} {0} hooks=2 idle=0 withdrawn=0".format
+            of_libpqxx = "" if sqlstate in ("08006", "53300") else sqlstate  # Its broken_connection has no SQLSTATE.
+            self.assertEqual(results(f"SELECT fail('{sqlstate}')"), [failed(sqlstate)] * 2 + [failed(of_libpqxx)] * 2)
         wait_until("no session remains", lambda: self.sessions() == 0, 30)
 
     def test_a_rejected_login(self):
