@@ -22,7 +22,7 @@ std::optional<std::string> iso_of_date_output(std::string text) {
     // The year can follow the zone, which `strptime` does not read.
     const std::size_t last_word = text.rfind(' ') + 1;
     if (text.size() - last_word == 4 && patroni::is_digit(text[last_word])) {
-        text = text.substr(last_word) + ' ' + text.substr(0, last_word);
+        text = text.substr(last_word) + ' ' + std::string(patroni::trim(text.substr(0, last_word)));
     }
     for (const char* format : {"%Y %a %b %d %r", "%Y %a %b %d %T", "%Y %a %d %b %T",
                                "%a %d %b %Y %r", "%a %d %b %Y %T", "%a, %d %b %Y %T"}) {
