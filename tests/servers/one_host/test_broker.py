@@ -32,10 +32,10 @@ class WithContainers(LabTestCase):
     def prepare(cls):
         cls.etcd = cls.started(Etcd(cls.workspace))
 
-    def new_cluster(self, scope, size):
+    def new_cluster(self, scope, size, make_cluster=None):
         workspace = Workspace(scope)
         self.addCleanup(workspace.remove)
-        servers = self.make_cluster(workspace, self.etcd, scope, size)
+        servers = (make_cluster or self.make_cluster)(workspace, self.etcd, scope, size)
         self.addCleanup(servers.stop)
         return servers
 
@@ -107,9 +107,8 @@ class LifeCycle:
     def test_the_example_of_a_broker(self):
         self.slow()
         self.containers = {}
-        shop, old = self.new_cluster("shop", 2), self.new_cluster("old", 1)
+        shop, old = self.new_cluster("shop", 2, self.make_shop), self.new_cluster("old", 1)
         first, second = shop.members
-        self.assertEqual(second.name, "pg2")
         self.run_container(first)
         self.run_container(old.members[0])
         shop.primary()
@@ -117,7 +116,7 @@ class LifeCycle:
         self.run_container(second)
         self.remove_container(old.members[0])
         source = f"http://{self.etcd.address}/v2/keys/{registrator.SERVICE}-8008"
-        result = subprocess.run([parts.built("15_broker"), source], capture_output=True, text=True, timeout=300, check=False)
+        result = subprocess.run([parts.built("15_broker"), source, "admin", "s3cret"], capture_output=True, text=True, timeout=300, check=False)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         status, *members, switchover, setting, removal = result.stdout.splitlines()
         self.assertIn("shop", [one["scope"] for one in json.loads(status)["clusters"]])
@@ -133,9 +132,14 @@ class LifeCycle41(LifeCycle, WithContainers):
 
     result_of_setting = "work_mem.*: done"
 
+    @staticmethod
+    def make_shop(workspace, etcd, scope, size):
+        return cluster.Cluster(workspace, [cluster.ModernMember(workspace, scope, f"pg{n}", etcd) for n in range(1, size + 1)])
+
 
 class LifeCycle090(LifeCycle, WithContainers):
     make_cluster = staticmethod(cluster.old_cluster)
+    make_shop = make_cluster
     result_of_setting = "^shop: .*(rejected|unsupported).*dynamic configuration"
 
 
