@@ -33,7 +33,7 @@ struct RollingRestartReport;
 
 /// The refusals that a run overrides. Each becomes a warning, and no field implies another one.
 struct AcceptedRisks {
-    /// Commits would be lost, or may be. See `Finding::loses_data`.
+    /// Commits may be lost; see `Finding::loses_data`. RollingRestart and Drain never accept that.
     bool data_loss = false;
     /// The cluster would be down: all members restart at one time, a drain costs etcd its quorum,
     /// or a demotion leaves no site that accepts writes.

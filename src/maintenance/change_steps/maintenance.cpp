@@ -192,6 +192,9 @@ Report run_task(const Seeds& seeds, const MaintenanceOptions& options, WaitMemor
     if (run_options.stop.stop_requested()) {
         throw Failure(cancelled_early());
     }
+    if constexpr (std::derived_from<Report, StepsReport>) {
+        run_options.accept.data_loss = false;  // Planned work can always stop instead.
+    }
     const Seeds read_seeds = choose_scope(seeds, task, run_options.scope);
     Session::Options of_session = session_options(task, run_options.scope, options, memory);
     of_session.run = std::move(run_options);

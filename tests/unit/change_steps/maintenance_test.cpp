@@ -589,6 +589,12 @@ TEST_F(MaintainedCluster, EndsAnExpiredWaitWithATimeoutAndItsLastState) {
     EXPECT_THAT(error_in("other").message, HasSubstr("has not appeared"));
 }
 
+TEST_F(MaintainedCluster, AcceptsNoLossInTheStepsOfPlannedWork) {
+    const RunOptions options{.accept = {.data_loss = true}, .dry_run = true};
+    EXPECT_FALSE(maintenance_.run(Drain{.host = "pg1"}, options).steps.at(0).plan.accept.data_loss);
+    EXPECT_FALSE(maintenance_.run(RollingRestart{}, options).steps.back().plan.accept.data_loss);
+}
+
 template <class Task>
 concept IsTask = requires(Maintenance maintenance, Task task) { maintenance.run(task); };
 template <class Request>
