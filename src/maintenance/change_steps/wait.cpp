@@ -106,7 +106,12 @@ constexpr std::array<std::string_view, 20> k_member_states{"running",
 /// A misspelt state would otherwise fail only after the time limit.
 Result<void> check_member_state(const WaitFor& task) {
     if (task.state != WaitFor::State::member_state) {
-        return {};
+        if (task.member.empty() && task.member_state.empty()) {
+            return {};
+        }
+        return Error{
+            .kind = ErrorKind::config,
+            .message = "this wait would ignore its member. Set WaitFor::state to member_state"};
     }
     if (task.member.empty()) {
         return Error{.kind = ErrorKind::config,
@@ -182,12 +187,13 @@ Missing condition_of_state(const WaitFor& task, Changer& changer, const std::str
 }
 
 Missing condition_of(const WaitFor& task, Changer& changer, const std::string& cluster) {
-    return [&task, of_state = condition_of_state(task, changer, cluster)](const ClusterStatus& now) {
-        if (auto missing = of_state(now)) {
-            return missing;
-        }
-        return change_rules::missing_members(now, task.members);
-    };
+    return
+        [&task, of_state = condition_of_state(task, changer, cluster)](const ClusterStatus& now) {
+            if (auto missing = of_state(now)) {
+                return missing;
+            }
+            return change_rules::missing_members(now, task.members);
+        };
 }
 
 /// Returns the groups of a Citus cluster, the coordinator last. For a member, only its own.

@@ -595,6 +595,11 @@ TEST_F(MaintainedCluster, AcceptsNoLossInTheStepsOfPlannedWork) {
     EXPECT_FALSE(maintenance_.run(RollingRestart{}, options).steps.back().plan.accept.data_loss);
 }
 
+TEST_F(MaintainedCluster, RefusesAWaitThatWouldIgnoreItsMember) {
+    const WaitFor task{.member = "pg9", .member_state = "streaming"};
+    EXPECT_THAT(failure_of([&] { maintenance_.run(task); }).message, HasSubstr("member_state"));
+}
+
 template <class Task>
 concept IsTask = requires(Maintenance maintenance, Task task) { maintenance.run(task); };
 template <class Request>
