@@ -71,7 +71,13 @@ bool WaitMemory::forget_member(const Seeds& seeds, MaintenanceOptions options,
     if (options.load_known) {
         client.remember(options.load_known(seeds));
     }
-    client.status();
+    try {
+        client.status();
+    } catch (const Failure& failure) {
+        if (failure.error().kind != ErrorKind::not_found) {
+            throw;
+        }
+    }
     const bool is_forgotten = client.forget_member(member, seeds.scope);
     if (options.save_known) {
         options.save_known(seeds, client.known());

@@ -600,6 +600,10 @@ TEST_F(MaintainedCluster, RefusesAWaitThatWouldIgnoreItsMember) {
     EXPECT_THAT(failure_of([&] { maintenance_.run(task); }).message, HasSubstr("member_state"));
 }
 
+TEST_F(MaintainedCluster, ForgetsNoMemberOfAnUnknownCluster) {
+    EXPECT_FALSE(maintenance_.forget_member("pg3", "other"));
+}
+
 template <class Task>
 concept IsTask = requires(Maintenance maintenance, Task task) { maintenance.run(task); };
 template <class Request>
