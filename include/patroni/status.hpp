@@ -137,7 +137,7 @@ private:
     std::shared_ptr<const Notes> notes_;
 };
 
-/// One line for people, with its role, its health and its lag: "pg2: replica, healthy, lag 0 B".
+/// One line for people, with its role, its health and its lag: "pg2: replica, healthy, lag 0".
 /// Untrusted text is escaped.
 std::string to_line(const MemberHealth& member);
 

@@ -33,7 +33,7 @@ constexpr std::string_view k_table =
     "CREATE TABLE event (id INTEGER PRIMARY KEY, at INTEGER NOT NULL, ended INTEGER,"
     " store TEXT NOT NULL, cluster TEXT NOT NULL, kind TEXT NOT NULL, member TEXT NOT NULL,"
     " critical INTEGER NOT NULL, text TEXT NOT NULL)";
-/// Earlier releases ignore these tables, so the version stays, and they can still use the file.
+/// These tables are created if they are missing, so they need no new version of the file.
 /// A release inserts by position, so a released table never gets another column.
 constexpr const char* k_later_tables = R"(
     CREATE TABLE IF NOT EXISTS event_facts (

@@ -19,8 +19,7 @@ using Namesakes = std::vector<const ObservedCluster*>;
 
 /// For a Monitor whose cluster was deleted and created again.
 inline constexpr const char* k_replaced_cluster_remedy =
-    "restart this program. Or create a new pool after Monitor::forget (forget_cluster in Python, "
-    "ForgetCluster in Go)";
+    "restart this program. Or create a new pool after forget_cluster (ForgetCluster in Go)";
 
 bool has_no_response(const ClusterRef& cluster);
 

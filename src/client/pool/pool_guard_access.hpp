@@ -13,7 +13,7 @@ struct PoolGuardAccess {
     /// so do the earlier connections to its server, whatever their selectors are.
     static std::uint64_t generation(const PoolGuard& guard, const HostPort& endpoint,
                                     const Selector& selector);
-    /// Has a stop request after `Monitor::forget` for the cluster of the guard.
+    /// Has a stop request after `Monitor::forget_cluster` for the cluster of the guard.
     static std::stop_token forgotten(const PoolGuard& guard);
 };
 

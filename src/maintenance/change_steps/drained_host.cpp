@@ -97,11 +97,6 @@ std::string DrainedHost::find_pods(Session& session) {
 }
 
 void DrainedHost::add_published_members(const Discovery& found) {
-    // Without a response of the DCS, it has only remembered members.
-    if (found.clusters.empty() && !found.problems.empty()) {
-        throw Failure(refused("the DCS does not respond, so the leaders on " + name() +
-                              " are unknown: " + found.problems.front().message));
-    }
     for (const Problem& problem : found.problems) {
         if (problem.kind == "partial_view") {
             partial_view_ = problem.message;

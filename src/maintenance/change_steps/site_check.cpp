@@ -170,7 +170,7 @@ private:
             change_rules::refuse_unless_accepted(finding, plan_.accept);
         } else if (!plan_.accept.downtime) {
             finding.severity = Finding::Severity::refusal;
-            finding.message += ", or make the change anyway";
+            finding.message += ", or accept the downtime (--anyway in patctl)";
         }
         result_.findings.push_back(std::move(finding));
     }
