@@ -64,7 +64,7 @@ struct Origin {
     }
     friend std::strong_ordering operator<=>(const Origin& a, const Origin& b) {
         const auto by_scheme = a.tls <=> b.tls;
-        return by_scheme != 0 ? by_scheme : a.address <=> b.address;
+        return by_scheme != 0 ? by_scheme : a.address <=> b.address;  // NOLINT(*-use-nullptr)
     }
 };
 
