@@ -18,17 +18,18 @@ bool has_member_keys(const Result<OperationPlan>& plan) {
     return plan && plan->refusal && plan->refusal->reason == Reason::conditions_not_met;
 }
 
-bool has_responding_member(Session& session, const OperationPlan& plan) {
+bool is_running(const MemberHealth& member) {
+    return advice::is_responding(member) || member.postgres_listens == true;
+}
+
+/// In a paused cluster, PostgreSQL outlives its Patroni. Only the keys have its address.
+bool has_running_member(Session& session, const OperationPlan& plan) {
     const auto members = change_rules::leader_first(plan.seen);
     if (!session.requests().poll(plan, members, k_probe_timeout).empty()) {
         return true;
     }
-    if (session.seeds().kind != Seeds::Kind::registrator) {
-        return false;
-    }
-    // The keys can have addresses that only the containers reach.
     const auto now = session.status(plan.scope);
-    return now && std::ranges::any_of(now->members, advice::is_responding);
+    return now && std::ranges::any_of(now->members, is_running);
 }
 
 }  // namespace
@@ -47,7 +48,7 @@ Result<OperationPlan> plan_removal(Changer& changer, const std::string& cluster,
     const std::string state = "no member is responding, but their keys have not expired yet";
     bool is_reported = false;
     while (has_member_keys(plan) && std::chrono::steady_clock::now() < renewed_at &&
-           !has_responding_member(changer.session(), *plan)) {
+           !has_running_member(changer.session(), *plan)) {
         if (!std::exchange(is_reported, true)) {
             loop.report_state("waiting: " + state);
         }

@@ -51,9 +51,20 @@ TEST_F(Removal, RefusesARunningClusterWithoutWaiting) {
     EXPECT_TRUE(has_keys());
 }
 
-TEST_F(Removal, RefusesUnreachableMembersThatRenewTheirKeys) {
+TEST_F(Removal, DoesNotWaitWhilePostgresIsRunningWithoutPatroni) {
     for_members([this](const char* member) { sim_.fault(member, Fault::refuse()); });
-    EXPECT_THAT(to_line(Maintenance(dcs()).run(RemoveCluster{})),
+    EXPECT_THAT(to_line(Maintenance(dcs()).run(RemoveCluster{}, {.timeout = 5s})),
+                HasSubstr("the cluster is running"));
+    EXPECT_TRUE(has_keys());
+}
+
+TEST_F(Removal, RefusesUnreachableMembersThatRenewTheirKeys) {
+    Seeds seeds = dcs();
+    for_members([&](const char* member) {
+        sim_.fault(member, Fault::refuse());
+        seeds.addresses[member].postgres = sim_.api(member);
+    });
+    EXPECT_THAT(to_line(Maintenance(seeds).run(RemoveCluster{})),
                 HasSubstr("the cluster is running"));
     EXPECT_TRUE(has_keys());
 }
