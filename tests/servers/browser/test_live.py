@@ -113,7 +113,7 @@ def test_a_removed_cluster_is_reported(serve, etcd, tmp_path, options):
 def test_the_selected_row_stays_above_the_footer(pages):
     open_cluster(pages, "shop-32")
     resize(pages, 1280)
-    pages.open()
+    pages.open("/?q=shop-")  # Other rows move when their problems become urgent.
     pages.press(*"j" * 25)
     assert pages.browser.execute_script(
         "return document.querySelector('[data-key].on').getBoundingClientRect().bottom <= document.querySelector('footer').getBoundingClientRect().top")
