@@ -584,7 +584,7 @@ TEST_F(MaintainedCluster, EndsAnExpiredWaitWithATimeoutAndItsLastState) {
             [&] { maintenance_.run(WaitFor{.members = 4}, {.scope = scope, .timeout = 5s}); });
     };
     EXPECT_EQ(error_in("demo").kind, ErrorKind::timeout);
-    EXPECT_THAT(error_in("demo").message, HasSubstr("now: demo"));
+    EXPECT_THAT(error_in("demo").message, HasSubstr("3 of the 4 awaited members"));
     EXPECT_EQ(error_in("other").kind, ErrorKind::timeout);
     EXPECT_THAT(error_in("other").message, HasSubstr("has not appeared"));
 }
