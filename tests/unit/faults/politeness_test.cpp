@@ -197,12 +197,13 @@ TEST(Politeness, AVerificationHearsOfChangesAndAsksNoMember) {
     change_rules::OperationResult sent;
     sent.outcome.kind = OutcomeKind::done;  // Nothing was sent, so the change never appears.
     const std::size_t before = lab.sim.etcd_traffic().requests;
+    const std::size_t connections = lab.sim.etcd_traffic().connections;
     const std::size_t of_checks = requests_to_members(lab, Kind::etcd3);
     steps.verify(plan, sent, milliseconds(3500));
     // The watch reads once, then waits. The verification reads at its start, after the watch's
     // read, and at its end.
     EXPECT_LE(lab.sim.etcd_traffic().requests - before, 5U);
-    EXPECT_EQ(lab.sim.etcd_traffic().connections, 2U);
+    EXPECT_EQ(lab.sim.etcd_traffic().connections - connections, 2U);
     EXPECT_EQ(requests_to_members(lab, Kind::etcd3), of_checks);
 }
 
