@@ -48,7 +48,7 @@ WriteMeter::Memory accepted_sample(const ClusterStatus& status, const MemberHeal
 
 const patroni::PartnerStatus* writable_partner(const ClusterStatus& status) {
     const auto found = std::ranges::find_if(
-        status.partners, [](const auto& partner) { return partner.has_primary == true; });
+        status.partners, [](const auto& partner) { return partner.has_primary.value_or(false); });
     return found == status.partners.end() ? nullptr : &*found;
 }
 

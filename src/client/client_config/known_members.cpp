@@ -15,6 +15,7 @@
 #include <optional>
 #include <string>
 #include <system_error>
+#include <tuple>
 #include <utility>
 
 namespace patroni::client_config {
@@ -130,7 +131,7 @@ void save_known_members(const Seeds& source, const Known& known, const Environme
         codec::known_document(roster::merge(std::move(state), load(source, environment)));
     const std::string name = codec::source_name(source_of_file(source));
     document.set("source", name);
-    write_cache_file(*where / file_name_of(name), document);
+    std::ignore = write_cache_file(*where / file_name_of(name), document);
 }
 
 void save_forgotten_members(const Seeds& source, const Known& known,
@@ -155,7 +156,7 @@ void save_forgotten_members(const Seeds& source, const Known& known,
             }
         }
         if (is_changed) {
-            write_cache_file(file.path(), document);
+            std::ignore = write_cache_file(file.path(), document);
         }
     }
 }
@@ -170,7 +171,7 @@ void remove_known_cluster(Seeds source, const std::string& scope, const Environm
     if (auto known = read_known(*where, source)) {
         Value document = codec::known_document(roster::without_cluster(*std::move(known), scope));
         document.set("source", name_of_all);
-        write_cache_file(*where / file_name_of(name_of_all), document);
+        std::ignore = write_cache_file(*where / file_name_of(name_of_all), document);
     }
     source.scope = scope;
     if (const std::string name = codec::source_name(source); name != name_of_all) {

@@ -4,6 +4,8 @@
 #include "codec/partnerships.hpp"
 #include "codec/source_name.hpp"
 
+#include <tuple>
+
 namespace patroni::client_config {
 namespace {
 
@@ -11,7 +13,7 @@ constexpr const char* k_file_name = "partners.json";
 
 void write(const std::vector<Partnership>& partnerships, const Environment& environment) {
     if (const auto directory = cache_directory(environment)) {
-        write_cache_file(*directory / k_file_name, codec::rows_of(partnerships));
+        std::ignore = write_cache_file(*directory / k_file_name, codec::rows_of(partnerships));
     }
 }
 
