@@ -372,6 +372,7 @@ void Maintenance::forget_cluster(std::string_view scope) {
 
 template <class Task>
 typename Task::Report Maintenance::run(Task task, RunOptions options,
+                                       // NOLINTNEXTLINE(*-value-param): like that of `start`
                                        Dialog<typename Task::Report> dialog) {
     return impl_->run(change_steps::Stored<Task>(std::move(task)), std::move(options), dialog);
 }
