@@ -32,7 +32,8 @@ public:
         } else if (!options_.dry_run) {
             access_.restart_limit();  // The task starts its whole limit again after the question.
         }
-        return access_.run(std::move(task), std::move(scope), accept, std::move(dialog), std::move(on_step));
+        return access_.run(std::move(task), std::move(scope), accept, std::move(dialog),
+                           std::move(on_step));
     }
     /// Asks the user. If data can be lost, the user must type the name of the cluster. Throws
     /// Failure (config) without a terminal.

@@ -155,7 +155,8 @@ ChangeConfig change_of(const patroni::Cluster& seen, const Draft& draft) {
 
 /// The server also has the parameters of its extensions, and the limits of its build.
 Result<void> check_with_server(const patroni::Cluster& seen, const ServerLogin& login,
-                               const ChangeConfig& change, const Options& options, Terminal& terminal) {
+                               const ChangeConfig& change, const Options& options,
+                               Terminal& terminal) {
     const auto* leader = seen.leader ? seen.find(*seen.leader) : nullptr;
     const Value parameters = parameters_in(change);
     if (options.anyway || leader == nullptr || parameters.if_object()->empty()) {
@@ -241,8 +242,7 @@ Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const ServerLogin
     Draft draft{.config = seen.config, .places = {}};
     if (!options.replace_file && !options.apply_file && options.settings.empty()) {
         auto edited = edit(seen, login, preview, options, terminal, draft);
-        return edited ? Result<ChangeConfig>(change_of(seen, draft))
-                      : std::move(edited).error();
+        return edited ? Result<ChangeConfig>(change_of(seen, draft)) : std::move(edited).error();
     }
     if (options.replace_file) {
         auto settings = read_file(*options.replace_file, draft);

@@ -22,8 +22,7 @@ int run_failover(const Options& options, Terminal& terminal) {
 }
 
 int run_reinit(const Options& options, Terminal& terminal) {
-    patroni::ReinitializeMembers action{.which = selected_members(options),
-                                        .how = options.reinit};
+    patroni::ReinitializeMembers action{.which = selected_members(options), .how = options.reinit};
     action.how.force = options.anyway;
     return run_change("reinit", action, options, terminal);
 }
@@ -38,9 +37,7 @@ int run_pause(const Options& options, Terminal& terminal) {
 }
 
 int run_resume(const Options& options, Terminal& terminal) {
-    return run_change(
-        "resume", patroni::SetPause{.on = false},
-        options, terminal);
+    return run_change("resume", patroni::SetPause{.on = false}, options, terminal);
 }
 
 int run_edit_config(const Options& options, Terminal& terminal) {

@@ -166,11 +166,11 @@ private:
         const std::string token_file = options.peer_token_file.value_or(
             has_consul_token ? "" : options.token_file.value_or(""));
         for (const DrainedMember& member : report.members) {
-            const auto until = silence(options, terminal_, token_file, member.scope,
-                                       member.member, k_maintenance, SilenceEnd::at_recovery);
+            const auto until = silence(options, terminal_, token_file, member.scope, member.member,
+                                       k_maintenance, SilenceEnd::at_recovery);
             if (!until) {
                 reporter_.warn(member.scope, "alerts were not suppressed in the console: " +
-                                                   to_line(until.error()));
+                                                 to_line(until.error()));
             } else {
                 print_advice(terminal_, render::safe(member.scope + ": " + member.member +
                                                      " is silenced until " + *until +

@@ -32,10 +32,9 @@ public:
         const auto confirm = [this](const RollingRestartReport& planned) {
             return dialog_.confirm(planned.scope, false);
         };
-        const patroni::RollingRestart task{
-            .which = selected_members(options_),
-            .how = options_.restart,
-            .skips_recent = options_.resume};
+        const patroni::RollingRestart task{.which = selected_members(options_),
+                                           .how = options_.restart,
+                                           .skips_recent = options_.resume};
         const auto report =
             dialog_.run(task, *cluster, {.failed_checks = options_.anyway},
                         {std::bind_front(&RollingCommand::print_plan, this), confirm},
@@ -155,10 +154,9 @@ int run_restart(const Options& options, Terminal& terminal) {
         if (options.rolling) {
             return RollingCommand(options, terminal).run();
         }
-        const patroni::RestartMembers action{
-            .which = selected_members(options),
-            .how = options.restart,
-            .restarts_any = options.any};
+        const patroni::RestartMembers action{.which = selected_members(options),
+                                             .how = options.restart,
+                                             .restarts_any = options.any};
         return run_change("restart", action, options, terminal);
     } catch (const patroni::Failure& failure) {
         return report_failure(failure.error(), terminal);

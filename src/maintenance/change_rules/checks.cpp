@@ -76,10 +76,12 @@ void check_reinitialized_member(CheckedChange& change, const MemberHealth& membe
                         "first");
     }
     if (cluster_settings::may_be_delayed(member.tags)) {
-        change.warn(Finding::Kind::risk, member.name,
-                    name +
-                        " has the tags of a delayed replica. Its delayed data would be lost, "
-                        "because the new copy has the current data").risk = "delayed_data";
+        change
+            .warn(Finding::Kind::risk, member.name,
+                  name +
+                      " has the tags of a delayed replica. Its delayed data would be lost, "
+                      "because the new copy has the current data")
+            .risk = "delayed_data";
     }
 }
 

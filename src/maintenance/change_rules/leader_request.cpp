@@ -1,9 +1,9 @@
 #include "change_rules/leader_request.hpp"
 
 #include "base/text.hpp"
+#include "change_rules/plan.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/json.hpp"
-#include "change_rules/plan.hpp"
 #include "rest/encode.hpp"
 
 #include <string_view>

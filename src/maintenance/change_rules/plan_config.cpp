@@ -190,7 +190,8 @@ void warn_of_slot_changes(OperationPlan& plan, const Value& before, const Value&
         warn(plan,
              Finding{.kind = Finding::Kind::risk,
                      .message = "Patroni drops these slots, so their consumers can miss WAL: " +
-                                joined(slots.dropped, ", ", &in_quotes), .risk = "dropped_slots"});
+                                joined(slots.dropped, ", ", &in_quotes),
+                     .risk = "dropped_slots"});
     }
     if (!slots.copied.empty() && !candidates(plan.seen).empty()) {
         warn(plan, Finding{.kind = Finding::Kind::not_running,
@@ -316,8 +317,8 @@ void plan_action(PlanDraft& plan, const SetPause& action) {
 }
 
 /// Patroni accepts any value, and reports a wrong one only in its log. So new faults are refused
-/// here, unless the run accepts them. A value that makes the configuration unreadable is always refused:
-/// members would ignore most of the settings.
+/// here, unless the run accepts them. A value that makes the configuration unreadable is always
+/// refused: members would ignore most of the settings.
 void plan_action(PlanDraft& plan, const ChangeConfig& action) {
     const std::string unknown = missing_config_reason(plan);
     if (!unknown.empty() && !action.replaces) {

@@ -1,9 +1,9 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "change_rules/leader_request.hpp"
 #include "change_rules/plan_parts.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "rest/encode.hpp"
-#include "change_rules/leader_request.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -139,11 +139,10 @@ void plan_action(PlanDraft& plan, const Switchover& action) {
                  shown_word(plan.seen.scheduled_switchover->at));
     }
     const std::string when = action.at ? " at " + rest::schedule_text(*action.at) : std::string();
-    set_request(plan,
-                "switch over from " + in_quotes(*plan.seen.leader) + " to " +
-                    (action.candidate ? in_quotes(*action.candidate)
-                                      : std::string("the healthiest candidate")) +
-                    when);
+    set_request(plan, "switch over from " + in_quotes(*plan.seen.leader) + " to " +
+                          (action.candidate ? in_quotes(*action.candidate)
+                                            : std::string("the healthiest candidate")) +
+                          when);
 }
 
 void plan_action(PlanDraft& plan, const Failover& action) {
@@ -182,8 +181,7 @@ void plan_action(PlanDraft& plan, const Failover& action) {
         warn(plan, WarningKind::ignored_failover,
              reason + "It ignores the failover while it is running");
     }
-    set_request(plan,
-                "fail over to " + in_quotes(action.candidate));
+    set_request(plan, "fail over to " + in_quotes(action.candidate));
 }
 
 /// Patroni can cancel only a scheduled request. Any other one is removed from the DCS.

@@ -1,8 +1,8 @@
 // If a task fails because no published address works, its result names `Seeds::addresses`.
 #pragma once
 
-#include "change_steps/session.hpp"
 #include "change_rules/operation_result.hpp"
+#include "change_steps/session.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 

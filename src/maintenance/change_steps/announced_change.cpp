@@ -258,7 +258,10 @@ bool is_checked_twice(const OperationPlan& plan, std::chrono::seconds notice) {
 }
 
 Announcement::Announcement(Session& session, ChangeReport& report, std::string approved_marks)
-    : session_(session), report_(report), checked_(report.plan), approved_marks_(std::move(approved_marks)) {
+    : session_(session),
+      report_(report),
+      checked_(report.plan),
+      approved_marks_(std::move(approved_marks)) {
     OperationPlan& plan = report.plan;
     StepLoop& loop = session.loop();
     const auto notice = notice_for(plan, *loop.options().announce);

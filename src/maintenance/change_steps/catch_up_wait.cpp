@@ -2,12 +2,12 @@
 
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "change_rules/leader_request.hpp"
+#include "change_rules/plan.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "requests/request_budget.hpp"
 #include "rest/command_outcome.hpp"
-#include "change_rules/leader_request.hpp"
-#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <map>
@@ -62,8 +62,8 @@ private:
     bool is_scheduled() const { return change_rules::is_scheduled_switchover(plan_); }
 
     bool accepts_unseen_primary() const {
-        return std::holds_alternative<Switchover>(plan_.action) && plan_.accept.data_loss && requests_.has_dcs() &&
-               plan_.seen.paused != true;
+        return std::holds_alternative<Switchover>(plan_.action) && plan_.accept.data_loss &&
+               requests_.has_dcs() && plan_.seen.paused != true;
     }
 
     /// Returns false if there is no position to wait for.
@@ -228,8 +228,9 @@ private:
             return;
         }
         refuse(Reason::candidate_behind,
-               "a " + std::string(to_string(change_rules::leader_request(plan_).kind)) + " could lose commits: " +
-                   lag + ". Check the replication connection, even if its state is streaming");
+               "a " + std::string(to_string(change_rules::leader_request(plan_).kind)) +
+                   " could lose commits: " + lag +
+                   ". Check the replication connection, even if its state is streaming");
     }
 
     void report_unknown_primary(bool is_accepted) {

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "change_steps/requests.hpp"
 #include "change_rules/leader_request.hpp"
+#include "change_steps/requests.hpp"
 
 #include <patroni/types/capability.hpp>
 
@@ -19,7 +19,8 @@ const Capability& call_of(const change_rules::LeaderRequest& request);
 ///
 /// `timeout` is for the member. An Error means that the task was cancelled before anything was
 /// sent.
-Result<change_rules::LeaderResult> change_leader(Requests& requests, const change_rules::LeaderRequest& request,
-                                   std::chrono::milliseconds timeout);
+Result<change_rules::LeaderResult> change_leader(Requests& requests,
+                                                 const change_rules::LeaderRequest& request,
+                                                 std::chrono::milliseconds timeout);
 
 }  // namespace patroni::change_steps

@@ -35,7 +35,8 @@ using std::chrono::steady_clock;
 
 /// The source of a standby cluster keeps all commits.
 bool can_lose_commits_now(const OperationPlan& plan) {
-    return change_rules::changes_leader(plan) && !change_rules::is_scheduled_switchover(plan) && !plan.seen.standby_cluster;
+    return change_rules::changes_leader(plan) && !change_rules::is_scheduled_switchover(plan) &&
+           !plan.seen.standby_cluster;
 }
 
 /// For a leader change that Patroni has reported as failed.
@@ -198,8 +199,8 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
         refusal.message = escape_untrusted(cluster) + ": " + plan.refusal->message;
         return std::vector{std::move(refusal)};
     }
-    const auto files =
-        check_files_before(plan, now, session_.login(plan.scope), run_options().accept.failed_checks);
+    const auto files = check_files_before(plan, now, session_.login(plan.scope),
+                                          run_options().accept.failed_checks);
     if (find_refusal(files) != nullptr) {
         return files;
     }
@@ -244,7 +245,8 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     catch_up_.reset();
     last_seen_ = nullptr;
     std::optional<PlanWatch> watch;
-    if (options.waits && requests.has_dcs() && (change_rules::changes_leader(plan) || options.on_progress)) {
+    if (options.waits && requests.has_dcs() &&
+        (change_rules::changes_leader(plan) || options.on_progress)) {
         watch.emplace(requests, plan, [&](const Cluster* before, const Cluster& now) {
             on_cluster(before, now, loss);
         });

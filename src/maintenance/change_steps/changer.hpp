@@ -2,11 +2,11 @@
 
 #include "change_rules/catch_up.hpp"
 #include "change_rules/circumstances.hpp"
+#include "change_rules/operation_result.hpp"
 #include "change_steps/effect_check.hpp"
 #include "change_steps/loss_check.hpp"
 #include "change_steps/plan_watch.hpp"
 #include "change_steps/session.hpp"
-#include "change_rules/operation_result.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 
@@ -46,7 +46,8 @@ public:
     Result<change_rules::OperationResult> execute(ChangeReport& report);
     /// The same after it has observed what works, so that `conclude` can judge the effect.
     /// `accepted` has the findings that the user has seen.
-    Result<change_rules::OperationResult> execute_checked(ChangeReport& report, std::vector<Finding> accepted);
+    Result<change_rules::OperationResult> execute_checked(ChangeReport& report,
+                                                          std::vector<Finding> accepted);
     /// Completes the report of a single change: its refusal, or what is still wrong after it.
     void conclude(const std::string& cluster, ChangeReport& report);
 
@@ -87,9 +88,11 @@ private:
     std::string fingerprint_for(const OperationPlan& plan) const;
     Result<void> check_step(OperationPlan& plan);
     Result<void> await_candidate(OperationPlan& plan);
-    Result<change_rules::OperationResult> execute_step(ChangeReport& report, std::vector<Finding> accepted);
+    Result<change_rules::OperationResult> execute_step(ChangeReport& report,
+                                                       std::vector<Finding> accepted);
     Result<change_rules::OperationResult> send(const OperationPlan& plan);
-    void verify(ChangeReport& report, const change_rules::OperationResult& result, const PlanWatch* watch);
+    void verify(ChangeReport& report, const change_rules::OperationResult& result,
+                const PlanWatch* watch);
     void on_cluster(const Cluster* before, const Cluster& now, std::optional<LossCheck>& loss);
 
     // change_result.cpp
@@ -107,7 +110,7 @@ private:
     std::optional<ClusterStatus> status_after_;  ///< What `check_result` has read.
     std::vector<std::string> approved_ = run_options().approved_plans;  ///< Empty: any task.
     std::map<std::string, std::string> fingerprints_;                   ///< By cluster.
-    std::map<std::string, TaskStart> starts_;  ///< By cluster.
+    std::map<std::string, TaskStart> starts_;                           ///< By cluster.
     std::optional<change_rules::CatchUp> catch_up_;  ///< nullopt if there is no recent one.
     std::optional<bool> loses_wal_;                  ///< See `SiteCheck::loses_wal`.
 };

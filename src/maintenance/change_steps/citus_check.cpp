@@ -4,11 +4,11 @@
 #include "base/cluster_name.hpp"
 #include "base/redirect.hpp"
 #include "base/text.hpp"
+#include "change_rules/plan.hpp"
 #include "change_steps/findings.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "doctor/server_reader.hpp"
 #include "postgres/row_reader.hpp"
-#include "change_rules/plan.hpp"
 
 #include <algorithm>
 
@@ -89,7 +89,8 @@ std::vector<Finding> check_coordinator(Session& session, const OperationPlan& pl
                      "Citus its new primary. Repair " +
                          in_quotes(coordinator->scope) + " first: " + leader.error().message);
     const bool is_failover = std::holds_alternative<Failover>(plan.action);
-    if (is_failover || session.loop().options().accept.failed_checks || may_be_running(*coordinator)) {
+    if (is_failover || session.loop().options().accept.failed_checks ||
+        may_be_running(*coordinator)) {
         finding.severity = Finding::Severity::doubt;
     }
     return {std::move(finding)};

@@ -1,9 +1,9 @@
 #include "change_steps/commit_check.hpp"
 
 #include "base/text.hpp"
+#include "change_rules/plan.hpp"
 #include "change_rules/plan_parts.hpp"
 #include "change_steps/stalled_replicas.hpp"
-#include "change_rules/plan.hpp"
 
 namespace patroni::change_steps {
 namespace {
@@ -69,8 +69,8 @@ Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPl
         return std::vector<Finding>();
     }
     if (!now.primary) {
-        const bool gets_primary =
-            change_rules::changes_leader(plan) && now.leader() == nullptr && !plan.seen.standby_cluster;
+        const bool gets_primary = change_rules::changes_leader(plan) && now.leader() == nullptr &&
+                                  !plan.seen.standby_cluster;
         return gets_primary ? check_next_primary(plan, now, commits) : std::vector<Finding>();
     }
     const auto stalled = find_stalled(requests, now, [](const MemberHealth&) { return true; });

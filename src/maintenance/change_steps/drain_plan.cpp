@@ -193,8 +193,8 @@ void Drainer::check_cluster(DrainedMember& local) {
         check_limits(local, now);
         check_switchover(local, now);
     } else {
-        append(local.findings,
-               check_files_of({local.member}, now, session_.login(local.scope), options.accept.failed_checks));
+        append(local.findings, check_files_of({local.member}, now, session_.login(local.scope),
+                                              options.accept.failed_checks));
     }
 }
 

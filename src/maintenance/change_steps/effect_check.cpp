@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
+#include "change_rules/plan.hpp"
 #include "change_rules/step_rules.hpp"
 #include "change_steps/findings.hpp"
 #include "cluster_settings/dynamic_config.hpp"
@@ -11,7 +12,6 @@
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
 #include "report/commit_path.hpp"
-#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <utility>

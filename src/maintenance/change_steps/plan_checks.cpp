@@ -4,6 +4,7 @@
 #include "base/deadline_after.hpp"
 #include "change_rules/accepted_risks.hpp"
 #include "change_rules/checks.hpp"
+#include "change_rules/plan.hpp"
 #include "change_steps/catch_up_wait.hpp"
 #include "change_steps/citus_check.hpp"
 #include "change_steps/commit_check.hpp"
@@ -12,7 +13,6 @@
 #include "change_steps/server_files.hpp"
 #include "change_steps/site_check.hpp"
 #include "codec/store_alarm.hpp"
-#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -57,8 +57,8 @@ void check_dcs_alarm(Requests& requests, OperationPlan& plan) {
 
 /// A container can run without a member key: it has lost its DCS, or uses another one.
 void check_containers(Session& session, OperationPlan& plan) {
-    if (!std::holds_alternative<RemoveCluster>(plan.action) || plan.accept.failed_checks || plan.refusal ||
-        session.seeds().kind != Seeds::Kind::registrator) {
+    if (!std::holds_alternative<RemoveCluster>(plan.action) || plan.accept.failed_checks ||
+        plan.refusal || session.seeds().kind != Seeds::Kind::registrator) {
         return;
     }
     const auto now = session.status(plan.scope);
@@ -194,9 +194,9 @@ Result<CheckResults> run_checks(Session& session, OperationPlan& plan) {
         return std::move(checked).error();
     }
     if (plan.status && !plan.refusal) {
-        change_rules::add_findings(plan,
-                                   check_files_before(plan, *plan.status, session.login(plan.scope),
-                                                      session.loop().options().accept.failed_checks));
+        change_rules::add_findings(
+            plan, check_files_before(plan, *plan.status, session.login(plan.scope),
+                                     session.loop().options().accept.failed_checks));
     }
     if (plan.status && !plan.refusal) {
         auto findings = check_commits(session.requests(), plan, *plan.status);

@@ -3,12 +3,12 @@
 #include "base/proxy.hpp"
 #include "base/run_program.hpp"
 #include "base/text.hpp"
+#include "change_rules/plan.hpp"
 #include "change_rules/step_rules.hpp"
 #include "codec/json.hpp"
 #include "codec/kubectl.hpp"
 #include "codec/pod_text.hpp"
 #include "rest/command_outcome.hpp"
-#include "change_rules/plan.hpp"
 
 #include <patroni/types/capability.hpp>
 
@@ -284,9 +284,9 @@ Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult
     for (const PlannedRequest& request : plan.requests) {
         const auto before =
             std::ranges::find(refused.steps, request.member, &RequestResult::member);
-        auto& step = result.steps.emplace_back(
-            before != refused.steps.end() ? std::move(*before)
-                                          : RequestResult{request.member, Error()});
+        auto& step = result.steps.emplace_back(before != refused.steps.end()
+                                                   ? std::move(*before)
+                                                   : RequestResult{request.member, Error()});
         if (step.outcome && step.outcome->as_asked()) {
             continue;
         }

@@ -33,8 +33,10 @@ Result<Outcome> patronictl_outcome(const OperationPlan& plan, const std::string&
 
 /// Makes the part of the change that `refused` has not made. A stop ends kubectl, so the outcome
 /// for that member is `unknown`. An Error means that patronictl was not started.
-Result<change_rules::OperationResult> change_in_pod(const OperationPlan& plan, change_rules::OperationResult refused,
-                                      const Seeds& seeds, std::chrono::steady_clock::time_point end,
-                                      const std::stop_token& stop);
+Result<change_rules::OperationResult> change_in_pod(const OperationPlan& plan,
+                                                    change_rules::OperationResult refused,
+                                                    const Seeds& seeds,
+                                                    std::chrono::steady_clock::time_point end,
+                                                    const std::stop_token& stop);
 
 }  // namespace patroni::change_steps

@@ -24,8 +24,8 @@ std::string groups_of(const std::vector<Cluster>& clusters) {
 /// True for a change of PostgreSQL parameters. Without a patch, the change is still to be written.
 bool needs_versions(const Action& action) {
     const auto* change = std::get_if<ChangeConfig>(&action);
-    return change != nullptr &&
-           (change->patch.is_null() || !change->parameters.empty() || change->patch.find("postgresql") != nullptr);
+    return change != nullptr && (change->patch.is_null() || !change->parameters.empty() ||
+                                 change->patch.find("postgresql") != nullptr);
 }
 
 /// The DCS does not have the versions of PostgreSQL.
@@ -65,7 +65,8 @@ Result<OperationPlan> read_plan(Requests& requests, const std::string& scope,
     if (requests.loop().is_cancelled()) {
         return requests.loop().interruption();
     }
-    OperationPlan plan = change_rules::make_plan(seen, std::move(action), requests.loop().options().accept);
+    OperationPlan plan =
+        change_rules::make_plan(seen, std::move(action), requests.loop().options().accept);
     if (!group && !groups.empty() && needs_group(plan)) {
         plan.refusal = rest::rejected_outcome(
             Reason::no_cluster,

@@ -277,7 +277,8 @@ bool RollingRestarter::is_lost_replica(const MemberHealth& member) const {
 
 /// A delayed replica does not stream after a restart or a switchover until its delay has passed.
 bool RollingRestarter::is_needed(const MemberHealth& member) const {
-    return !cluster_settings::may_be_delayed(member.tags) && !session_.loop().options().accept.failed_checks;
+    return !cluster_settings::may_be_delayed(member.tags) &&
+           !session_.loop().options().accept.failed_checks;
 }
 
 void RollingRestarter::add_lost_replica(const MemberHealth& member, const std::string& problem) {
@@ -377,7 +378,7 @@ void RollingRestarter::find_risks() {
         !commits.with_primary(report_.candidate).is_open()) {
         findings.push_back(blocked_commits(
             session_.loop().options().accept.failed_checks ? Finding::Severity::warning
-                                             : Finding::Severity::refusal,
+                                                           : Finding::Severity::refusal,
             "when " + escape_untrusted(report_.candidate) + " is the primary", commits));
         findings.back().member = report_.candidate;
     }

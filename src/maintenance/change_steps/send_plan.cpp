@@ -2,6 +2,7 @@
 
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "change_rules/plan.hpp"
 #include "change_rules/plan_match.hpp"
 #include "change_rules/step_rules.hpp"
 #include "change_steps/change_leader.hpp"
@@ -10,7 +11,6 @@
 #include "codec/member_decoder.hpp"
 #include "rest/command_outcome.hpp"
 #include "rest/failure_page.hpp"
-#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <utility>

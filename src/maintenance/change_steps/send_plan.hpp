@@ -1,7 +1,7 @@
 #pragma once
 
-#include "change_steps/requests.hpp"
 #include "change_rules/operation_result.hpp"
+#include "change_steps/requests.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 

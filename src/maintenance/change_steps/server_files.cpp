@@ -1,12 +1,12 @@
 #include "change_steps/server_files.hpp"
 
 #include "base/text.hpp"
+#include "change_rules/plan.hpp"
 #include "change_steps/findings.hpp"
 #include "doctor/change_risks.hpp"
 #include "doctor/server_reader.hpp"
 #include "postgres/server_login.hpp"
 #include "server_files/start_faults.hpp"
-#include "change_rules/plan.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -89,7 +89,7 @@ Finding warning_of(const DoctorFinding& risk) {
             .message = shown_word(risk.member) + " " + risk.cause +
                        (risk.evidence.empty() ? "" : ": " + risk.evidence) + ". " + risk.effect +
                        ". " + risk.remedy,
- .risk = risk.kind};
+            .risk = risk.kind};
 }
 
 std::vector<Finding> check_servers(const doctor::AffectedMembers& members, const ClusterStatus& now,

@@ -9,7 +9,6 @@ namespace patroni::change_steps {
 
 using change_rules::OperationResult;
 
-
 ServerStarts::ServerStarts(const OperationPlan& plan, const OperationResult& sent,
                            const std::optional<Timestamp>& primary_started)
     : plan_(plan) {

@@ -1,8 +1,8 @@
 // The evidence that a failed change has had no effect.
 #pragma once
 
-#include "change_steps/requests.hpp"
 #include "change_rules/operation_result.hpp"
+#include "change_steps/requests.hpp"
 
 #include <map>
 #include <optional>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "change_rules/operation_result.hpp"
 #include "change_steps/plan_watch.hpp"
 #include "change_steps/requests.hpp"
-#include "change_rules/operation_result.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 
@@ -16,7 +16,8 @@ namespace patroni::change_steps {
 ///
 /// After `timeout`, a request that was accepted but has no visible result becomes `unknown`. Other
 /// outcomes do not change.
-Outcome verify_plan(Requests& requests, const OperationPlan& plan, const change_rules::OperationResult& result,
-                    std::chrono::milliseconds timeout, const PlanWatch* watch = nullptr);
+Outcome verify_plan(Requests& requests, const OperationPlan& plan,
+                    const change_rules::OperationResult& result, std::chrono::milliseconds timeout,
+                    const PlanWatch* watch = nullptr);
 
 }  // namespace patroni::change_steps

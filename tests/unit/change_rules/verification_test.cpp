@@ -64,7 +64,7 @@ TEST(Effect, OfARejectionIsTheRejection) {
 
 TEST(Effect, OfAScheduleIsTheScheduleInTheStore) {
     const Switchover later{.candidate = "pg2",
-                             .at = Timestamp::parse("2030-01-01T00:00:00.25Z")->time};
+                           .at = Timestamp::parse("2030-01-01T00:00:00.25Z")->time};
     EXPECT_FALSE(observe(later, OutcomeKind::scheduled, demo_cluster()));
     const Cluster scheduled =
         demo_cluster({{"failover", R"({"leader":"pg1","scheduled_at":"2030-01-01T00:00:00Z"})"}});

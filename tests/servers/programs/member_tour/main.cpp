@@ -148,8 +148,8 @@ constexpr std::array k_calls = {
     Call{"switchover",
          [](Arguments& with) {
              return perform(PostSwitchover{.leader = with.text_or("leader", ""),
-                                       .candidate = with.text("candidate"),
-                                       .schedule = with.time("schedule")});
+                                           .candidate = with.text("candidate"),
+                                           .schedule = with.time("schedule")});
          }},
     Call{"cancel_switchover", [](Arguments&) { return perform(CancelSwitchover{}); }},
     Call{"failover",
