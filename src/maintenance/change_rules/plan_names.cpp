@@ -50,10 +50,11 @@ void withdraw(OperationPlan& plan, std::string message) {
 
 void resolve_aliases(OperationPlan& plan) {
     for_each_name(plan.action, [&](std::string& name) {
-        if (plan.seen.find(name) != nullptr) {
-            return;
+        const PublishedMember* member = plan.seen.find(name);
+        if (member == nullptr) {
+            member = codec::find_by_any_name(plan.seen.members, name);
         }
-        if (const PublishedMember* member = codec::find_by_any_name(plan.seen.members, name)) {
+        if (member != nullptr) {
             name = member->name;
         }
     });
