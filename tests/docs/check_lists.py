@@ -44,8 +44,8 @@ def check_problems():
     for line in in_code(STATUS, HIDDEN):
         report.errors.append(f"this check cannot find the kind in `{line}`. Use its constant in push_back")
 
-    only_events = {"change", "work", "login_failed", "console_unseen"}
-    of_console = in_code(["apps/console/text/kinds.hpp", "apps/console/fleet/alerts.hpp"], r'k_(\w+) = "\1"')
+    only_events = {"change", "work", "login_failed", "console_unseen", "leader", "leader_change", "outage", "vanished"}
+    of_console = in_code(["apps/console/text/kinds.hpp", "apps/console/fleet/alerts.hpp", "src/client/report/without_keys.hpp"], r'k_(\w+) = "\1"')
     of_console |= in_code(["apps/console/fleet/fleet_monitor.cpp"], r'push_back\(\{"(\w+)",')
     report.same("problem of the console", of_console - only_events, in_schema("fleet-2", "console_problem_kinds"))
 
