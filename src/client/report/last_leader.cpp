@@ -10,8 +10,8 @@ namespace {
 
 /// A watch of the DCS sees no responses.
 bool was_seen_after_last_promotion(const RosterEntry& member, const Cluster& cluster) {
-    const bool has_history = cluster.timeline != 0 || cluster.promoted_at;
-    if (!has_history) {
+    const bool has_promotion = cluster.timeline > 1 || cluster.promoted_at;
+    if (!has_promotion) {
         return true;
     }
     const auto seen_at = member.memory.responded_at ? member.memory.responded_at : member.seen_at;

@@ -29,6 +29,9 @@ protected:
             sim_.kill(member);
         }
         sim_.expire();
+        sim_.put(SimulatedStore::etcd3, "/service/batman/history", "[]");
+        sim_.put(SimulatedStore::etcd3, "/service/batman/status",
+                 R"({"optime": 1, "retain_slots": ["pg1", "pg2", "pg3"]})");
         const ClusterStatus cluster =
             Client(seeds_, {.known = known}).status(60s).cluster("batman");
         std::vector<std::string> names;
@@ -45,12 +48,10 @@ protected:
 };
 
 TEST_F(AfterAllMembersHaveDied, OnlyTheRememberedLeaderMayHaveBeenThePrimary) {
-    sim_.advance(30s);  // The key `status` names the slots.
     EXPECT_THAT(suspects_with(remember()), ::testing::ElementsAre("pg1"));
 }
 
 TEST_F(AfterAllMembersHaveDied, EachMayHaveBeenThePrimaryWithoutAMemory) {
-    sim_.advance(30s);
     EXPECT_THAT(suspects_with({}), ::testing::ElementsAre("pg1", "pg2", "pg3"));
 }
 
@@ -61,7 +62,7 @@ TEST(RememberedLeader, MustBeUndisputedAndNewerThanTheLastPromotion) {
         {.name = "pg2", .memory = {.led_by = "pg2", .responded_at = now}}};
     Cluster cluster;
     EXPECT_EQ(report::remembered_leader(cluster, known), std::nullopt) << "they differ";
-    cluster.timeline = 1;
+    cluster.timeline = 2;
     cluster.promoted_at = now - 1min;
     EXPECT_EQ(report::remembered_leader(cluster, known), "pg2");
     cluster.promoted_at = now + 1min;
