@@ -29,7 +29,7 @@ TEST(LineOfAMember, HasItsRoleHealthAndLag) {
     member.role = Role::sync_standby;
     member.healthy = true;
     member.lag_bytes = 0;
-    EXPECT_EQ((std::ostringstream() << member).str(), "pg2: sync standby, healthy, lag 0 B");
+    EXPECT_EQ((std::ostringstream() << member).str(), "pg2: sync standby, healthy, lag 0");
     member.healthy = false;
     member.reasons = {problem_kind::not_streaming};
     member.lag_bytes.reset();

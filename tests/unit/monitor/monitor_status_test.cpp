@@ -78,8 +78,8 @@ TEST_F(TwoTenants, AMissingLeaderIsSoughtOnceAmongTheOthers) {
     EXPECT_EQ(sim.traffic("crm1").requests, 2U);
 }
 
-TEST_F(TwoTenants, AClientStillReportsTheWholeDirectoryByDefault) {
-    directory.scope = "shop";
+TEST_F(TwoTenants, AClientReportsTheWholeDirectoryOnlyWithoutAScope) {
+    EXPECT_THAT(scopes_in(client_of("shop").status(30s)), ::testing::ElementsAre("shop"));
     EXPECT_THAT(scopes_in(Client(directory).status(30s)),
                 ::testing::UnorderedElementsAre("crm", "shop"));
 }

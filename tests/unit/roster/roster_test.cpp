@@ -86,7 +86,7 @@ TEST_F(RememberedMembers, OfAClusterThatLeftTheDcsAreNotQueriedAfterItIsForgotte
     sim_.expire();
     client.status(k_limit);
     EXPECT_TRUE(client.forget_cluster("b"));
-    sim_.fault_etcd(Fault::refuse());
+    sim_.fault_etcd(Fault::reset_after_request());
     EXPECT_THAT(client.status(k_limit).clusters, ElementsAre(Field(&ClusterStatus::scope, "a")));
 }
 
