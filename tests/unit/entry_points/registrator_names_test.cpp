@@ -144,10 +144,20 @@ TEST_P(ThroughRegistrator, ANewLeaderHasBothNames) {
     ASSERT_TRUE(report.succeeded());
     EXPECT_EQ(report.outcome->new_leader, "pg2");
     EXPECT_EQ(report.outcome->new_leader_alias, "container-pg2");
-    const ClusterStatus& after = report.status_after.value();
-    EXPECT_EQ(after.primary, Client(seeds_).status(30s).cluster("batman").primary);
+    const ClusterStatus after = Client(seeds_).status(30s).cluster("batman");
     EXPECT_TRUE(after.is_led_by("pg2"));
     EXPECT_TRUE(after.is_led_by("container-pg2"));
+}
+
+TEST(StatusAfterAChange, HasTheNamesOfTheSource) {
+    Simulator sim{{.time = SimulatedTime::real, .time_scale = 10}};
+    sim.add_cluster({});
+    sim.register_in_etcd("pg");
+    Maintenance maintenance{Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value()};
+    const auto report = maintenance.run(ChangeConfig{.parameters = {{"work_mem", "8MB"}}});
+    ASSERT_TRUE(report.status_after) << report;
+    EXPECT_EQ(report.status_after->primary, "container-pg1");
+    EXPECT_TRUE(report.status_after->is_led_by("pg1"));
 }
 
 TEST(UnreachableContainer, MayHaveAScheduledRestart) {
