@@ -64,7 +64,7 @@ def test_scheduled_restarts_are_cancelled(monitor: Monitor) -> None:
         return [member.scheduled_restart_datetime for member in monitor.status_report().clusters[0].members]
 
     at = in_an_hour()
-    with pytest.raises(PatroniError, match="--accept-downtime"):
+    with pytest.raises(PatroniError, match="accept_downtime"):
         monitor.restart(at=at)
     monitor.restart(at=at, accept_downtime=True)
     assert monitor.cancel_restart(["pg2"]).kind == "done"

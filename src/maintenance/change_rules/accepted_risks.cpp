@@ -7,10 +7,14 @@ namespace patroni::change_rules {
 void refuse_unless_accepted(Finding& finding, const AcceptedRisks& accept) {
     if (finding.loses_data && !accept.data_loss) {
         finding.severity = Finding::Severity::refusal;
-        finding.message += ". To accept the loss, use --accept-data-loss (accept.data_loss)";
+        finding.message +=
+            ". To accept the loss, use --accept-data-loss (accept.data_loss in C++, "
+            "accept_data_loss in Python)";
     } else if (finding.stops_cluster && !accept.downtime) {
         finding.severity = Finding::Severity::refusal;
-        finding.message += ". To accept the outage, use --accept-downtime (accept.downtime)";
+        finding.message +=
+            ". To accept the outage, use --accept-downtime (accept.downtime in C++, "
+            "accept_downtime in Python)";
     }
 }
 
