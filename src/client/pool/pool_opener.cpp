@@ -249,13 +249,13 @@ PoolOpener::Outcome PoolOpener::prepare(PoolEntry& entry, PoolCall::Time deadlin
 
 /// Throws the exception of the user's function, unless its server has failed or was demoted.
 PoolCloseReason PoolOpener::run_on_connect(PoolEntry& entry, Outcome& outcome) {
-    using Verdict = PoolSessions::Verdict;
+    using Judged = PoolSessions::Verdict;
     try {
         sessions_.on_connect(entry);
     } catch (const std::exception& exception) {
         const auto sqlstate = sessions_.sqlstate(exception);
-        const Verdict verdict = sqlstate ? sessions_.judge(entry, *sqlstate) : Verdict::statement;
-        if (verdict != Verdict::lost && verdict != Verdict::demoted) {
+        const Judged verdict = sqlstate ? sessions_.judge(entry, *sqlstate) : Judged::statement;
+        if (verdict != Judged::lost && verdict != Judged::demoted) {
             throw;
         }
         outcome.error = pool_driver_error(ErrorKind::timeout,
