@@ -39,15 +39,6 @@ class WithContainers(LabTestCase):
         self.addCleanup(servers.stop)
         return servers
 
-
-class LifeCycle:
-    def ask(self, command):
-        print(command, file=self.broker.stdin, flush=True)
-        return self.broker.stdout.readline().strip()
-
-    def descriptors(self):
-        return len(os.listdir(f"/proc/{self.broker.pid}/fd"))
-
     def run_container(self, member):
         self.containers[member] = registrator.Registration(len(self.containers), member)
         self.containers[member].write(self.etcd)
@@ -56,6 +47,15 @@ class LifeCycle:
     def remove_container(self, member):
         member.kill()
         self.containers[member].delete(self.etcd)
+
+
+class LifeCycle:
+    def ask(self, command):
+        print(command, file=self.broker.stdin, flush=True)
+        return self.broker.stdout.readline().strip()
+
+    def descriptors(self):
+        return len(os.listdir(f"/proc/{self.broker.pid}/fd"))
 
     def create(self, servers, owner):
         first, second = servers.members
@@ -104,6 +104,10 @@ class LifeCycle:
         self.assertEqual(self.ask("write billing beside"), "billing")
         self.assertEqual(self.ask("closed billing beside"), "0")
 
+
+class Example:
+    """It needs an etcd of its own, because the life cycle leaves the keys of a cluster "shop"."""
+
     def test_the_example_of_a_broker(self):
         self.slow()
         self.containers = {}
@@ -130,6 +134,12 @@ class LifeCycle:
 class LifeCycle41(LifeCycle, WithContainers):
     """Patroni's keys are in etcd's v3 API."""
 
+
+class LifeCycle090(LifeCycle, WithContainers):
+    make_cluster = staticmethod(cluster.old_cluster)
+
+
+class Example41(Example, WithContainers):
     result_of_setting = "work_mem.*: done"
 
     @staticmethod
@@ -137,7 +147,7 @@ class LifeCycle41(LifeCycle, WithContainers):
         return cluster.Cluster(workspace, [cluster.ModernMember(workspace, scope, f"pg{n}", etcd) for n in range(1, size + 1)])
 
 
-class LifeCycle090(LifeCycle, WithContainers):
+class Example090(Example, WithContainers):
     make_cluster = staticmethod(cluster.old_cluster)
     make_shop = make_cluster
     result_of_setting = "^shop: .*(rejected|unsupported).*dynamic configuration"
