@@ -23,13 +23,16 @@ bool is_running(const MemberHealth& member) {
 }
 
 /// In a paused cluster, PostgreSQL outlives its Patroni. Only the keys have its address.
-bool has_running_member(Session& session, const OperationPlan& plan) {
+bool may_have_running_member(Session& session, const OperationPlan& plan) {
     const auto members = change_rules::leader_first(plan.seen);
     if (!session.requests().poll(plan, members, k_probe_timeout).empty()) {
         return true;
     }
     const auto now = session.status(plan.scope);
-    return now && std::ranges::any_of(now->members, is_running);
+    if (!now) {
+        return now.error().kind != ErrorKind::not_found;
+    }
+    return std::ranges::any_of(now->members, is_running);
 }
 
 }  // namespace
@@ -48,7 +51,7 @@ Result<OperationPlan> plan_removal(Changer& changer, const std::string& cluster,
     const std::string state = "no member is responding, but their keys have not expired yet";
     bool is_reported = false;
     while (has_member_keys(plan) && std::chrono::steady_clock::now() < renewed_at &&
-           !has_running_member(changer.session(), *plan)) {
+           !may_have_running_member(changer.session(), *plan)) {
         if (!std::exchange(is_reported, true)) {
             loop.report_state("waiting: " + state);
         }
