@@ -72,24 +72,32 @@ PoolConnections::PoolConnections(Monitor::Impl& monitor, const PoolOptions& opti
       timer_([this] { return on_timer(); }) {}
 
 PoolEntry* PoolConnections::take(const Selector& wanted) {
+    while (const auto entry = take_unchecked(wanted)) {
+        const PoolCloseReason reason = check(**entry);  // Other calls need not wait for that.
+        if (reason == nullptr) {
+            return &**entry;
+        }
+        Entries closing;
+        const std::lock_guard lock(mutex_);
+        discard(in_use_, *entry, reason, closing);
+    }
+    return nullptr;
+}
+
+std::optional<PoolConnections::Entries::iterator> PoolConnections::take_unchecked(
+    const Selector& wanted) {
     Entries closing;
     const std::lock_guard lock(mutex_);
     for (auto next = idle_.begin(); next != idle_.end();) {
         const auto entry = next++;
-        PoolCloseReason reason = why_unusable(*entry);
-        if (reason == nullptr && !serves(*entry, wanted)) {
-            continue;
-        }
-        if (reason == nullptr) {
-            reason = check(*entry);
-        }
-        if (reason == nullptr) {
+        if (const PoolCloseReason reason = why_unusable(*entry)) {
+            discard(idle_, entry, reason, closing);
+        } else if (serves(*entry, wanted)) {
             in_use_.splice(in_use_.begin(), idle_, entry);
-            return &*entry;
+            return entry;
         }
-        discard(idle_, entry, reason, closing);
     }
-    return nullptr;
+    return std::nullopt;
 }
 
 PoolEntry* PoolConnections::add(PoolCore::Slot slot, std::uint64_t generation) {

@@ -51,6 +51,7 @@ public:
 private:
     using Entries = std::list<PoolEntry>;
 
+    std::optional<Entries::iterator> take_unchecked(const Selector& wanted);
     void start_interruption(PoolEntry& entry, PoolEntry::Cut reason) noexcept;
     void end_statement(PoolEntry& entry) noexcept;
     bool serves(const PoolEntry& entry, const Selector& wanted) const;

@@ -1,5 +1,7 @@
 #include "pool/pool_queue.hpp"
 
+#include <utility>
+
 namespace patroni {
 
 PoolQueue::Turn PoolQueue::try_enter() {
@@ -13,14 +15,20 @@ PoolQueue::Turn PoolQueue::try_enter() {
 
 PoolQueue::Turn PoolQueue::enter(std::chrono::steady_clock::time_point deadline,
                                  const std::stop_token& stop) {
-    Waiter waiter;
+    const auto waiter = std::make_shared<Waiter>();
+    const std::stop_callback on_stop(stop, [&] {
+        const std::lock_guard lock(mutex_);
+        waiter->served.notify_one();
+    });
     std::unique_lock lock(mutex_);
     if (free_ > 0) {
         --free_;
         return Turn(this);
     }
-    const auto place = waiters_.insert(waiters_.end(), &waiter);
-    if (waiter.served.wait_until(lock, stop, deadline, [&] { return waiter.has_turn; })) {
+    const auto place = waiters_.insert(waiters_.end(), waiter);
+    waiter->served.wait_until(lock, deadline,
+                              [&] { return waiter->has_turn || stop.stop_requested(); });
+    if (waiter->has_turn) {
         return Turn(this);
     }
     waiters_.erase(place);
@@ -33,15 +41,17 @@ std::size_t PoolQueue::length() const {
 }
 
 void PoolQueue::leave() noexcept {
-    const std::lock_guard lock(mutex_);
+    std::unique_lock lock(mutex_);
     if (waiters_.empty()) {
         ++free_;
         return;
     }
-    Waiter& first = *waiters_.front();
+    const std::shared_ptr<Waiter> first = std::move(waiters_.front());
     waiters_.pop_front();
-    first.has_turn = true;
-    first.served.notify_one();  // With the mutex, because the waiter is on its thread's stack.
+    first->has_turn = true;
+    // The woken thread often takes this processor. It would only sleep again on a locked mutex.
+    lock.unlock();
+    first->served.notify_one();
 }
 
 }  // namespace patroni

@@ -31,7 +31,7 @@ public:
 
 private:
     struct Waiter {
-        std::condition_variable_any served;
+        std::condition_variable served;
         bool has_turn = false;
     };
 
@@ -39,7 +39,8 @@ private:
 
     mutable std::mutex mutex_;
     std::size_t free_;  ///< 0 while a call is waiting, so a new call cannot pass it.
-    std::list<Waiter*> waiters_;
+    /// Shared, so that `leave` can wake a waiter after it has released the mutex.
+    std::list<std::shared_ptr<Waiter>> waiters_;
 };
 
 }  // namespace patroni
