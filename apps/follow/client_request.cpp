@@ -185,6 +185,7 @@ Select parse_select(Fields& fields) {
         select.selector.backend_port = static_cast<std::uint16_t>(*port);
     }
     select.wait = fields.seconds("wait", 30);
+    select.reuse = fields.boolean("reuse", false);
     return select;
 }
 

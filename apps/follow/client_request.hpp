@@ -25,6 +25,7 @@ inline constexpr std::size_t k_max_line_bytes = 1024 * 1024;
 struct Select {
     patroni::Selector selector;
     std::chrono::milliseconds wait{30'000};
+    bool reuse = false;  ///< The client can open many connections with one answer.
 };
 /// `PoolGuard::report_error`.
 struct Report {

@@ -34,6 +34,8 @@ constexpr std::chrono::seconds k_writer_heartbeat{1};
 constexpr std::size_t k_max_changes = 32;
 constexpr std::size_t k_max_queries = 100;
 constexpr std::size_t k_max_operations = 10'000;
+/// Generations cost nothing, so an answer has enough of them for any rate of connections.
+constexpr std::uint64_t k_connections_per_answer = 100'000;
 
 }  // namespace
 
@@ -41,6 +43,7 @@ Follower::Follower(Followed& followed, std::function<void(const std::string&)> p
     : followed_(followed),
       print_(std::move(print)),
       heartbeat_timer_(impl_of(followed.runtime).context),
+      reusable_answers_(impl_of(followed.monitor)->watcher()),
       on_store_warning_(std::make_shared<patroni::monitor::StoreWarning::Listener>(
           [this](const auto&) { send_heartbeat(); })) {
     impl_of(followed_.monitor)->watcher().store_warning().add(on_store_warning_);
@@ -68,6 +71,9 @@ void Follower::print(const Value& line) const {
 
 void Follower::send_heartbeat() {
     impl_of(followed_.monitor)->watcher().renew_write_permissions();
+    if (reusable_answers_.have_changed()) {
+        withdraw_answers();
+    }
     const auto permission = write_permission();
     is_permission_suspended_ = permission == std::chrono::milliseconds(0);
     // Without a selection, the client may still have write connections from before a restart.
@@ -92,6 +98,10 @@ std::optional<std::chrono::milliseconds> Follower::write_permission() const {
 }
 
 void Follower::on_event(const patroni::TopologyEvent& event) {
+    if (reusable_answers_.concern(*event.now) ||
+        event.kind == patroni::TopologyEvent::Kind::ended) {
+        withdraw_answers();
+    }
     if (is_permission_suspended_ && event.kind == patroni::TopologyEvent::Kind::writable) {
         send_heartbeat();
     }
@@ -102,6 +112,12 @@ void Follower::on_event(const patroni::TopologyEvent& event) {
         for (const bool is_for_writes : {true, false}) {
             guards_.erase({event.now->scope, event.now->group, is_for_writes});
         }
+    }
+}
+
+void Follower::withdraw_answers() {
+    if (reusable_answers_.withdraw()) {
+        print(reselect_line(patroni::wall_now()));
     }
 }
 
@@ -160,16 +176,29 @@ void Follower::handle(const Value& id, const Select& select) {
     const auto deadline = patroni::steady_now() + select.wait;
     operations_[to_json(id)] = followed_.monitor.start_select(
         select.selector, select.wait,
-        while_alive([this, id, deadline,
-                     selector = select.selector](const Result<patroni::Selection>& selection) {
+        while_alive([this, id, deadline, select](const Result<patroni::Selection>& selection) {
             if (!selection) {
                 return fail_select(id, selection.error(), deadline);
             }
-            const auto& guard = pool_guard(*selection->topology, selector.target);
-            const auto generation =
-                patroni::PoolGuardAccess::generation(guard, selection->postgres, selector);
-            end_operation(id, selection_value(*selection, generation));
+            end_operation(id, answer_to(select, *selection));
         }));
+}
+
+/// An answer for reads serves one connection, because replicas take turns, and their connections
+/// move a few generations at a time.
+Value Follower::answer_to(const Select& select, const patroni::Selection& selection) {
+    const Selector& selector = select.selector;
+    const std::uint64_t count =
+        select.reuse && selector.target == Selector::Target::primary ? k_connections_per_answer : 1;
+    const std::uint64_t first = patroni::PoolGuardAccess::generation(
+        pool_guard(*selection.topology, selector.target), selection.postgres, selector, count);
+    const Generations generations{first, first == 0 ? 0 : first + count - 1};
+    if (generations.last > generations.first) {
+        reusable_answers_.add(selection);
+    }
+    return selection_value(
+        selection, generations,
+        expected_identifier(impl_of(followed_.monitor)->watcher(), *selection.topology));
 }
 
 /// The Monitor gives up before the deadline only if waiting does not help.
@@ -438,6 +467,9 @@ patroni::PoolGuard& Follower::pool_guard(const patroni::Topology& cluster,
         guard = std::make_unique<patroni::PoolGuard>(
             followed_.monitor, pool, patroni::PoolGuardOptions{.generation_per_connection = true});
         guard->on_clear([this, pool](const patroni::PoolClear& clear) {
+            if (pool.target == Selector::Target::primary) {
+                withdraw_answers();
+            }
             print(clear_line(pool, clear, patroni::wall_now()));
         });
         if (is_for_writes) {

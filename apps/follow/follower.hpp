@@ -2,6 +2,7 @@
 
 #include "follow/client_request.hpp"
 #include "follow/followed.hpp"
+#include "follow/reusable_answers.hpp"
 #include "monitor/store_warning.hpp"
 #include "patctl/commands/background_command.hpp"
 #include "transport/loop_timer.hpp"
@@ -50,6 +51,8 @@ private:
     /// The shortest one of the clusters to which this client writes; nullopt: there is none.
     std::optional<std::chrono::milliseconds> write_permission() const;
     void on_event(const patroni::TopologyEvent& event);
+    void withdraw_answers();
+    patroni::Value answer_to(const Select& select, const patroni::Selection& selection);
     void answer(const patroni::Value& id, patroni::Result<patroni::Value> answer);
     void finish_request();
     void handle(const patroni::Value& id, const Select& select);
@@ -98,6 +101,7 @@ private:
     std::function<void(const std::string&)> print_;
     patroni::transport::LoopTimer heartbeat_timer_;
     bool is_permission_suspended_ = false;  ///< By the last heartbeat.
+    ReusableAnswers reusable_answers_;
     std::shared_ptr<patroni::monitor::StoreWarning::Listener> on_store_warning_;
     patroni::Operation events_;
     patroni::Operation observer_;

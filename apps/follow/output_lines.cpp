@@ -114,6 +114,10 @@ Value clear_line(const patroni::Selector& pool, const patroni::PoolClear& clear,
     return result;
 }
 
+Value reselect_line(WallTime at) {
+    return line("reselect", at);
+}
+
 Value answer_line(Value id, patroni::Result<Value> answer, WallTime at) {
     Value result = line("answer", at);
     result.set("id", std::move(id));
@@ -133,13 +137,16 @@ Value lasting_error_line(Value id, const patroni::Error& error, WallTime at) {
     return result;
 }
 
-Value selection_value(const patroni::Selection& selection, std::uint64_t generation) {
+Value selection_value(const patroni::Selection& selection, Generations generations,
+                      const std::string& system_identifier) {
     return Value::object({{"scope", or_null(selection.topology->scope)},
                           {"group", or_null(selection.topology->group)},
                           {"postgres", address_value(selection.postgres)},
                           {"address", address_value(selection.address)},
-                          {"generation", generation},
+                          {"generation", generations.first},
+                          {"last_generation", generations.last},
                           {"checks_identity", true},
+                          {"system_identifier", or_null(system_identifier)},
                           {"member", member_value(selection.member)}});
 }
 

@@ -22,13 +22,22 @@ patroni::Value event_line(const patroni::TopologyEvent& event, bool with_cluster
 /// Connections of `pool` must be closed.
 patroni::Value clear_line(const patroni::Selector& pool, const patroni::PoolClear& clear,
                           patroni::WallTime at);
+/// No earlier answer to "select" may be used again.
+patroni::Value reselect_line(patroni::WallTime at);
 patroni::Value answer_line(patroni::Value id, patroni::Result<patroni::Value> answer,
                            patroni::WallTime at);
 /// The answer to a "select" for which waiting does not help.
 patroni::Value lasting_error_line(patroni::Value id, const patroni::Error& error,
                                   patroni::WallTime at);
 
-/// The answer to "select". `generation` is that of the PoolGuard.
-patroni::Value selection_value(const patroni::Selection& selection, std::uint64_t generation);
+/// Those of a PoolGuard, one for each connection that may be opened with an answer.
+struct Generations {
+    std::uint64_t first = 0;
+    std::uint64_t last = 0;
+};
+
+/// The answer to "select". An empty `system_identifier` is unknown.
+patroni::Value selection_value(const patroni::Selection& selection, Generations generations,
+                               const std::string& system_identifier);
 
 }  // namespace follow

@@ -53,7 +53,7 @@ public:
           options_(options),
           moves_(options.generation_per_connection) {}
 
-    std::uint64_t generation(const HostPort& named, const Selector& selector) {
+    std::uint64_t generation(const HostPort& named, const Selector& selector, std::uint64_t count) {
         const std::lock_guard lock(mutex_);
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
         const HostPort endpoint = with_ip(topology.get(), named);
@@ -68,15 +68,17 @@ public:
         }
         Connections& connections = connections_to(member, endpoint);
         skip_generations_of_former_pods(connections);
+        std::uint64_t first = connections.last;
         if (options_.generation_per_connection) {
-            ++connections.last;
+            first = connections.last + 1;
+            connections.last += count;
         }
         if (is_for_writes()) {
             connections.last_by_ip[endpoint.ip] = connections.last;
         } else if (member != nullptr) {
             add_read_connection(endpoint, address, connections.last, selector);
         }
-        return connections.last;
+        return first;
     }
 
     bool is_current(const HostPort& named, std::uint64_t generation) {
@@ -485,9 +487,9 @@ std::uint64_t PoolGuard::generation(const HostPort& endpoint) const {
 }
 
 std::uint64_t PoolGuardAccess::generation(const PoolGuard& guard, const HostPort& endpoint,
-                                          const Selector& selector) {
+                                          const Selector& selector, std::uint64_t count) {
     PoolGuard::State& state = *guard.state_;
-    return state.owner().is_inherited() ? 0 : state.generation(endpoint, selector);
+    return state.owner().is_inherited() ? 0 : state.generation(endpoint, selector, count);
 }
 
 std::stop_token PoolGuardAccess::forgotten(const PoolGuard& guard) {

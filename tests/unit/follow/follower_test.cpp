@@ -52,6 +52,13 @@ protected:
         follower_->on_line(request);
         return next("answer");
     }
+    Value reusable_primary() {
+        return object_field(answer(R"({"id":1,"ask":"select","reuse":true})"), "answer");
+    }
+    std::ptrdiff_t count(const std::string& event) const {
+        return std::ranges::count(lines_, event,
+                                  [](const Value& line) { return text_field(line, "event"); });
+    }
 
     patroni::Simulator sim_;
     patctl::ResolvedSource source_;
@@ -195,6 +202,71 @@ TEST_F(FollowerTest, RefusesAServerWithAnotherSystemIdentifier) {
     EXPECT_EQ(error_for(text_field(cluster, "system_identifier")), "");
     EXPECT_EQ(error_for(""), "");
     EXPECT_EQ(error_for("42"), "conflict");
+}
+
+TEST_F(FollowerTest, AnswersWithTheSystemIdentifierAsSqlShowsIt) {
+    EXPECT_EQ(text_field(reusable_primary(), "system_identifier"), "7001");
+    sim_.stop_time();
+    sim_.put(patroni::SimulatedStore::etcd3, "/service/demo/initialize", "9223372036854775809");
+    next("reselect");
+    EXPECT_EQ(text_field(reusable_primary(), "system_identifier"), "-9223372036854775807");
+    sim_.put(patroni::SimulatedStore::etcd3, "/service/demo/initialize", "");
+    next("reselect");
+    const Value selection = reusable_primary();
+    EXPECT_EQ(*selection.find("system_identifier"), Value());
+}
+
+TEST_F(FollowerTest, AnAnswerHoldsWhileThePrimaryStaysTheSame) {
+    const Value first = reusable_primary();
+    EXPECT_EQ(natural_field(first, "generation"), 1U);
+    EXPECT_EQ(natural_field(first, "last_generation"), 100'000U);
+    runtime_.run_for(std::chrono::seconds(5));
+    EXPECT_EQ(count("reselect"), 0);
+    EXPECT_EQ(natural_field(reusable_primary(), "generation"), 100'001U);
+}
+
+TEST_F(FollowerTest, OtherAnswersServeOneConnection) {
+    for (const char* request : {R"({"id":1,"ask":"select"})",
+                                R"({"id":1,"ask":"select","target":"replica","reuse":true})"}) {
+        const Value selection = object_field(answer(request), "answer");
+        EXPECT_EQ(natural_field(selection, "last_generation"), 1U) << request;
+    }
+    sim_.kill("pg1");
+    next("writable");
+    EXPECT_EQ(count("reselect"), 0);
+}
+
+TEST_F(FollowerTest, WithdrawsAnAnswerBeforeAnyNewsOfAFailover) {
+    const Value selection = reusable_primary();
+    const std::size_t answered = seen_;
+    sim_.kill("pg1");
+    next("reselect");
+    for (std::size_t i = answered; i + 1 < seen_; ++i) {
+        EXPECT_EQ(text_field(lines_[i], "event"), "alive");
+    }
+    EXPECT_EQ(natural_field(object_field(next("clear"), "clear"), "generation"),
+              natural_field(selection, "last_generation"));
+    next("writable");
+    EXPECT_EQ(count("reselect"), 1);
+}
+
+TEST_F(FollowerTest, TheConnectionsOfOneAnswerEndOneByOne) {
+    const Value selection = reusable_primary();
+    const auto report = [&](int generation, const char* sqlstate) {
+        answer(patroni::codec::to_json(
+            Value::object({{"id", 2},
+                           {"ask", "report"},
+                           {"postgres", object_field(selection, "postgres")},
+                           {"generation", generation},
+                           {"sqlstate", sqlstate}})));
+    };
+    report(1, "57P01");
+    report(1, "");
+    runtime_.run_for(milliseconds(100));
+    EXPECT_EQ(count("clear"), 0);
+    report(2, "");
+    EXPECT_EQ(natural_field(object_field(next("clear"), "clear"), "generation"), 100'000U);
+    EXPECT_EQ(count("reselect"), 1);
 }
 
 TEST_F(FollowerTest, StartsOverAfterItHasForgottenACluster) {
