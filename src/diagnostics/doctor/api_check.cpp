@@ -1,13 +1,12 @@
 #include "doctor/api_check.hpp"
 
-#include "base/start_task.hpp"
 #include "base/text.hpp"
 #include "doctor/findings.hpp"
+#include "doctor/parallel_parts.hpp"
 
 #include <patroni/member.hpp>
 
 #include <chrono>
-#include <future>
 #include <map>
 
 namespace patroni::doctor {
@@ -98,20 +97,14 @@ std::vector<DoctorFinding> check_api(const Request& request, const StatusReport&
         return member.ok && is_one_cluster && left().count() > 0 &&
                accepts_anyone(apis.at(member.api_url), request, left());
     };
-    std::vector<std::future<bool>> answers;
-    for (auto& member : members) {
-        if (answers.size() < k_max_threads) {
-            answers.push_back(start_task(is_open, std::ref(member)));
-        } else {
-            answers.push_back(std::async(std::launch::deferred, is_open, std::ref(member)));
-        }
-    }
-    std::vector<std::string> open;
-    for (std::size_t i = 0; i < members.size(); ++i) {
-        if (answers[i].get()) {
-            open.push_back(shown_word(members[i].name));
-        }
-    }
+    std::vector<std::string> open(members.size());
+    run_in_parallel({.count = members.size(), .end = end, .max_threads = k_max_threads},
+                    [&](std::size_t index) {
+                        if (is_open(members[index])) {
+                            open[index] = shown_word(members[index].name);
+                        }
+                    });
+    std::erase(open, "");
     if (open.empty()) {
         return {};
     }

@@ -3,7 +3,6 @@
 #include "base/cluster_name.hpp"
 #include "base/own_name.hpp"
 #include "base/proxy.hpp"
-#include "base/start_task.hpp"
 #include "base/text.hpp"
 #include "client_config/configured_login.hpp"
 #include "doctor/findings.hpp"
@@ -11,12 +10,12 @@
 #include "doctor/host_reader.hpp"
 #include "doctor/host_route.hpp"
 #include "doctor/member_reader.hpp"
+#include "doctor/parallel_parts.hpp"
 #include "doctor/server_reader.hpp"
 #include "observe/published_addresses.hpp"
 #include "postgres/server_login.hpp"
 
 #include <algorithm>
-#include <future>
 #include <utility>
 
 namespace patroni::doctor {
@@ -26,7 +25,7 @@ constexpr std::chrono::milliseconds k_server_limit{2500};
 /// A host that does not respond takes all the time, but its PostgreSQL may respond.
 constexpr std::chrono::milliseconds k_min_server_limit{300};
 
-/// Each of them needs a thread.
+/// Each of them needs a thread if all are hung.
 constexpr std::size_t k_max_members = 200;
 
 struct MemberFacts {
@@ -84,24 +83,11 @@ public:
     }
 
     ClusterFacts read() const {
-        std::vector<std::future<MemberFacts>> tasks;
-        for (const MemberHealth& member : members_with_own(status_, request_)) {
-            if (tasks.size() == k_max_members) {
-                break;
-            }
-            Route route = route_to(request_, status_.scope, member);
-            if (route && *route && !(*route)->is_local && tasks.size() >= k_max_hosts) {
-                route = Error{.kind = ErrorKind::unreachable, .message = "only 32 hosts are read"};
-            }
-            tasks.push_back(
-                start_task(&ClusterReader::read_member, this, member, std::move(route)));
-        }
         ClusterFacts cluster{.status = status_,
                              .source = request_.source,
                              .dynamic = dynamic_,
                              .has_libpq_user = postgres::has_libpq_user(request_.environment)};
-        for (auto& task : tasks) {
-            MemberFacts facts = task.get();
+        for (MemberFacts& facts : read_members()) {
             if (facts.host) {
                 cluster.hosts.push_back(*std::move(facts.host));
             }
@@ -131,6 +117,28 @@ private:
     Depth depth() const {
         return std::ranges::any_of(status_.members, is_being_copied) ? Depth::with_backups
                                                                      : Depth::all;
+    }
+
+    std::vector<MemberFacts> read_members() const {
+        std::vector<MemberHealth> members = members_with_own(status_, request_);
+        members.resize(std::min(members.size(), k_max_members));
+        ParallelParts parts{.count = members.size(), .end = end_};
+        std::vector<Route> routes;
+        for (const MemberHealth& member : members) {
+            Route route = route_to(request_, status_.scope, member);
+            const bool is_remote = route && *route && !(*route)->is_local;
+            if (is_remote && routes.size() >= k_max_hosts) {
+                route = Error{.kind = ErrorKind::unreachable, .message = "only 32 hosts are read"};
+            } else if (is_remote) {
+                parts.first_threads = k_max_hosts;  // A host needs most of the time.
+            }
+            routes.push_back(std::move(route));
+        }
+        std::vector<MemberFacts> facts(members.size());
+        run_in_parallel(parts, [&](std::size_t index) {
+            facts[index] = read_member(members[index], routes[index]);
+        });
+        return facts;
     }
 
     MemberFacts read_member(const MemberHealth& member, const Route& route) const {

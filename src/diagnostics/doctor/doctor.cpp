@@ -12,6 +12,7 @@
 #include "doctor/cluster_reader.hpp"
 #include "doctor/connection_advice.hpp"
 #include "doctor/findings.hpp"
+#include "doctor/parallel_parts.hpp"
 #include "doctor/status_reader.hpp"
 #include "doctor/store_check.hpp"
 #include "observe/cluster_choice.hpp"
@@ -234,14 +235,14 @@ void check_servers(Client& client, const StatusReport& status, const Request& re
         return;
     }
     const Read<Discovery> discovery = discover(client, status, request);
-    std::vector<std::future<ClusterResult>> results;
-    for (const auto& cluster : status.clusters) {
-        results.push_back(start_task(&read_cluster, std::cref(cluster),
-                                     published_cluster(discovery, cluster.scope),
-                                     std::cref(request), end));
-    }
-    for (auto& result : results) {
-        add_result(result.get(), report);
+    std::vector<ClusterResult> results(status.clusters.size());
+    run_in_parallel({.count = results.size(), .end = end}, [&](std::size_t index) {
+        const ClusterStatus& group = status.clusters[index];
+        results[index] =
+            read_cluster(group, published_cluster(discovery, group.scope), request, end);
+    });
+    for (ClusterResult& result : results) {
+        add_result(std::move(result), report);
     }
 }
 
