@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 namespace patroni::doctor {
@@ -56,6 +57,14 @@ Match match_any(const std::string& names, Match (*match)(std::string_view, const
     return best;
 }
 
+/// Returns the mask and the network of an address. All are bytes, of the same size.
+std::string network_key(std::string address, const std::string& mask) {
+    for (std::size_t i = 0; i < address.size(); ++i) {
+        address[i] = static_cast<char>(address[i] & mask[i]);
+    }
+    return mask + address;
+}
+
 Match match_address(const HbaRule& rule, const Login& login) {
     const std::string network = address_bytes(rule.address);
     const std::string mask = address_bytes(rule.netmask);
@@ -63,24 +72,92 @@ Match match_address(const HbaRule& rule, const Login& login) {
     if (network.empty() || mask.size() != network.size() || client.empty()) {
         return rule.address == "all" || rule.type == "local" ? Match::yes : Match::maybe;
     }
-    bool is_inside = client.size() == network.size();
-    for (std::size_t i = 0; is_inside && i < client.size(); ++i) {
-        is_inside = (client[i] & mask[i]) == (network[i] & mask[i]);
-    }
-    return match_if(is_inside);
+    return match_if(client.size() == mask.size() &&
+                    network_key(client, mask) == network_key(network, mask));
+}
+
+Match match_rule(const HbaRule& rule, const Login& login) {
+    return std::min({match_type(rule.type, login), match_address(rule, login),
+                     match_any(rule.databases, &match_database, login),
+                     match_any(rule.users, &match_user, login)});
+}
+
+/// A name that can stand for others has the empty key.
+std::string name_key(std::string_view name) {
+    return name == "all" || name == "sameuser" || is_indirect(name) ? "" : std::string(name);
 }
 
 }  // namespace
 
-Admission admission_of(const std::vector<HbaRule>& rules, const Login& login) {
+HbaList::HbaList(std::vector<HbaRule> rules) : rules_(std::move(rules)) {
+    for (std::size_t number = 0; number < rules_.size(); ++number) {
+        const HbaRule& rule = rules_[number];
+        for (const std::string_view name : split(rule.databases, ',')) {
+            databases_[name_key(name)].push_back(number);
+        }
+        for (const std::string_view name : split(rule.users, ',')) {
+            users_[name_key(name)].push_back(number);
+        }
+        const std::string network = address_bytes(rule.address);
+        const std::string mask = address_bytes(rule.netmask);
+        const bool is_network = !network.empty() && mask.size() == network.size();
+        networks_[is_network ? network_key(network, mask) : ""].push_back(number);
+        if (is_network) {
+            masks_.insert(mask);
+        }
+    }
+}
+
+std::vector<std::size_t> HbaList::candidates_for(const Login& login) const {
+    std::vector<const std::vector<std::size_t>*> fewest;
+    std::size_t least = SIZE_MAX;
+    const auto try_index = [&](const Index& index, std::set<std::string> keys) {
+        keys.insert("");
+        std::vector<const std::vector<std::size_t>*> lists;
+        std::size_t count = 0;
+        for (const std::string& key : keys) {
+            if (const auto found = index.find(key); found != index.end()) {
+                lists.push_back(&found->second);
+                count += found->second.size();
+            }
+        }
+        if (count < least) {
+            least = count;
+            fewest = std::move(lists);
+        }
+    };
+    try_index(databases_, {login.database.empty() ? "replication" : login.database});
+    if (!login.user.empty()) {
+        try_index(users_, {login.user});
+    }
+    if (const std::string client = address_bytes(login.address); !client.empty()) {
+        std::set<std::string> networks;
+        for (const std::string& mask : masks_) {
+            if (mask.size() == client.size()) {
+                networks.insert(network_key(client, mask));
+            }
+        }
+        try_index(networks_, std::move(networks));
+    }
+    std::vector<std::size_t> numbers;
+    for (const auto* list : fewest) {
+        const auto middle = numbers.insert(numbers.end(), list->begin(), list->end());
+        std::ranges::inplace_merge(numbers, middle);
+    }
+    numbers.erase(std::ranges::unique(numbers).begin(), numbers.end());
+    return numbers;
+}
+
+Admission HbaList::admission_of(const Login& login) const {
     Admission admission;
     Match match = Match::no;
-    for (auto rule = rules.begin(); rule != rules.end() && match != Match::yes; ++rule) {
-        match = std::min({match_type(rule->type, login), match_address(*rule, login),
-                          match_any(rule->databases, &match_database, login),
-                          match_any(rule->users, &match_user, login)});
+    for (const std::size_t number : candidates_for(login)) {
+        match = match_rule(rules_[number], login);
         if (match != Match::no) {
-            admission.rules.push_back(*rule);
+            admission.rules.push_back(rules_[number]);
+        }
+        if (match == Match::yes) {
+            break;
         }
     }
     const auto rejecting = std::ranges::count(admission.rules, "reject", &HbaRule::method);
@@ -90,8 +167,8 @@ Admission admission_of(const std::vector<HbaRule>& rules, const Login& login) {
     return admission;
 }
 
-bool refuses(const std::vector<HbaRule>& rules, const Login& login) {
-    return !rules.empty() && admission_of(rules, login).is_admitted == Match::no;
+bool HbaList::refuses(const Login& login) const {
+    return !empty() && admission_of(login).is_admitted == Match::no;
 }
 
 std::string login_text(const Login& login) {
@@ -104,9 +181,9 @@ std::string login_text(const Login& login) {
     return login.address.empty() ? text : text + ", from " + shown_word(login.address);
 }
 
-std::vector<Login> admitted_logins(const std::vector<HbaRule>& rules) {
+std::vector<Login> admitted_logins(const HbaList& list) {
     std::vector<Login> logins;
-    for (const HbaRule& rule : rules) {
+    for (const HbaRule& rule : list.rules()) {
         // A rule for one address is often for a member, and differs between the hosts.
         const bool is_single = address_bytes(rule.netmask).ends_with('\xff');
         if (!rule.type.starts_with("host") || rule.method == "reject" || is_single ||
@@ -117,7 +194,7 @@ std::vector<Login> admitted_logins(const std::vector<HbaRule>& rules) {
         const std::string_view user = split(rule.users, ',').front();
         Login login{std::string(user), std::string(database), rule.address};
         if (database != "replication" && database != "sameuser" && !is_indirect(database) &&
-            !is_indirect(user) && !refuses(rules, login)) {
+            !is_indirect(user) && !list.refuses(login)) {
             logins.push_back(std::move(login));
         }
     }

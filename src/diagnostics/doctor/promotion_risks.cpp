@@ -31,8 +31,9 @@ std::string address_of(const MemberHealth& member, const ServerFacts& leader) {
     return has_ip ? postgres->host : "";
 }
 
-bool is_refused_by(const ServerFacts& server, const Login& login) {
-    return server.hba_rules.whole() != nullptr && refuses(*server.hba_rules.whole(), login);
+/// Empty if the rules were not read completely.
+HbaList hba_list_of(const ServerFacts& server) {
+    return server.hba_rules.whole() != nullptr ? HbaList(*server.hba_rules.whole()) : HbaList();
 }
 
 /// The candidate stops replicating, and the leader begins.
@@ -45,19 +46,18 @@ std::vector<Login> needed_logins(const ClusterFacts& cluster, const ServerFacts&
         }
         logins.push_back(std::move(login));
     }
-    if (const auto* rules = leader.hba_rules.whole()) {
-        const auto admitted = admitted_logins(*rules);
-        logins.insert(logins.end(), admitted.begin(), admitted.end());
-    }
+    const auto admitted = admitted_logins(hba_list_of(leader));
+    logins.insert(logins.end(), admitted.begin(), admitted.end());
     return logins;
 }
 
 void add_lockouts(const ClusterFacts& cluster, const ServerFacts& leader,
                   const ServerFacts& candidate, std::vector<Finding>& findings) {
     const auto logins = needed_logins(cluster, leader, candidate.member);
+    const HbaList list = hba_list_of(candidate);
     for (const bool is_replication : {true, false}) {
         const auto refused = std::ranges::find_if(logins, [&](const Login& login) {
-            return login.database.empty() == is_replication && is_refused_by(candidate, login);
+            return login.database.empty() == is_replication && list.refuses(login);
         });
         if (refused != logins.end()) {
             findings.push_back(as_risk(
@@ -95,7 +95,7 @@ void add_rewind(const ClusterFacts& cluster, const ServerFacts& leader,
     const HostFacts& host = cluster.host(leader.member);
     const Login login{host.config.seen() != nullptr ? host.user("rewind") : leader.rewind_user,
                       "postgres", address_of(*cluster.status.leader(), leader)};
-    if (!login.user.empty() && is_refused_by(candidate, login)) {
+    if (!login.user.empty() && hba_list_of(candidate).refuses(login)) {
         findings.push_back(broken_rewind(leader.member,
                                          "pg_hba.conf of " + escape_untrusted(candidate.member) +
                                              " has no line for user " + shown_word(login.user) +

@@ -74,7 +74,7 @@ struct HbaRule {
     std::string method;
     bool has_new_options = false;  ///< A change gives it other options, such as `clientcert`.
 
-    friend bool operator==(const HbaRule&, const HbaRule&) = default;
+    friend auto operator<=>(const HbaRule&, const HbaRule&) = default;
 };
 
 /// The settings that decide how much WAL a server keeps. 0 if they are unknown.

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace patroni::setting_checks {
@@ -51,14 +52,11 @@ std::string shown_entry(const Value& entry) {
 std::string entries_only_in(const Value::Array& list, const Value::Array& other) {
     constexpr std::size_t k_max_shown = 10;
     std::vector<std::string> entries;
-    for (const Value& entry : list) {
-        if (std::ranges::find(other, entry) != other.end()) {
-            continue;
-        }
+    for (const Value* entry : entries_missing_from(other, list)) {
         if (entries.size() == k_max_shown) {
             return joined(entries) + " and more";
         }
-        entries.push_back(shown_entry(entry));
+        entries.push_back(shown_entry(*entry));
     }
     return joined(entries);
 }
@@ -80,6 +78,21 @@ std::string shown(const Value& value) {
     const std::string* text = value.if_string();
     return value.is_null() ? "(not set)"
                            : escape_untrusted(text != nullptr ? *text : codec::to_json(value), 60);
+}
+
+std::vector<const Value*> entries_missing_from(const Value::Array& other,
+                                               const Value::Array& list) {
+    std::set<std::string> present;
+    for (const Value& entry : other) {
+        present.insert(codec::to_json(entry));
+    }
+    std::vector<const Value*> missing;
+    for (const Value& entry : list) {
+        if (!present.contains(codec::to_json(entry))) {
+            missing.push_back(&entry);
+        }
+    }
+    return missing;
 }
 
 std::vector<ConfigChange> flattened(const Value& config) {

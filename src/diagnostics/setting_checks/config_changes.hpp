@@ -21,7 +21,11 @@ struct ConfigChange {
     std::string text() const;
 };
 
+/// Sorted by name.
 std::vector<ConfigChange> config_changes(const Value& before, const Value& now);
+
+/// Returns the entries of `list` that `other` lacks.
+std::vector<const Value*> entries_missing_from(const Value::Array& other, const Value::Array& list);
 
 /// Returns each setting with its full name and its value in `now`, sorted by name.
 std::vector<ConfigChange> flattened(const Value& config);

@@ -208,10 +208,10 @@ std::string summary_of(const std::vector<setting_checks::ConfigChange>& changes)
     std::vector<std::string> texts;
     for (const setting_checks::ConfigChange& change : changes) {
         const bool is_empty_map = change.before == Value::object() || change.now == Value::object();
-        const auto is_below = [&](const setting_checks::ConfigChange& other) {
-            return other.setting.starts_with(change.setting + ".");
-        };
-        if (!is_empty_map || std::ranges::none_of(changes, is_below)) {
+        const std::string section = change.setting + ".";
+        const auto next =
+            std::ranges::lower_bound(changes, section, {}, &setting_checks::ConfigChange::setting);
+        if (!is_empty_map || next == changes.end() || !next->setting.starts_with(section)) {
             texts.push_back(change.text());
         }
     }

@@ -5,8 +5,8 @@
 #include "change_steps/findings.hpp"
 #include "change_steps/hba_lockouts.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "setting_checks/config_changes.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace patroni::change_steps {
@@ -25,9 +25,7 @@ bool loses_user_mapping(const Value& before, const Value& after) {
     if (next == nullptr || next->empty()) {
         return false;
     }
-    return old == nullptr || !std::ranges::all_of(*old, [&](const Value& line) {
-               return std::ranges::contains(*next, line);
-           });
+    return old == nullptr || !setting_checks::entries_missing_from(*next, *old).empty();
 }
 
 }  // namespace

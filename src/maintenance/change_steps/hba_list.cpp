@@ -7,7 +7,10 @@
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
+#include <map>
+#include <set>
 #include <span>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -102,14 +105,16 @@ std::vector<ListedRule> listed_rules(const Value& config, std::int64_t server_ve
 }
 
 /// The server reports the names in a file instead of the file, and addresses in its own notation.
-bool has_rule(const HbaRules& present, const HbaRule& listed) {
-    return contains(listed.databases + listed.users, "@") ||
-           std::ranges::any_of(present, [&](const HbaRule& rule) {
-               return rule.type == listed.type && rule.databases == listed.databases &&
-                      rule.users == listed.users &&
-                      (address_bytes(listed.address).empty() ||
-                       address_bytes(rule.address) == address_bytes(listed.address));
-           });
+bool has_rules(const HbaRules& present, const HbaRules& listed) {
+    std::set<std::tuple<std::string, std::string, std::string, std::string>> keys;
+    for (const HbaRule& rule : present) {
+        keys.emplace(rule.type, rule.databases, rule.users, address_bytes(rule.address));
+        keys.emplace(rule.type, rule.databases, rule.users, "");  // For one without an IP address.
+    }
+    return std::ranges::all_of(listed, [&](const HbaRule& rule) {
+        return contains(rule.databases + rule.users, "@") ||
+               keys.contains({rule.type, rule.databases, rule.users, address_bytes(rule.address)});
+    });
 }
 
 }  // namespace
@@ -129,11 +134,16 @@ HbaRules new_hba_rules(const Value& before, const Value& after, std::int64_t ser
     if (next == old) {
         return rules;
     }
+    std::map<HbaRule, std::set<std::string>> old_options;
+    for (const ListedRule& listed : old) {
+        old_options[listed.rule].insert(listed.options);
+    }
     for (const ListedRule& listed : next) {
-        const bool had_options = std::ranges::contains(old, listed.rule, &ListedRule::rule);
+        const auto options = old_options.find(listed.rule);
         rules.push_back(listed.rule);
-        rules.back().has_new_options =
-            !std::ranges::contains(old, listed) && (had_options || !listed.options.empty());
+        rules.back().has_new_options = options != old_options.end()
+                                           ? !options->second.contains(listed.options)
+                                           : !listed.options.empty();
     }
     return rules;
 }
@@ -145,9 +155,7 @@ bool may_use_dynamic_list(const ServerLogins& server, const HbaRules& listed) {
     if (listed.empty()) {
         return !server.is_written_by_patroni;
     }
-    return server.rules.empty() || std::ranges::all_of(listed, [&](const HbaRule& rule) {
-               return has_rule(server.rules, rule);
-           });
+    return server.rules.empty() || has_rules(server.rules, listed);
 }
 
 }  // namespace patroni::change_steps

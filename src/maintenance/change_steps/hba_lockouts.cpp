@@ -9,7 +9,6 @@
 #include "setting_checks/config_rules.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -19,6 +18,7 @@ namespace patroni::change_steps {
 namespace {
 
 using doctor::Admission;
+using doctor::HbaList;
 using doctor::HbaRule;
 using doctor::Login;
 using doctor::Match;
@@ -30,7 +30,7 @@ constexpr std::size_t k_ipv6_bytes = 16;
 
 /// What decides the logins of one server.
 struct Access {
-    HbaRules rules;               ///< Empty: unknown.
+    const HbaList* list;          ///< Never nullptr. Empty: unknown.
     std::optional<bool> has_tls;  ///< The parameter `ssl`.
 };
 
@@ -53,14 +53,17 @@ bool admits_any(const Admissions& admissions) {
 /// Returns the rules that can decide. A last `reject` does the same as the end of the list.
 HbaRules deciding_rules(const Admissions& admissions) {
     HbaRules all;
+    std::set<HbaRule> known;
     for (const Admission& admission : admissions) {
         HbaRules rules = admission.rules;
         while (!rules.empty() && rules.back().method == "reject") {
             rules.pop_back();
         }
-        std::ranges::copy_if(rules, std::back_inserter(all), [&](const HbaRule& rule) {
-            return std::ranges::count(all, rule) == 0;
-        });
+        for (HbaRule& rule : rules) {
+            if (known.insert(rule).second) {
+                all.push_back(std::move(rule));
+            }
+        }
     }
     return all;
 }
@@ -75,15 +78,20 @@ struct Attempts {
     bool is_refused() const {
         return is_known() && all_are(usual, Match::no) && all_are(fallbacks, Match::no);
     }
-    bool has_method(const std::string& method) const {
-        return std::ranges::count(deciding_rules(usual), method, &HbaRule::method) > 0 ||
-               std::ranges::count(deciding_rules(fallbacks), method, &HbaRule::method) > 0;
+    std::set<std::string> methods() const {
+        std::set<std::string> all;
+        for (const Admissions* admissions : {&usual, &fallbacks}) {
+            for (const HbaRule& rule : deciding_rules(*admissions)) {
+                all.insert(rule.method);
+            }
+        }
+        return all;
     }
 };
 
 Attempts attempts_of(const NeededLogin& needed, const Access& access) {
     Attempts attempts;
-    if (access.rules.empty()) {
+    if (access.list->empty()) {
         return attempts;
     }
     for (const Login& route : needed.routes) {
@@ -95,18 +103,20 @@ Attempts attempts_of(const NeededLogin& needed, const Access& access) {
             login.uses_tls = uses_tls;
             const bool is_usual = route.uses_tls.value_or(uses_tls) == uses_tls;
             (is_usual ? attempts.usual : attempts.fallbacks)
-                .push_back(admission_of(access.rules, login));
+                .push_back(access.list->admission_of(login));
         }
     }
     return attempts;
 }
 
+bool refuses_route(const Access& access, const Login& route) {
+    return attempts_of({.client = "", .routes = {route}}, access).is_refused();
+}
+
 /// A client that logs in now uses none of the routes that are refused now.
 NeededLogin without_closed_routes(const NeededLogin& needed, const Access& before) {
     NeededLogin open = needed;
-    std::erase_if(open.routes, [&](const Login& route) {
-        return attempts_of({needed.purpose, "", {route}}, before).is_refused();
-    });
+    std::erase_if(open.routes, [&](const Login& route) { return refuses_route(before, route); });
     return open.routes.empty() || needed.changes_route ? needed : open;
 }
 
@@ -126,17 +136,19 @@ HbaRules rules_of_family(HbaRules rules, std::size_t address_size) {
 
 /// True if it is certain that no user can log in to any database over TCP.
 bool refuses_network_clients(const Access& access) {
-    NeededLogin anyone;
-    for (const HbaRule& rule : access.rules) {
+    std::set<std::string> databases;
+    for (const HbaRule& rule : access.list->rules()) {
         for (const std::string_view database : split(rule.databases, ',')) {
-            anyone.routes.push_back({.database = std::string(database)});
+            databases.emplace(database);
         }
     }
     const auto refuses_family = [&](std::size_t address_size) {
-        const HbaRules rules = rules_of_family(access.rules, address_size);
-        return rules.empty() || attempts_of(anyone, {rules, access.has_tls}).is_refused();
+        const HbaList list(rules_of_family(access.list->rules(), address_size));
+        return list.empty() || std::ranges::all_of(databases, [&](const std::string& database) {
+                   return refuses_route({&list, access.has_tls}, {.database = database});
+               });
     };
-    return !access.rules.empty() && refuses_family(k_ipv4_bytes) && refuses_family(k_ipv6_bytes);
+    return !access.list->empty() && refuses_family(k_ipv4_bytes) && refuses_family(k_ipv6_bytes);
 }
 
 enum class Fate { unharmed, locked_out, other_method, other_encryption, undecided };
@@ -153,7 +165,7 @@ Fate fate_of(const NeededLogin& needed, const Access& before, const Access& afte
         return works_now ? Fate::locked_out : Fate::undecided;
     }
     const bool may_lose_tls = before.has_tls == true && !after.has_tls.has_value();
-    if (may_lose_tls && attempts_of(needed, {after.rules, false}).is_refused()) {
+    if (may_lose_tls && attempts_of(needed, {after.list, false}).is_refused()) {
         return Fate::undecided;
     }
     const HbaRules rules = deciding_rules(next.usual);
@@ -166,9 +178,10 @@ Fate fate_of(const NeededLogin& needed, const Access& before, const Access& afte
     if (!all_are(next.usual, Match::yes)) {
         return Fate::undecided;
     }
+    const std::set<std::string> old_methods = old.methods();
     const auto has_new_method = [&](const HbaRule& rule) {
         return rule.has_new_options ||
-               (old.is_known() && rule.method != "trust" && !old.has_method(rule.method));
+               (old.is_known() && rule.method != "trust" && !old_methods.contains(rule.method));
     };
     return std::ranges::any_of(rules, has_new_method) ? Fate::other_method : Fate::unharmed;
 }
@@ -205,6 +218,16 @@ public:
 
 private:
     std::map<std::pair<Purpose, std::string>, std::set<std::string>> members_;
+};
+
+/// The lists in the dynamic configuration, as one version of PostgreSQL reads them.
+struct DynamicLists {
+    DynamicLists(const ConfigEdit& edit, std::int64_t version)
+        : before(hba_rules_of(edit.before, version)),
+          after(new_hba_rules(edit.before, edit.after, version)) {}
+
+    HbaList before;
+    HbaList after;  ///< Empty if the rules stay.
 };
 
 class LockoutSearch {
@@ -280,25 +303,24 @@ private:
     void check(const MemberHealth& member, const ServerLogins& server) {
         const std::int64_t version =
             member.server_version.value_or(setting_checks::k_newest_postgres);
-        const HbaRules listed = hba_rules_of(edit_.before, version);
-        const bool uses_list = uses_dynamic_list(server, listed);
-        Access before{uses_list ? listed : HbaRules(), ssl_in(edit_.before)};
-        if (!server.rules.empty()) {
-            before.rules = server.rules;
-        }
+        const DynamicLists& dynamic = lists_.try_emplace(version, edit_, version).first->second;
+        const bool uses_list = uses_dynamic_list(server, dynamic.before.rules());
+        const HbaList reported(server.rules);
+        Access before{reported.empty() && uses_list ? &dynamic.before : &reported,
+                      ssl_in(edit_.before)};
         // The file of the member can turn it on.
         if (server.has_tls || before.has_tls == false) {
             before.has_tls = server.has_tls;
         }
-        Access after{before.rules, tls_after(before.has_tls)};
-        if (HbaRules rules = new_hba_rules(edit_.before, edit_.after, version); !rules.empty()) {
+        Access after{before.list, tls_after(before.has_tls)};
+        if (!dynamic.after.empty()) {
             if (uses_list) {
-                after.rules = std::move(rules);
+                after.list = &dynamic.after;
             } else {
                 with_own_rules_.push_back(shown_word(member.name));
             }
         }
-        if (after.rules == before.rules && after.has_tls == before.has_tls) {
+        if (after.list->rules() == before.list->rules() && after.has_tls == before.has_tls) {
             return;
         }
         if (!server.gap.empty()) {
@@ -313,13 +335,13 @@ private:
     /// Whichever sessions there are, they are lost if the list no longer admits any client.
     void check_unread_sessions(const std::string& member, const Access& before,
                                const Access& after) {
-        if (!before.rules.empty() && !refuses_network_clients(before) &&
-            refuses_network_clients(after)) {
+        if (!before.list->empty() && refuses_network_clients(after) &&
+            !refuses_network_clients(before)) {
             applications_.add({Purpose::application,
                                "every client that connects to a database over TCP",
                                {Login()}},
                               member);
-            lacks_tls_ = lacks_tls_ || !refuses_network_clients({after.rules, true});
+            lacks_tls_ = lacks_tls_ || !refuses_network_clients({after.list, true});
         }
     }
 
@@ -334,7 +356,7 @@ private:
         const Fate fate = fate_of(needed, before, after);
         if (fate == Fate::locked_out) {
             lockouts_of(needed.purpose).add(needed, member);
-            lacks_tls_ = lacks_tls_ || !attempts_of(needed, {after.rules, true}).is_refused();
+            lacks_tls_ = lacks_tls_ || !attempts_of(needed, {after.list, true}).is_refused();
         } else if (fate != Fate::unharmed) {
             unchecked_logins_[fate].add(needed, member);
         }
@@ -348,10 +370,11 @@ private:
     }
 
     const ConfigEdit& edit_;
-    LoginList cluster_logins_;  ///< Locked out: replicas, Patroni and pg_rewind.
-    LoginList applications_;    ///< Locked out.
-    LoginList own_logins_;      ///< Locked out.
-    bool lacks_tls_ = false;    ///< With `ssl`, one of these would be admitted.
+    std::map<std::int64_t, DynamicLists> lists_;  ///< By version.
+    LoginList cluster_logins_;                    ///< Locked out: replicas, Patroni and pg_rewind.
+    LoginList applications_;                      ///< Locked out.
+    LoginList own_logins_;                        ///< Locked out.
+    bool lacks_tls_ = false;                      ///< With `ssl`, one of these would be admitted.
     std::map<Fate, LoginList> unchecked_logins_;
     std::map<std::string, std::vector<std::string>> unread_;  ///< Members by the reason.
     std::vector<std::string> with_own_rules_;

@@ -19,6 +19,29 @@ HbaRule rule(const char* databases, const char* users, const char* method = "md5
 
 using Settings = std::map<std::string, std::string>;
 
+bool refuses(std::vector<HbaRule> rules, const Login& login) {
+    return HbaList(std::move(rules)).refuses(login);
+}
+
+TEST(HbaRules, AreComparedWithALoginOnlyIfTheyCanMatch) {
+    std::vector<HbaRule> by_database;
+    std::vector<HbaRule> by_user;
+    std::vector<HbaRule> by_network;
+    for (int number = 0; number < 250; ++number) {
+        const std::string text = std::to_string(number);
+        by_database.push_back(rule(("db" + text).c_str(), "all"));
+        by_user.push_back(rule("all", ("user" + text).c_str()));
+        by_network.push_back({"host", "all", "all", "10.0." + text + ".0", "255.255.255.0", "md5"});
+    }
+    for (std::vector<HbaRule> rules : {by_database, by_user, by_network}) {
+        rules.insert(rules.begin(), {"host", "sameuser", "+staff", "app.example", "", "md5"});
+        EXPECT_THAT(HbaList(rules).candidates_for({"user7", "db7", "10.0.7.1"}),
+                    ElementsAre(0U, 8U));
+    }
+    EXPECT_EQ(HbaList(by_user).candidates_for({.database = "shop"}).size(), by_user.size())
+        << "an unknown user can be any";
+}
+
 TEST(HbaRules, RefuseOnlyIfThatIsCertain) {
     const Login client{"app", "shop", "10.0.0.7", false};
     EXPECT_FALSE(refuses({}, client)) << "the rules were not readable";
