@@ -7,6 +7,7 @@
 #include "change_rules/fingerprint.hpp"
 #include "change_rules/plan.hpp"
 #include "change_rules/plan_match.hpp"
+#include "change_rules/plan_parts.hpp"
 #include "change_rules/step_rules.hpp"
 #include "change_steps/address_advice.hpp"
 #include "change_steps/announced_change.hpp"
@@ -60,6 +61,19 @@ void set_aliases(OperationResult& result, const Cluster& seen) {
     }
 }
 
+/// A rolling restart has a step for each member, so a step must not keep something of each member.
+void drop_other_members(OperationPlan& plan) {
+    Cluster& seen = plan.seen;
+    std::erase_if(seen.members, [&](const PublishedMember& member) {
+        return member.name != seen.leader && !change_rules::has_request(plan, member.name);
+    });
+    seen.members.shrink_to_fit();
+    seen.keys.clear();
+    seen.slots.clear();
+    seen.failsafe = std::vector<std::string>();
+    plan.status.reset();
+}
+
 }  // namespace
 
 Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
@@ -90,17 +104,30 @@ Result<OperationPlan> Changer::plan(const std::string& scope, std::optional<int>
                                          "use that DCS as the source";
         }
     }
-    change_rules::check_silent_namesake(*planned);
-    if (run_options().announce) {
-        plan_announcement(*planned, *run_options().announce);
-    }
-    if (auto trusted = session_.check_trust(*planned); !trusted) {
-        return std::move(trusted).error();
-    }
-    return planned;
+    return complete(*std::move(planned));
 }
 
-Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, OperationPlan all) {
+Result<OperationPlan> Changer::plan_like(const OperationPlan& earlier, Action action) {
+    if (loop().is_stopped()) {
+        return cancelled_early();
+    }
+    OperationPlan plan = change_rules::make_plan(earlier.seen, std::move(action), earlier.accept);
+    plan.scope = earlier.scope;
+    return complete(std::move(plan));
+}
+
+Result<OperationPlan> Changer::complete(OperationPlan plan) {
+    change_rules::check_silent_namesake(plan);
+    if (run_options().announce) {
+        plan_announcement(plan, *run_options().announce);
+    }
+    if (auto trusted = session_.check_trust(plan); !trusted) {
+        return std::move(trusted).error();
+    }
+    return plan;
+}
+
+Result<OperationPlan> Changer::plan_any_restart(OperationPlan all) {
     if (!std::holds_alternative<RestartMembers>(all.action) || all.requests.size() <= 1) {
         return all;
     }
@@ -109,7 +136,7 @@ Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, Oper
     Result<OperationPlan> one;
     for (const PlannedRequest& request : all.requests) {
         restart.which.names = {request.member};
-        one = plan(cluster, restart);
+        one = plan_like(all, restart);
         if (!one || is_approved(*one, change_rules::action_facts(*one))) {
             break;
         }
@@ -409,10 +436,11 @@ Result<OperationResult> Changer::execute_step(ChangeReport& report, std::vector<
 }
 
 ChangeReport Changer::run_step(const std::string& cluster, const std::string& member, Action action,
-                               const std::vector<Finding>& accepted) {
+                               const std::vector<Finding>& accepted, const OperationPlan* earlier) {
     ChangeReport report;
     report.plan.action = action;
-    auto planned = plan(cluster, std::move(action));
+    auto planned = earlier != nullptr ? plan_like(*earlier, std::move(action))
+                                      : plan(cluster, std::move(action));
     if (!planned) {
         report.error = std::move(planned).error();
     } else {
@@ -430,6 +458,9 @@ ChangeReport Changer::run_step(const std::string& cluster, const std::string& me
         report.outcome->kind = OutcomeKind::done;
     }
     report.fingerprint = fingerprint_for(report.plan);
+    if (std::holds_alternative<RestartMembers>(report.plan.action)) {
+        drop_other_members(report.plan);
+    }
     loop().report(
         {.kind = Progress::Kind::step, .scope = cluster, .member = member, .step = report});
     return report;

@@ -35,7 +35,7 @@ public:
     Result<OperationPlan> plan(const std::string& scope, std::optional<int> group, Action action);
     /// Returns the plan for one of the members that `all` restarts: a random one, or the one that
     /// was approved.
-    Result<OperationPlan> plan_any_restart(const std::string& cluster, OperationPlan all);
+    Result<OperationPlan> plan_any_restart(OperationPlan all);
     /// Runs all checks of `report.plan`, and sets the fingerprint.
     Result<void> check(ChangeReport& report);
     /// Starts the time limit again. From now on, only the tasks that were checked so far are
@@ -63,9 +63,11 @@ public:
     Result<std::vector<Finding>> preview_step(const std::string& cluster, const ClusterStatus& now,
                                               OperationPlan plan);
     /// One of several changes: plans it, carries it out unless this is a dry run, and reports it.
-    /// `accepted` has the findings of the whole task.
+    /// `accepted` has the findings of the whole task. With an `earlier` plan, the cluster is not
+    /// read again. The plan of a restart keeps only the leader and its own member in `seen`.
     ChangeReport run_step(const std::string& cluster, const std::string& member, Action action,
-                          const std::vector<Finding>& accepted = {});
+                          const std::vector<Finding>& accepted = {},
+                          const OperationPlan* earlier = nullptr);
     /// Reports a step that had no request, or that is refused if `step` has an error.
     ChangeReport report_step(const std::string& cluster, const std::string& member,
                              ChangeReport step);
@@ -84,6 +86,9 @@ private:
 
     StepLoop& loop() { return session_.loop(); }
     const RunOptions& run_options() { return session_.loop().options(); }
+    /// Plans another action for the cluster as `earlier` has seen it.
+    Result<OperationPlan> plan_like(const OperationPlan& earlier, Action action);
+    Result<OperationPlan> complete(OperationPlan plan);
     std::string make_fingerprint(const OperationPlan& plan, const Value& task);
     std::string fingerprint_for(const OperationPlan& plan) const;
     Result<void> check_step(OperationPlan& plan);

@@ -65,7 +65,7 @@ ChangeReport checked_plan(Changer& changer, const Action& action) {
     change_rules::refuse_ambiguous_names(report.plan, action);
     if (const auto* restart = std::get_if<RestartMembers>(&action);
         restart != nullptr && restart->restarts_any) {
-        report.plan = changer.plan_any_restart(scope, std::move(report.plan)).value();
+        report.plan = changer.plan_any_restart(std::move(report.plan)).value();
     }
     changer.check(report).value();
     add_address_advice(changer.session(), report);

@@ -52,17 +52,20 @@ void RollingRestarter::execute() {
 /// The switchover restarts the old leader, so that has no step of its own.
 void RollingRestarter::plan_steps() {
     for (const std::string& name : report_.members) {
-        if (!run_step(name, needs_switchover(name) ? Action(switchover_to(report_.candidate))
-                                                   : Action(restart_of(name)))) {
+        const bool is_planned = needs_switchover(name)
+                                    ? run_step(name, switchover_to(report_.candidate))
+                                    : run_step(name, restart_of(name), &restart_);
+        if (!is_planned) {
             report_.outcome = OutcomeKind::rejected;
             return;
         }
     }
 }
 
-bool RollingRestarter::run_step(const std::string& member, Action action) {
+bool RollingRestarter::run_step(const std::string& member, Action action,
+                                const OperationPlan* earlier) {
     report_.steps.push_back(
-        changer_.run_step(report_.scope, member, std::move(action), report_.findings));
+        changer_.run_step(report_.scope, member, std::move(action), report_.findings, earlier));
     return report_.steps.back().succeeded();
 }
 

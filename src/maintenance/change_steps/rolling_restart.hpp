@@ -53,7 +53,7 @@ private:
     bool restart_next();
     bool restart(const std::string& name);
     bool replace_leader();
-    bool run_step(const std::string& member, Action action);
+    bool run_step(const std::string& member, Action action, const OperationPlan* earlier = nullptr);
     bool await_healthy(const std::string& name);
     bool check_receiving(const std::string& name, const ClusterStatus& now);
     bool check_restarted(const std::string& name);

@@ -57,6 +57,24 @@ TEST_F(MaintainedCluster, IsRestartedMemberByMember) {
     EXPECT_NE(sim_.leader(), "pg1");
 }
 
+TEST_F(MaintainedCluster, ADryRunOfARollingRestartGrowsWithTheMembersOnly) {
+    SimulatedCluster large{.scope = "large", .members = {}};
+    for (int number = 1; number <= 20; ++number) {
+        large.members.emplace_back("node" + std::to_string(number));
+    }
+    sim_.add_cluster(std::move(large));
+    const auto requests_for = [&](const char* scope) {
+        const std::size_t before = sim_.etcd_traffic().requests;
+        const auto report = maintenance_.run(RollingRestart{}, {.scope = scope, .dry_run = true});
+        EXPECT_TRUE(report.succeeded());
+        EXPECT_EQ(report.steps.size(), report.members.size());
+        EXPECT_THAT(report.steps.at(0).plan.seen.members, ::testing::SizeIs(2));
+        return sim_.etcd_traffic().requests - before;
+    };
+    const std::size_t of_three = requests_for("demo");
+    EXPECT_LE(requests_for("large"), of_three);
+}
+
 TEST_F(MaintainedCluster, IsNotRestartedWhileAMemberIsDown) {
     sim_.fault("pg3", Fault::refuse());
     const auto report = maintenance_.run(RollingRestart{});
