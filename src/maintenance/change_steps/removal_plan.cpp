@@ -12,8 +12,6 @@
 namespace patroni::change_steps {
 namespace {
 
-constexpr std::chrono::seconds k_expiry_interval{1};
-
 bool has_member_keys(const Result<OperationPlan>& plan) {
     return plan && plan->refusal && plan->refusal->reason == Reason::conditions_not_met;
 }
@@ -22,13 +20,17 @@ bool is_running(const MemberHealth& member) {
     return advice::is_responding(member) || member.postgres_listens == true;
 }
 
+/// Registrator may not list a member that has a key.
+bool responds_at_published_address(Session& session, const OperationPlan& plan) {
+    return !session.has_dcs() &&
+           !session.requests()
+                .poll(plan, change_rules::leader_first(plan.seen), k_probe_timeout)
+                .empty();
+}
+
 /// In a paused cluster, PostgreSQL outlives its Patroni. Only the keys have its address.
 bool may_have_running_member(Session& session, const OperationPlan& plan) {
-    const auto members = change_rules::leader_first(plan.seen);
-    if (!session.requests().poll(plan, members, k_probe_timeout).empty()) {
-        return true;
-    }
-    const auto now = session.status(plan.scope);
+    const auto now = session.status(plan.scope, k_status_timeout, &plan.seen);
     if (!now) {
         return now.error().kind != ErrorKind::not_found;
     }
@@ -40,7 +42,8 @@ bool may_have_running_member(Session& session, const OperationPlan& plan) {
 Result<OperationPlan> plan_removal(Changer& changer, const std::string& cluster,
                                    const RemoveCluster& task) {
     auto plan = changer.plan(cluster, task);
-    if (!task.waits_for_expiry || !has_member_keys(plan)) {
+    if (!task.waits_for_expiry || !has_member_keys(plan) ||
+        responds_at_published_address(changer.session(), *plan)) {
         return plan;
     }
     StepLoop& loop = changer.session().loop();
@@ -55,7 +58,7 @@ Result<OperationPlan> plan_removal(Changer& changer, const std::string& cluster,
         if (!std::exchange(is_reported, true)) {
             loop.report_state("waiting: " + state);
         }
-        loop.sleep(k_expiry_interval);
+        loop.sleep(changer.session().reader().delay(plan->scope));
         plan = changer.plan(cluster, task);
         if (loop.has_timed_out()) {
             return expired_wait(state + ". Nothing was changed");

@@ -45,6 +45,18 @@ TEST_F(Removal, WaitsUntilTheKeysOfStoppedMembersHaveExpired) {
     EXPECT_FALSE(has_keys());
 }
 
+TEST_F(Removal, QueriesAMemberOnceForEachLookAtTheKeys) {
+    sim_.kill("pg1");
+    sim_.kill("pg2");
+    Seeds seeds = dcs();
+    sim_.fault("pg3", Fault::reset_on_accept());
+    seeds.addresses["pg3"].postgres = sim_.api("pg1");
+    const std::size_t before = sim_.traffic("pg3").connections;
+    EXPECT_EQ(failure_of([&] { Maintenance(seeds).run(RemoveCluster{}, {.timeout = 10s}); }).kind,
+              ErrorKind::timeout);
+    EXPECT_LE(sim_.traffic("pg3").connections - before, 11U);
+}
+
 TEST_F(Removal, RefusesARunningClusterWithoutWaiting) {
     const auto report = Maintenance(dcs()).run(RemoveCluster{}, {.timeout = 5s});
     EXPECT_THAT(to_line(report), HasSubstr("the cluster is running"));
