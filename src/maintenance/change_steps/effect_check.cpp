@@ -4,6 +4,7 @@
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "change_rules/plan.hpp"
+#include "change_rules/plan_parts.hpp"
 #include "change_rules/step_rules.hpp"
 #include "change_steps/findings.hpp"
 #include "cluster_settings/dynamic_config.hpp"
@@ -134,7 +135,12 @@ EffectCheck::EffectCheck(Session& session, const OperationPlan& plan, std::vecto
         for (const MemberHealth& member : before->members) {
             members.insert(member.name);
         }
-        LoginResults results = try_logins(members, *before, login);
+        const bool is_reload = std::holds_alternative<ReloadMembers>(plan.action);
+        LoginResults results = try_logins(members, *before, login, is_reload);
+        if (is_reload) {
+            before_ = *before;
+            load_times_ = std::move(results.load_times);
+        }
         logins_ = std::move(results.accepted);
         was_writable_ = results.has_writable_primary;
     }
@@ -157,7 +163,7 @@ void EffectCheck::judge(ChangeReport& report, std::optional<ClusterStatus> now) 
     const ServerLogin login = session_.login(cluster_);
     const bool has_own_logins = !logins_.empty() && !login.is_configured;
     if (std::holds_alternative<ReloadMembers>(report.plan.action) && has_own_logins) {
-        await_reload();
+        await_reload(report.plan, login);
     }
     if (!has_waited_) {
         after_ = std::move(now);
@@ -210,12 +216,29 @@ void EffectCheck::await_standbys() {
     }
 }
 
-/// Patroni reloads at the start of its next HA loop, and does not report that.
-void EffectCheck::await_reload() {
+/// Patroni reloads at the start of its next HA loop. Only PostgreSQL reports that.
+void EffectCheck::await_reload(const OperationPlan& plan, const ServerLogin& login) {
+    constexpr std::chrono::seconds k_login_interval{1};
     StepLoop& loop = session_.loop();
     const StepLoop::Waiting waiting(loop, "the reload");
-    loop.sleep(std::min<std::chrono::milliseconds>(loop_wait_ + std::chrono::seconds(2),
-                                                   loop.time_left() / 2));
+    const auto end =
+        steady_clock::now() + std::min<std::chrono::milliseconds>(
+                                  loop_wait_ + std::chrono::seconds(2), loop.time_left() / 2);
+    std::set<std::string> awaited = logins_;
+    std::erase_if(awaited,
+                  [&](const std::string& name) { return !change_rules::has_request(plan, name); });
+    while (!awaited.empty() && steady_clock::now() < end) {
+        loop.sleep(k_login_interval);
+        if (loop.is_cancelled()) {
+            return;
+        }
+        const LoginResults now = try_logins(awaited, before_, login, true);
+        std::erase_if(awaited, [&](const std::string& name) {
+            return now.refused.contains(name) ||
+                   (now.load_times.contains(name) && load_times_.contains(name) &&
+                    now.load_times.at(name) != load_times_.at(name));
+        });
+    }
 }
 
 void EffectCheck::judge_commits(ChangeReport& report) const {

@@ -6,6 +6,7 @@
 #include <patroni/maintenance_tasks.hpp>
 
 #include <chrono>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -37,7 +38,7 @@ private:
     bool is_needed() const { return checks_commits_ || had_follower_ || !logins_.empty(); }
     std::optional<std::string> missing(const ClusterStatus& now) const;
     void await_standbys();
-    void await_reload();
+    void await_reload(const OperationPlan& plan, const ServerLogin& login);
     void judge_commits(ChangeReport& report) const;
     void judge_writes(ChangeReport& report, const std::string& read_only_primary) const;
     void judge_logins(ChangeReport& report, const LoginResults& results) const;
@@ -52,6 +53,8 @@ private:
     bool had_follower_ = false;     ///< A replica should stream from the new leader.
     bool was_writable_ = false;     ///< Our login has seen that the primary was not read-only.
     std::set<std::string> logins_;  ///< The members that accepted our login before the change.
+    ClusterStatus before_;          ///< Only for a reload.
+    std::map<std::string, std::string> load_times_;  ///< The same; see `LoginResults`.
 
     std::optional<ClusterStatus> after_;  ///< The last status after the change.
     std::optional<Error> error_;          ///< Why there is none.

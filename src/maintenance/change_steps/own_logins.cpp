@@ -44,10 +44,22 @@ void read_write_mode(postgres::Connection& connection, const std::string& member
     }
 }
 
+/// A new session inherits this time from the postmaster, which reads pg_hba.conf in the same step.
+void read_load_time(postgres::Connection& connection, const std::string& member,
+                    LoginResults& results) {
+    const postgres::QueryAnswer answer =
+        connection.query("SELECT extract(epoch FROM pg_catalog.pg_conf_load_time())");
+    for (const auto& row : answer.result.rows) {
+        if (row.size() == 1) {
+            results.load_times[member] = row.front().value_or("");
+        }
+    }
+}
+
 }  // namespace
 
 LoginResults try_logins(const std::set<std::string>& members, const ClusterStatus& now,
-                        const ServerLogin& login) {
+                        const ServerLogin& login, bool reads_load_times) {
     LoginResults results;
     for (const MemberHealth& member : now.members) {
         if (!members.contains(member.name) || !member.postgres || member.state != "running" ||
@@ -59,6 +71,9 @@ LoginResults try_logins(const std::set<std::string>& members, const ClusterStatu
             *member.postgres, {{"fallback_application_name", "libpatroni"}}, k_login_timeout);
         if (connection && connection->is_open()) {
             results.accepted.insert(member.name);
+            if (reads_load_times) {
+                read_load_time(*connection, member.name, results);
+            }
             if (member.name == now.primary) {
                 read_write_mode(*connection, member.name, results);
             }
