@@ -8,6 +8,7 @@
 #include "change_steps/changer.hpp"
 #include "change_steps/server_files.hpp"
 #include "observe/member_identity.hpp"
+#include "requests/request_budget.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -21,25 +22,14 @@ bool is_unfenced(const ClusterStatus& cluster, const std::string& member) {
     });
 }
 
-/// The members that have restarted, but do not report now that PostgreSQL is running.
-std::vector<std::string> not_running(Requests& requests, const ChangeReport& report) {
-    std::vector<const PublishedMember*> members;
-    for (const RequestResult& step : report.steps) {
-        const PublishedMember* member = report.plan.seen.find(step.member);
-        if (member != nullptr && step.outcome && step.outcome->kind == OutcomeKind::done) {
-            members.push_back(member);
-        }
-    }
-    const change_rules::Statuses statuses =
-        requests.poll(report.plan, members, k_member_poll_timeout);
-    std::vector<std::string> names;
-    for (const PublishedMember* member : members) {
+/// Removes the members that report now that PostgreSQL is running.
+void remove_running(Requests& requests, const OperationPlan& plan,
+                    std::vector<const PublishedMember*>& members) {
+    const change_rules::Statuses statuses = requests.poll(plan, members, k_member_poll_timeout);
+    std::erase_if(members, [&](const PublishedMember* member) {
         const auto found = statuses.find(member->name);
-        if (found == statuses.end() || found->second.state != "running") {
-            names.push_back(member->name);
-        }
-    }
-    return names;
+        return found != statuses.end() && found->second.state == "running";
+    });
 }
 
 /// Patroni reports a successful restart even if it can no longer log in to PostgreSQL, and the
@@ -48,16 +38,24 @@ void check_running(Requests& requests, ChangeReport& report) {
     using std::chrono::steady_clock;
     StepLoop& loop = requests.loop();
     const auto end = steady_clock::now() + std::min(k_reconnect_time, loop.time_left() / 2);
-    auto members = not_running(requests, report);
+    std::vector<const PublishedMember*> members;
+    for (const RequestResult& step : report.steps) {
+        const PublishedMember* member = report.plan.seen.find(step.member);
+        if (member != nullptr && step.outcome && step.outcome->kind == OutcomeKind::done) {
+            members.push_back(member);
+        }
+    }
+    remove_running(requests, report.plan, members);
     while (!members.empty() && !loop.is_cancelled() && steady_clock::now() < end) {
-        loop.sleep(std::chrono::seconds(1));
-        members = not_running(requests, report);
+        loop.sleep(std::min(poll_interval(members.size()), k_reconnect_time));
+        remove_running(requests, report.plan, members);
     }
     if (!members.empty()) {
+        const auto quoted = [](const PublishedMember* member) { return in_quotes(member->name); };
         report.problem = {.kind = Finding::Kind::not_running,
-                          .member = members.front(),
+                          .member = members.front()->name,
                           .message = "the restart was carried out, but Patroni on " +
-                                     joined(members, ", ", &in_quotes) +
+                                     joined(members, ", ", quoted) +
                                      " does not report that PostgreSQL is running. Find the cause",
                           .command = "doctor"};
     }
