@@ -19,7 +19,7 @@ using std::chrono::steady_clock;
 /// The new leader writes the history in its first HA loop as a primary.
 constexpr milliseconds k_history_delay{5000};
 constexpr milliseconds k_max_history_wait{30'000};
-constexpr int k_max_history_reads = 3;
+constexpr int k_max_history_reads = 4;
 
 }  // namespace
 
@@ -70,7 +70,8 @@ change_rules::DataLoss LossCheck::finish(const std::string& new_leader, millisec
     return evidence_.result(new_leader);
 }
 
-/// `GET /history` is sent again only after the new leader has had a new contact with the DCS.
+/// `GET /history` is sent again only after the new leader has had a new contact with the DCS. The
+/// first time, `GET /cluster` causes that contact, which saves the wait for its next HA loop.
 void LossCheck::read_switch_point(const std::string& new_leader, milliseconds timeout) {
     const PublishedMember* leader = plan_.seen.find(new_leader);
     if (leader == nullptr || !leader->api) {
@@ -79,6 +80,7 @@ void LossCheck::read_switch_point(const std::string& new_leader, milliseconds ti
     const auto deadline = steady_clock::now() + timeout;
     std::optional<std::int64_t> contact_at_last_read;
     int reads = 0;
+    bool is_refreshed = false;
     while (evidence_.awaits_switch_point() && reads < k_max_history_reads &&
            steady_clock::now() < deadline) {
         const auto status = requests_.get_status(*leader->api);
@@ -86,6 +88,9 @@ void LossCheck::read_switch_point(const std::string& new_leader, milliseconds ti
             return;
         }
         if (!observe::has_new_dcs_contact(*status, contact_at_last_read)) {
+            if (!std::exchange(is_refreshed, true) && !requests_.refresh_view(*leader->api)) {
+                return;
+            }
             requests_.loop().sleep(poll_interval(1));
             continue;
         }

@@ -245,6 +245,14 @@ Result<History> Requests::get_history(const Origin& member) {
     });
 }
 
+Result<void> Requests::refresh_view(const Origin& member) {
+    auto response = loop_.run<rest::ClusterResponse>([&](auto done) {
+        return calls_.dispatcher().get_cluster(
+            access_.to(member, deadline_after(k_members_timeout)), std::move(done));
+    });
+    return response ? Result<void>() : Result<void>(std::move(response).error());
+}
+
 Result<Outcome> Requests::call(const Origin& member, const rest::AnyRequest& request) {
     const auto deadline = deadline_after(member_timeout(request.default_timeout()));
     auto reply = loop_.run<rest::AnyReply>([&](auto done) {

@@ -53,6 +53,10 @@ public:
 
     StepLoop& loop() { return loop_; }
     bool has_dcs() const { return store_.has_value(); }
+    /// True if a new configuration is known to start an HA loop on each member.
+    bool dcs_wakes_members() const {
+        return seeds_.kind == Seeds::Kind::etcd3 || seeds_.kind == Seeds::Kind::kubernetes;
+    }
 
     /// Call it before the first read for an action. Registrator lists only containers, so a removal
     /// uses Patroni's keys in the same etcd or Consul as its DCS, if the cluster has keys there.
@@ -82,6 +86,8 @@ public:
                                 std::chrono::milliseconds timeout);
     /// `GET /history`. It blocks a thread of a member that has lost its DCS.
     Result<History> get_history(const Origin& member);
+    /// Makes the member read its DCS, with `GET /cluster`. That can block a thread in the same way.
+    Result<void> refresh_view(const Origin& member);
 
     /// Sends a request in the format of the member's Patroni version. An Error means that it was
     /// not sent.
