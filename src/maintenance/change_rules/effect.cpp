@@ -17,8 +17,8 @@ namespace {
 class Observation {
 public:
     Observation(const OperationPlan& plan, const Outcome& outcome, const Cluster& now,
-                const std::set<std::string>& interrupted)
-        : plan_(plan), outcome_(outcome), now_(now), interrupted_(interrupted) {}
+                const std::set<std::string>& affected)
+        : plan_(plan), outcome_(outcome), now_(now), affected_(affected) {}
 
     std::optional<Outcome> outcome() {
         if (!std::visit(*this, plan_.action)) {
@@ -63,15 +63,17 @@ public:
             return action.how.schedule ? has_new_schedule(member) : was_restarted(member);
         });
     }
+    /// The member key keeps the schedule until the next HA loop.
     bool operator()(const CancelRestarts&) const {
-        return all_requested(
-            [](const PublishedMember& member) { return member.scheduled_restart.is_null(); });
+        return all_requested([&](const PublishedMember& member) {
+            return member.scheduled_restart.is_null() || affected_.contains(member.name);
+        });
     }
     /// Patroni responds before it stops the old PostgreSQL. So the member must have been down
     /// since.
     bool operator()(const ReinitializeMembers&) const {
         return all_requested([&](const PublishedMember& member) {
-            return runs(member) && interrupted_.contains(member.name);
+            return runs(member) && affected_.contains(member.name);
         });
     }
     /// The DCS does not show a reload.
@@ -130,7 +132,7 @@ private:
     bool was_restarted(const PublishedMember& now) const {
         const PublishedMember* before = plan_.seen.find(now.name);
         return runs(now) &&
-               (!is_unanswered() || interrupted_.contains(now.name) ||
+               (!is_unanswered() || affected_.contains(now.name) ||
                 (before != nullptr && before->pending_restart && !now.pending_restart));
     }
 
@@ -163,14 +165,13 @@ private:
     const OperationPlan& plan_;
     const Outcome& outcome_;
     const Cluster& now_;
-    const std::set<std::string>& interrupted_;
+    const std::set<std::string>& affected_;
 };
 
 }  // namespace
 
 std::optional<Outcome> observed_outcome(const OperationPlan& plan, const Outcome& outcome,
-                                        const Cluster& now,
-                                        const std::set<std::string>& interrupted) {
+                                        const Cluster& now, const std::set<std::string>& affected) {
     if (plan.refusal || has_failed(outcome)) {
         return outcome;
     }
@@ -180,7 +181,7 @@ std::optional<Outcome> observed_outcome(const OperationPlan& plan, const Outcome
     if (now.members.empty() && needs_members) {
         return std::nullopt;
     }
-    return Observation(plan, outcome, now, interrupted).outcome();
+    return Observation(plan, outcome, now, affected).outcome();
 }
 
 }  // namespace patroni::change_rules

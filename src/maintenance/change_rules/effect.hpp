@@ -12,9 +12,9 @@ namespace patroni::change_rules {
 /// a member is not enough, because it only means that Patroni has begun. No I/O.
 ///
 /// `outcome` is the result of execute_plan. If it is `unknown`, a state counts only if it is new.
-/// `interrupted`: members of the plan whose PostgreSQL was down since then, which proves a restart.
+/// `affected`: see `MemberEvidence::affected`.
 std::optional<Outcome> observed_outcome(const OperationPlan& plan, const Outcome& outcome,
                                         const Cluster& now,
-                                        const std::set<std::string>& interrupted = {});
+                                        const std::set<std::string>& affected = {});
 
 }  // namespace patroni::change_rules

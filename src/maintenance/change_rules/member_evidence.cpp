@@ -36,25 +36,28 @@ MemberEvidence::MemberEvidence(const OperationPlan& plan, const OperationResult&
 }
 
 void MemberEvidence::on_statuses(const Statuses& statuses) {
-    unresponsive_.clear();
     for (const PlannedRequest& request : plan_.requests) {
         const auto status = statuses.find(request.member);
         if (status == statuses.end()) {
-            unresponsive_.insert(request.member);
-        } else if (std::holds_alternative<ChangeConfig>(plan_.action)) {
-            record_config_read(request.member, status->second);
-        } else {
+            continue;
+        }
+        if (!cancels_restarts()) {
             record_start(request.member, status->second);
+        } else if (status->second.scheduled_restart.is_null()) {
+            affected_.insert(request.member);
         }
     }
 }
 
 void MemberEvidence::on_cluster(const Cluster& now) {
+    if (cancels_restarts()) {
+        return;
+    }
     for (const PlannedRequest& request : plan_.requests) {
         const PublishedMember* member = now.find(request.member);
         if (member != nullptr && !member->state_reported.empty() &&
             member->state_reported != "running") {
-            interrupted_.insert(request.member);
+            affected_.insert(request.member);
         }
     }
 }
@@ -70,21 +73,7 @@ void MemberEvidence::record_start(const std::string& member, const MemberStatus&
                                     ? status.postmaster_start_time->text
                                     : std::string();
     if (started_.try_emplace(member, started).first->second != started && is_running) {
-        interrupted_.insert(member);
-    }
-}
-
-/// A member has the new configuration if it has read the DCS since the first status. It reports
-/// the consequences, such as a pending restart, a moment later: so it needs a second status.
-/// Patroni before 2.1.2 does not report when it has read the DCS.
-void MemberEvidence::record_config_read(const std::string& member, const MemberStatus& status) {
-    const auto [first, is_new] = dcs_seen_.try_emplace(member, status.dcs_last_seen);
-    const bool has_read =
-        !status.dcs_last_seen || (!is_new && first->second != status.dcs_last_seen);
-    if (has_read && (!status.dcs_last_seen || !has_read_.insert(member).second)) {
-        outdated_.erase(member);
-    } else {
-        outdated_.insert(member);
+        affected_.insert(member);
     }
 }
 

@@ -5,9 +5,7 @@
 
 #include <patroni/maintenance_tasks.hpp>
 
-#include <cstdint>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 
@@ -24,25 +22,18 @@ public:
     void on_statuses(const Statuses& statuses);
     void on_cluster(const Cluster& now);
 
-    /// Their PostgreSQL has been down since the request.
-    const Names& interrupted() const { return interrupted_; }
-    /// They have not read the new configuration.
-    const Names& outdated() const { return outdated_; }
-    /// They have not responded to the last poll.
-    const Names& unresponsive() const { return unresponsive_; }
+    /// Their PostgreSQL has been down since the request. For CancelRestarts: they report no
+    /// scheduled restart.
+    const Names& affected() const { return affected_; }
 
 private:
+    bool cancels_restarts() const { return std::holds_alternative<CancelRestarts>(plan_.action); }
     void record_start(const std::string& member, const MemberStatus& status);
-    void record_config_read(const std::string& member, const MemberStatus& status);
 
     const OperationPlan& plan_;
     /// The start of PostgreSQL in the first status; empty: it was not running.
     std::map<std::string, std::string> started_;
-    std::map<std::string, std::optional<std::int64_t>> dcs_seen_;  ///< In the first status.
-    Names has_read_;
-    Names interrupted_;
-    Names outdated_;
-    Names unresponsive_;
+    Names affected_;
 };
 
 /// The replicas that must stream again after the restarts of a plan. Otherwise a switchover that

@@ -2,6 +2,8 @@
 
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "base/wall_now.hpp"
+#include "change_rules/config_evidence.hpp"
 #include "change_rules/plan.hpp"
 #include "change_rules/plan_match.hpp"
 #include "change_rules/step_rules.hpp"
@@ -101,6 +103,9 @@ public:
         if (config != nullptr && plan_.requests.empty() && requests_.has_dcs()) {
             return result_of_write(requests_.write(config_write(*config, *now)));
         }
+        if (config != nullptr && requests_.loop().options().waits) {
+            record_statuses();
+        }
         send_to_members();
         if (const auto write = cancellation_in_dcs()) {
             return result_of_write(requests_.write(*write));
@@ -110,6 +115,19 @@ public:
 
 private:
     bool is_cancelled() const { return requests_.loop().is_cancelled(); }
+
+    /// A member can read the configuration before the first poll after the write. Only a status
+    /// from before the write shows that. With a short timeout, the change itself needs the time.
+    void record_statuses() {
+        StepLoop& loop = requests_.loop();
+        if (loop.time_left() < 4 * k_probe_timeout) {
+            return;
+        }
+        result_.before.statuses =
+            requests_.poll(plan_, change_rules::leader_first(plan_.seen), k_probe_timeout);
+        result_.before.at = wall_now();
+        loop.sleep(change_rules::delay_before_write(plan_, result_.before));
+    }
 
     /// The address must still belong to the member, because the request may delete its data.
     /// Without a status, nothing is known against it.

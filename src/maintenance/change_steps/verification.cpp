@@ -3,6 +3,7 @@
 #include "base/deadline_after.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "change_rules/config_evidence.hpp"
 #include "change_rules/effect.hpp"
 #include "change_rules/member_evidence.hpp"
 #include "change_rules/plan_parts.hpp"
@@ -42,6 +43,15 @@ bool may_still_run(const OperationPlan& plan) {
            *at->time - wall_now() < cluster_settings::loop_wait(plan.seen.config);
 }
 
+std::optional<change_rules::ConfigEvidence> config_evidence(const Requests& requests,
+                                                            const OperationPlan& plan,
+                                                            const OperationResult& result) {
+    if (!std::holds_alternative<ChangeConfig>(plan.action)) {
+        return std::nullopt;
+    }
+    return change_rules::ConfigEvidence(plan, result, requests.dcs_wakes_members());
+}
+
 class Verification {
 public:
     Verification(Requests& requests, const OperationPlan& plan, const OperationResult& result,
@@ -50,6 +60,7 @@ public:
           plan_(plan),
           outcome_(result.outcome),
           evidence_(plan, result),
+          config_(config_evidence(requests, plan, result)),
           deadline_(deadline_after(timeout)) {}
 
     /// False if a watch would not show the result.
@@ -64,11 +75,14 @@ public:
         if (watch_ != nullptr) {
             wait(k_max_silence);  // For its first state.
         }
+        if (config_) {
+            wait_for_members(started_at_ + config_->first_delay());
+        }
         while (!loop().is_cancelled()) {
             milliseconds delay = interval();
             if (const auto now = observe()) {
                 if (auto observed = change_rules::observed_outcome(plan_, outcome_, *now,
-                                                                   evidence_.interrupted())) {
+                                                                   evidence_.affected())) {
                     if (is_complete(*observed, *now)) {
                         return with_missing_members(*std::move(observed));
                     }
@@ -89,26 +103,28 @@ public:
 
 private:
     StepLoop& loop() { return requests_.loop(); }
-    bool changes_config() const { return std::holds_alternative<ChangeConfig>(plan_.action); }
     bool is_watching() const { return watch_ != nullptr && !watch_->has_failed(); }
     bool has_new_event() const { return watch_ != nullptr && watch_->events() != seen_events_; }
 
     /// A member key is updated once per HA loop (10 s by default). A restart or reinitialization
-    /// can be shorter than that, so the members themselves are asked. Patroni's response proves a
-    /// restart.
+    /// can be shorter than that, and a cancellation starts no HA loop. So the members themselves
+    /// are asked. Patroni's response proves a restart.
     bool polls_members() const {
         const auto* restart = std::get_if<RestartMembers>(&plan_.action);
         if (restart != nullptr) {
             return !restart->how.schedule && outcome_.kind == OutcomeKind::unknown;
         }
-        return std::holds_alternative<ReinitializeMembers>(plan_.action) || changes_config();
+        return std::holds_alternative<ReinitializeMembers>(plan_.action) ||
+               std::holds_alternative<CancelRestarts>(plan_.action) || config_.has_value();
     }
 
     std::vector<const PublishedMember*> polled_members() const {
         auto members = change_rules::leader_first(plan_.seen);
         if (requests_.has_dcs()) {
             std::erase_if(members, [this](const PublishedMember* member) {
-                return !polls_members() || !change_rules::has_request(plan_, member->name);
+                return config_
+                           ? !config_->needs_poll(member->name)
+                           : !polls_members() || !change_rules::has_request(plan_, member->name);
             });
         }
         return members;
@@ -125,6 +141,13 @@ private:
                            std::clamp(left, milliseconds(0), delay));
     }
 
+    void wait_for_members(transport::SteadyTime end) {
+        if (const auto left = std::min(end, config_deadline_) - steady_clock::now();
+            left.count() > 0) {
+            loop().sleep(std::chrono::ceil<milliseconds>(left));
+        }
+    }
+
     /// Returns the latest state of the cluster; nullptr if it could not be read.
     std::shared_ptr<const Cluster> observe() {
         if (has_new_event()) {
@@ -139,6 +162,9 @@ private:
         if (polls_members() || !requests_.has_dcs()) {
             const auto statuses = requests_.poll(plan_, polled_members(), k_member_poll_timeout);
             evidence_.on_statuses(statuses);
+            if (config_) {
+                config_->on_statuses(statuses, steady_clock::now());
+            }
             read_schedule_.on_statuses(statuses);
         }
         if (requests_.has_dcs() || read_schedule_.is_due(steady_clock::now())) {
@@ -168,8 +194,11 @@ private:
 
     /// False as long as members have to follow the visible result.
     bool is_complete(const Outcome& observed, const Cluster& now) {
-        if (!evidence_.outdated().empty() && steady_clock::now() < config_deadline_) {
-            return false;
+        if (config_) {
+            if (!config_->is_complete() && steady_clock::now() < config_deadline_) {
+                return false;
+            }
+            wait_for_members(config_->applied_at());
         }
         if (awaited_standbys_.empty() || observed.kind != OutcomeKind::done) {
             return true;
@@ -195,13 +224,14 @@ private:
     }
 
     Outcome with_missing_members(Outcome observed) const {
-        if (!evidence_.outdated().empty()) {
-            observed.message +=
-                "; not confirmed by " + joined(evidence_.outdated(), ", ", &in_quotes);
+        if (!config_) {
+            return observed;
         }
-        if (changes_config() && !evidence_.unresponsive().empty()) {
-            observed.message +=
-                "; no response from " + joined(evidence_.unresponsive(), ", ", &in_quotes);
+        if (const auto names = config_->outdated(); !names.empty()) {
+            observed.message += "; not confirmed by " + joined(names, ", ", &in_quotes);
+        }
+        if (const auto names = config_->unresponsive(); !names.empty()) {
+            observed.message += "; no response from " + joined(names, ", ", &in_quotes);
         }
         return observed;
     }
@@ -260,6 +290,7 @@ private:
     const OperationPlan& plan_;
     const Outcome& outcome_;  ///< What the members have responded.
     change_rules::MemberEvidence evidence_;
+    std::optional<change_rules::ConfigEvidence> config_;  ///< Only for a ChangeConfig.
     const std::set<std::string> awaited_standbys_ = change_rules::awaited_standbys(plan_);
     const transport::SteadyTime started_at_ = steady_clock::now();
     const transport::SteadyTime deadline_;

@@ -128,5 +128,18 @@ TEST_F(EffectOfAChange, ThePlanAnnouncesAReadOnlyPrimary) {
     EXPECT_THAT(edit(R"({"ttl": 40})").plan.warnings, IsEmpty());
 }
 
+TEST(NewConfiguration, TakesOnePollBeforeAndOneAfterItsWrite) {
+    Simulator sim{{.time = SimulatedTime::real}};
+    sim.add_cluster({.scope = "demo"});
+    Maintenance maintenance(Seeds::etcd3(sim.etcd().text(), "demo").value());
+    for (const char* json : {R"({"postgresql": {"parameters": {"max_connections": 200}}})",
+                             R"({"postgresql": {"parameters": {"work_mem": "8MB"}}})"}) {
+        const std::size_t before = sim.traffic("pg3").requests;
+        const auto report = maintenance.run(ChangeConfig{.patch = Value::parse(json).value()});
+        EXPECT_TRUE(report.succeeded() && report.is_verified) << report;
+        EXPECT_LE(sim.traffic("pg3").requests - before, 4U) << "with the versions, and the result";
+    }
+}
+
 }  // namespace
 }  // namespace patroni::testing
