@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
+#include <set>
 #include <utility>
 
 namespace patroni::change_steps {
@@ -20,11 +22,6 @@ using Purpose = NeededLogin::Purpose;
 const Value* postgresql_setting(const Value& config, std::string_view name) {
     const Value* section = config.find("postgresql");
     return section != nullptr ? section->find(name) : nullptr;
-}
-
-bool is_stream_of(const Login& login, const MemberHealth& member) {
-    return !login.standby.empty() && (equals_ignoring_case(login.standby, member.name) ||
-                                      equals_ignoring_case(login.standby, member.patroni_name));
 }
 
 /// Returns an empty text if the member publishes a host name.
@@ -62,14 +59,23 @@ std::vector<std::string> local_addresses(const ServerLogins& server) {
 
 class LoginSearch {
 public:
-    explicit LoginSearch(const ConfigEdit& edit) : edit_(edit), members_(edit.status.members) {
+    explicit LoginSearch(const ConfigEdit& edit)
+        : edit_(edit), members_(edit.status.members), leader_(edit.status.leader()) {
+        for (const MemberHealth& member : members_) {
+            members_by_name_.emplace(to_lower(member.name), &member);
+            members_by_name_.emplace(to_lower(member.patroni_name), &member);
+        }
+        members_by_name_.erase("");
         for (const MemberHealth& member : members_) {
             for (Login& login : open_logins(member)) {
-                if (standby_of(login) != nullptr && login.address != k_unix_socket) {
+                if (const MemberHealth* standby = standby_of(login);
+                    standby != nullptr && login.address != k_unix_socket) {
+                    first_streams_.emplace(standby, streams_.size());
                     streams_.push_back(std::move(login));
                 }
             }
         }
+        uses_published_addresses_ = connects_from_published_addresses();
     }
 
     std::vector<NeededLogin> needed_on(const MemberHealth& member) && {
@@ -82,9 +88,8 @@ public:
         if (!can_lead(member)) {
             return std::move(needed_);
         }
-        if (const MemberHealth* leader = edit_.status.leader();
-            leader != nullptr && leader != &member) {
-            add_open_logins(*leader, member);
+        if (leader_ != nullptr && !is_leader(member)) {
+            add_open_logins(*leader_, member);
         }
         for (const MemberHealth& other : members_) {
             if (&other != &member) {
@@ -99,30 +104,33 @@ public:
 
 private:
     const ServerLogins& server_of(const MemberHealth& member) const {
-        return *std::ranges::find(edit_.servers, member.name, &ServerLogins::member);
+        return edit_.servers.at(static_cast<std::size_t>(&member - members_.data()));
     }
 
+    bool is_leader(const MemberHealth& member) const { return &member == leader_; }
+
     bool can_lead(const MemberHealth& member) const {
-        return edit_.status.is_led_by(member.name) ||
-               cluster_settings::allows_promotion(member.tags);
+        return is_leader(member) || cluster_settings::allows_promotion(member.tags);
     }
 
     const MemberHealth* standby_of(const Login& login) const {
-        const auto found = std::ranges::find_if(
-            members_, [&](const MemberHealth& member) { return is_stream_of(login, member); });
-        return found != members_.end() ? &*found : nullptr;
+        const auto found = members_by_name_.find(to_lower(login.standby));
+        return found != members_by_name_.end() ? found->second : nullptr;
     }
 
     /// The REST API shows only replication connections, and not whether they use TLS.
     std::vector<Login> open_logins(const MemberHealth& member) const {
         std::vector<Login> logins = server_of(member).clients;
+        std::set<std::string> standbys;
+        for (const Login& login : logins) {
+            standbys.insert(login.standby);
+        }
         for (const ReplicationConnection& connection : member.replication) {
             Login login{.user = connection.user,
                         .address = connection.client_address.value_or(k_unix_socket),
                         .standby = connection.application_name};
             // Another client may use logical replication, whose database is not reported.
-            if (standby_of(login) != nullptr &&
-                std::ranges::count(logins, login.standby, &Login::standby) == 0) {
+            if (standby_of(login) != nullptr && standbys.insert(login.standby).second) {
                 logins.push_back(std::move(login));
             }
         }
@@ -140,13 +148,11 @@ private:
 
     /// Returns the login with which a member replicates, or would replicate.
     Login stream_of(const MemberHealth& member) const {
-        const auto own = std::ranges::find_if(
-            streams_, [&](const Login& stream) { return is_stream_of(stream, member); });
-        if (own != streams_.end()) {
-            return *own;
+        if (const auto own = first_streams_.find(&member); own != first_streams_.end()) {
+            return streams_[own->second];
         }
         Login login = streams_.empty() ? Login() : streams_.front();
-        login.address = connects_from_published_addresses() ? published_ip(member) : "";
+        login.address = uses_published_addresses_ ? published_ip(member) : "";
         return login;
     }
 
@@ -196,9 +202,9 @@ private:
     void add_local_replication(const MemberHealth& member) {
         constexpr std::int64_t k_first_with_timeline_in_sql = 190000;
         const auto is_replica_with_timeline = [&](const MemberHealth& one) {
-            return one.timeline && !edit_.status.is_led_by(one.name);
+            return one.timeline && !is_leader(one);
         };
-        const bool works_now = edit_.status.is_led_by(member.name)
+        const bool works_now = is_leader(member)
                                    ? std::ranges::any_of(members_, is_replica_with_timeline)
                                    : is_replica_with_timeline(member);
         if (works_now && member.server_version.value_or(0) < k_first_with_timeline_in_sql) {
@@ -221,7 +227,7 @@ private:
 
     void add_replica(const MemberHealth& member, Login login) {
         const std::string name = shown_word(member.name);
-        if (edit_.status.is_led_by(member.name)) {
+        if (is_leader(member)) {
             needed_.push_back(
                 {Purpose::future_replica, name + " as a future replica", {std::move(login)}});
         } else {
@@ -236,8 +242,7 @@ private:
         }
         if (can_lead(follower) &&
             cluster_settings::is_set(postgresql_setting(edit_.after, "use_pg_rewind"))) {
-            const MemberHealth* leader = edit_.status.leader();
-            login.user = leader != nullptr ? server_of(*leader).rewind_user : "";
+            login.user = leader_ != nullptr ? server_of(*leader_).rewind_user : "";
             login.database = patroni_database();
             needed_.push_back(
                 {Purpose::rewind, "pg_rewind of " + shown_word(follower.name), {login}});
@@ -246,7 +251,11 @@ private:
 
     const ConfigEdit& edit_;
     const std::vector<MemberHealth>& members_;
+    const MemberHealth* leader_;
+    std::map<std::string, const MemberHealth*> members_by_name_;  ///< In lower case.
     std::vector<Login> streams_;  ///< The present replication connections of members.
+    std::map<const MemberHealth*, std::size_t> first_streams_;  ///< In `streams_`, by standby.
+    bool uses_published_addresses_ = false;
     std::vector<NeededLogin> needed_;
 };
 

@@ -37,6 +37,7 @@ struct NeededLogin {
     bool changes_route = false;  ///< The same edit can make the client use another route.
 };
 
+/// `member` is an element of `edit.status.members`.
 std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealth& member);
 
 }  // namespace patroni::change_steps

@@ -31,11 +31,11 @@ TEST(HbaRules, AreComparedWithALoginOnlyIfTheyCanMatch) {
         const std::string text = std::to_string(number);
         by_database.push_back(rule(("db" + text).c_str(), "all"));
         by_user.push_back(rule("all", ("user" + text).c_str()));
-        by_network.push_back({"host", "all", "all", "10.0." + text + ".0", "255.255.255.0", "md5"});
+        by_network.push_back({"host", "all", "all", "10.0.0." + text, "255.255.255.255", "md5"});
     }
     for (std::vector<HbaRule> rules : {by_database, by_user, by_network}) {
         rules.insert(rules.begin(), {"host", "sameuser", "+staff", "app.example", "", "md5"});
-        EXPECT_THAT(HbaList(rules).candidates_for({"user7", "db7", "10.0.7.1"}),
+        EXPECT_THAT(HbaList(rules).candidates_for({"user7", "db7", "10.0.0.7"}),
                     ElementsAre(0U, 8U));
     }
     EXPECT_EQ(HbaList(by_user).candidates_for({.database = "shop"}).size(), by_user.size())
