@@ -21,7 +21,7 @@ constexpr milliseconds k_wake_time{200};
 /// sleeps for a second before it looks for a pending restart.
 constexpr milliseconds k_apply_time{1300};
 /// The same if a pending restart is expected. There is none if the member overrides the setting.
-constexpr milliseconds k_max_apply_time{5000};
+constexpr milliseconds k_max_apply_time{3000};
 
 std::vector<ConfigChange> changes_of(const OperationPlan& plan) {
     const Value before =

@@ -130,7 +130,7 @@ TEST_F(NewConfig, ThatEndsAPendingRestartIsProvedByThatUnlessPostgresHasRestarte
 TEST_F(NewConfig, ThatAMemberOverridesIsAwaitedForAWhile) {
     ConfigEvidence evidence(restart_, result_, true);
     evidence.on_statuses(contacts(1005, 1005), k_now);
-    evidence.on_statuses(contacts(1005, 1005), k_now + 5s);
+    evidence.on_statuses(contacts(1005, 1005), k_now + 3s);
     EXPECT_TRUE(evidence.is_complete());
 }
 
