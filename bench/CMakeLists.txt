@@ -1,11 +1,12 @@
-# The programs of bench/run. They also measure internal parts of the library.
+# The programs of the benchmarks. Those of bench/run also measure internal parts of the library.
 find_package(benchmark REQUIRED)
 find_package(CURL REQUIRED)
 find_package(PostgreSQL REQUIRED)
 find_package(simdjson REQUIRED)
 
-function(patroni_bench name)
-    add_executable(bench_${name} ${name}.cpp)
+function(patroni_bench source)
+    cmake_path(GET source FILENAME name)
+    add_executable(bench_${name} ${source}.cpp)
     target_link_libraries(bench_${name} PRIVATE patroni_compiler ${ARGN})
     target_include_directories(bench_${name} PRIVATE "${PROJECT_SOURCE_DIR}" ${patroni_private_headers})
     set_target_properties(bench_${name} PROPERTIES
@@ -28,14 +29,19 @@ patroni_bench(monitor_load patroni_whole)
 patroni_bench(poll patroni_whole patroni_boost)
 patroni_bench(tls patroni_whole patroni_boost OpenSSL::SSL OpenSSL::Crypto)
 patroni_bench(curl CURL::libcurl)
-patroni_bench(cluster patroni::simulator)
-patroni_bench(status patroni::client)
-patroni_bench(by_hand CURL::libcurl simdjson::simdjson)
-patroni_bench(directory patroni::simulator)
-patroni_bench(directory_by_hand CURL::libcurl simdjson::simdjson)
-patroni_bench(scope patroni::client)
 patroni_bench(decode patroni_whole patroni_boost benchmark::benchmark)
 patroni_bench(count patroni_whole patroni_boost)
+patroni_bench(fleet patroni::simulator)
+patroni_bench(calls_cpp/library patroni::patroni)
+patroni_bench(calls_cpp/by_hand CURL::libcurl simdjson::simdjson OpenSSL::Crypto)
+patroni_bench(calls_cpp/sql patroni::client PostgreSQL::PostgreSQL)
+
+# What bench/compare.py needs.
+add_custom_target(bench_compare)
+add_dependencies(bench_compare bench_fleet bench_library bench_by_hand bench_sql bench_pool_load)
+if(TARGET patctl)
+    add_dependencies(bench_compare patctl)
+endif()
 
 # The C++ writer of tests/servers/leader_lock. A build with tests has it already.
 if(NOT TARGET 09_pool)

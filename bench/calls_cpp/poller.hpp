@@ -1,26 +1,17 @@
-// bench_by_hand first|repeated ADDRESSES POSTGRES_ADDRESSES ROUNDS
-//
-// What a program without libpatroni would do instead of bench_status: GET /patroni of all members
-// with libcurl's multi interface, and six fields of each response with simdjson.
-//
-// first: each round has new handles. repeated: the handles are kept, and each request waits until
-// PostgreSQL has responded to the same probe that the library sends.
-#include "bench/report.hpp"
+#pragma once
 
 #include <cstdint>
-#include <cstdio>
 #include <curl/curl.h>
 #include <list>
-#include <optional>
 #include <simdjson.h>
 #include <sstream>
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace {
+namespace patroni::bench {
 
-struct Member {
+struct PolledMember {
     CURL* easy = nullptr;
     CURL* probe = nullptr;  ///< nullptr: PostgreSQL is not probed.
     std::string body;
@@ -32,12 +23,12 @@ struct Member {
     std::int64_t position = 0;
 };
 
-std::size_t on_body(char* data, std::size_t, std::size_t size, void* member) {
-    static_cast<Member*>(member)->body.append(data, size);
+inline std::size_t on_body(char* data, std::size_t, std::size_t size, void* member) {
+    static_cast<PolledMember*>(member)->body.append(data, size);
     return size;
 }
 
-void read_fields(simdjson::ondemand::object object, Member& member) {
+inline void read_fields(simdjson::ondemand::object object, PolledMember& member) {
     for (auto field : object) {
         const std::string_view key = field.unescaped_key();
         auto value = field.value();
@@ -59,7 +50,7 @@ void read_fields(simdjson::ondemand::object object, Member& member) {
     }
 }
 
-bool is_running(simdjson::ondemand::parser& parser, Member& member) {
+inline bool is_running(simdjson::ondemand::parser& parser, PolledMember& member) {
     std::string& body = member.body;
     body.reserve(body.size() + simdjson::SIMDJSON_PADDING);
     simdjson::ondemand::document document =
@@ -68,7 +59,7 @@ bool is_running(simdjson::ondemand::parser& parser, Member& member) {
     return member.state == "running";
 }
 
-CURL* make_handle(const std::string& url, Member& member) {
+inline CURL* make_handle(const std::string& url, PolledMember& member) {
     CURL* easy = curl_easy_init();
     curl_easy_setopt(easy, CURLOPT_URL, url.c_str());
     curl_easy_setopt(easy, CURLOPT_PRIVATE, &member);
@@ -77,6 +68,8 @@ CURL* make_handle(const std::string& url, Member& member) {
     return easy;
 }
 
+/// Sends GET /patroni to known members with libcurl, and reads six fields with simdjson. It can
+/// first send PostgreSQL the same probe as the library.
 class Poller {
 public:
     /// Without `servers`, there are no probes.
@@ -84,7 +77,7 @@ public:
         std::istringstream apis(addresses);
         std::istringstream ports(servers);
         for (std::string address; std::getline(apis, address, ',');) {
-            Member& member = members_.emplace_back();
+            PolledMember& member = members_.emplace_back();
             member.easy = make_handle(address + "/patroni", member);
             curl_easy_setopt(member.easy, CURLOPT_WRITEFUNCTION, on_body);
             curl_easy_setopt(member.easy, CURLOPT_WRITEDATA, &member);
@@ -95,7 +88,7 @@ public:
         }
     }
     ~Poller() {
-        for (const Member& member : members_) {
+        for (const PolledMember& member : members_) {
             curl_easy_cleanup(member.easy);
             curl_easy_cleanup(member.probe);
         }
@@ -108,7 +101,7 @@ public:
 
     /// Returns the number of members that are running.
     long query() {
-        for (Member& member : members_) {
+        for (PolledMember& member : members_) {
             member.body.clear();
             curl_multi_add_handle(multi_, member.probe != nullptr ? member.probe : member.easy);
         }
@@ -131,7 +124,7 @@ public:
 
 private:
     void on_done(CURL* easy, bool has_succeeded) {
-        Member* member = nullptr;
+        PolledMember* member = nullptr;
         curl_easy_getinfo(easy, CURLINFO_PRIVATE, &member);
         if (easy == member->probe && has_succeeded) {
             return send_probe(*member);
@@ -141,7 +134,7 @@ private:
         curl_multi_remove_handle(multi_, easy);
     }
 
-    void send_probe(Member& member) {
+    void send_probe(PolledMember& member) {
         using namespace std::string_view_literals;
         constexpr std::string_view k_gss_request = "\0\0\0\x08\x04\xd2\x16\x30"sv;
         std::size_t sent = 0;
@@ -157,7 +150,7 @@ private:
             if (sockets_[index].revents == 0) {
                 continue;
             }
-            const Member& member = *probed_[index];
+            const PolledMember& member = *probed_[index];
             char reply = 0;
             std::size_t received = 0;
             curl_easy_recv(member.probe, &reply, 1, &received);
@@ -172,31 +165,11 @@ private:
 
     CURLM* multi_ = curl_multi_init();
     simdjson::ondemand::parser parser_;
-    std::list<Member> members_;
-    std::vector<curl_waitfd> sockets_;  ///< Of the probes that wait for a response.
-    std::vector<Member*> probed_;       ///< In the same order.
+    std::list<PolledMember> members_;
+    std::vector<curl_waitfd> sockets_;   ///< Of the probes that wait for a response.
+    std::vector<PolledMember*> probed_;  ///< In the same order.
     long finished_ = 0;
     long running_ = 0;
 };
 
-}  // namespace
-
-int main(int argc, char** argv) {
-    if (argc != 5) {
-        std::fputs("bench_by_hand first|repeated ADDRESSES POSTGRES_ADDRESSES ROUNDS\n", stderr);
-        return 2;
-    }
-    curl_global_init(CURL_GLOBAL_DEFAULT);
-    const bool is_repeated = std::string_view(argv[1]) == "repeated";
-    std::optional<Poller> poller;
-    long requests = 0;
-    long running = 0;
-    for (int rounds = std::stoi(argv[4]); rounds > 0; --rounds) {
-        if (!poller || !is_repeated) {
-            poller.emplace(argv[2], is_repeated ? argv[3] : "");
-        }
-        requests += poller->size();
-        running += poller->query();
-    }
-    patroni::bench::print_report(requests, requests - running);
-}
+}  // namespace patroni::bench
