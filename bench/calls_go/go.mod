@@ -1,0 +1,3 @@
+module libpatroni.internal/bench/calls_go
+
+go 1.27
