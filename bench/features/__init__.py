@@ -1,0 +1,1 @@
+"""The inputs, the rows and the method of bench/compare.py."""
