@@ -24,8 +24,6 @@ LOGIN = "dbname=postgres user=postgres password=super-pass sslmode=disable"
 Sample = tuple[float, float, float]  # the pool and the other side in microseconds, and their ratio
 COROUTINES = "1,000 coroutines; ratio of transactions a second"  # only here, a higher ratio is better
 ROWS = {  # title: the other side, the target
-    "longest wait": ("pgxpool", 2.0),
-    "wait, 99th percentile": ("pgxpool", None),
     "acquire and release": ("pgxpool", None),
     "`SELECT 1` with a lease": ("bare connection", 1.05),
     "`SELECT 1` with a lease of a read pool": ("bare connection", 1.05),
@@ -52,10 +50,9 @@ def measure_round(source: str, port: int) -> list[Sample]:
     def ours(part: str) -> list[float]:
         return [float(word) for word in output(BUILD / "bin/bench_pool_load", part, source, LOGIN).split()]
 
-    samples = []
-    for part in ("wait", "acquire"):
-        theirs = output(BUILD / "pool_pgx", part, f"{LOGIN} host=127.0.0.1 port={port}").split()
-        samples += [(pool, float(other), pool / float(other)) for pool, other in zip(ours(part), theirs, strict=True)]
+    other = float(output(BUILD / "pool_pgx", "acquire", f"{LOGIN} host=127.0.0.1 port={port}"))
+    [pool] = ours("acquire")
+    samples = [(pool, other, pool / other)]
     for part in ("query", "read", "transaction", "control", "coroutines"):
         pool, bare, ratio = ours(part)
         samples.append((pool, bare, ratio))

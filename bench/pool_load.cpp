@@ -1,4 +1,4 @@
-// Measures patroni::Pool for bench/pool.py:  pool_load PART SOURCE "LIBPQ OPTIONS"
+// Measures patroni::Pool for pool.py and compare.py:  pool_load PART SOURCE "LIBPQ OPTIONS"
 // Prints the figures of one round. bench/pool_pgx does the same for `wait` and `acquire`.
 #include <patroni/asio.hpp>
 #include <patroni/drivers/libpq.hpp>

@@ -1,4 +1,4 @@
-// Measures pgxpool for bench/pool.py, as bench/pool_load.cpp measures patroni::Pool:  pool_pgx wait|acquire "LIBPQ OPTIONS"
+// Measures pgxpool for bench/pool.py and bench/compare.py, as bench/pool_load.cpp measures patroni::Pool:  pool_pgx wait|acquire "LIBPQ OPTIONS"
 package main
 
 import (
