@@ -22,17 +22,19 @@ std::optional<std::filesystem::path> cache_directory(const Environment& environm
     return home ? std::optional(std::filesystem::path(*home) / ".cache" / "patctl") : std::nullopt;
 }
 
-Value read_cache_file(const std::filesystem::path& file) {
+std::string read_cache_text(const std::filesystem::path& file) {
     std::error_code ignored;
     if (!std::filesystem::is_regular_file(file, ignored)) {
         return {};
     }
-    const auto text = read_named_file(file);
-    auto document = text ? codec::parse_json(*text) : Result<Value>(Value());
-    return document ? *std::move(document) : Value();
+    return read_named_file(file).value_or("");
 }
 
-std::error_code write_cache_file(const std::filesystem::path& file, const Value& document) {
+Value read_cache_file(const std::filesystem::path& file) {
+    return codec::parse_json(read_cache_text(file)).value_or(Value());
+}
+
+std::error_code write_cache_file(const std::filesystem::path& file, std::string_view text) {
     std::error_code failed;
     if (std::filesystem::create_directories(file.parent_path(), failed)) {
         std::filesystem::permissions(file.parent_path(), std::filesystem::perms::owner_all, failed);
@@ -44,7 +46,7 @@ std::error_code write_cache_file(const std::filesystem::path& file, const Value&
     fresh.replace_extension(std::to_string(getpid()) + "-" + std::to_string(++writes));
     errno = EIO;  // A stream does not keep the cause of a failure.
     std::ofstream stream(fresh, std::ios::binary);
-    stream << codec::to_json(document);
+    stream << text;
     stream.close();
     if (stream) {
         std::filesystem::rename(fresh, file, failed);

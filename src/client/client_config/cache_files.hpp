@@ -7,6 +7,8 @@
 
 #include <filesystem>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <system_error>
 
 namespace patroni::client_config {
@@ -14,11 +16,13 @@ namespace patroni::client_config {
 /// nullopt without a cache directory.
 std::optional<std::filesystem::path> cache_directory(const Environment& environment);
 
+/// Empty if the file is unusable.
+std::string read_cache_text(const std::filesystem::path& file);
 /// Returns null if the file is unusable.
 Value read_cache_file(const std::filesystem::path& file);
 
 /// Replaces the file atomically, because another process may be reading it, or another thread
 /// writing it. A new directory is private. Only `check_known_members` reports a failure.
-std::error_code write_cache_file(const std::filesystem::path& file, const Value& document);
+std::error_code write_cache_file(const std::filesystem::path& file, std::string_view text);
 
 }  // namespace patroni::client_config

@@ -3,12 +3,14 @@
 #include "base/cluster_name.hpp"
 #include "base/wall_now.hpp"
 #include "client_config/cache_files.hpp"
-#include "codec/fields.hpp"
+#include "codec/json.hpp"
 #include "codec/known_document.hpp"
+#include "codec/known_file.hpp"
 #include "codec/roster_types.hpp"
 #include "codec/source_name.hpp"
 #include "roster/listing.hpp"
 #include "roster/merge.hpp"
+#include "roster/wanted_clusters.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -20,8 +22,6 @@
 
 namespace patroni::client_config {
 namespace {
-
-using codec::text_field;
 
 /// The file has the whole name, so a collision is detected.
 std::string file_name_of(std::string_view name) {
@@ -35,15 +35,6 @@ bool is_kept(const Seeds& source) {
            source.kubernetes.selector.empty();
 }
 
-/// Returns nullopt if the file is unusable.
-std::optional<Value> read(const std::filesystem::path& file, const std::string& source) {
-    Value document = read_cache_file(file);
-    if (text_field(document, "source") != source) {
-        return std::nullopt;
-    }
-    return document;
-}
-
 /// Registrator lists the same containers for every scope.
 Seeds source_of_file(Seeds source) {
     if (source.kind == Seeds::Kind::registrator) {
@@ -54,13 +45,17 @@ Seeds source_of_file(Seeds source) {
 
 std::optional<RosterState> read_known(const std::filesystem::path& directory, const Seeds& source) {
     const std::string name = codec::source_name(source);
-    const auto document = read(directory / file_name_of(name), name);
-    if (!document) {
-        return std::nullopt;
+    auto known = codec::known_of_file(read_cache_text(directory / file_name_of(name)), name);
+    if (known) {
+        roster::add_keys(known->members, source.kind);
     }
-    RosterState known = codec::known_of(*document);
-    roster::add_keys(known.members, source.kind);
     return known;
+}
+
+void write_known(const std::filesystem::path& directory, const Seeds& source, RosterState known) {
+    const std::string name = codec::source_name(source);
+    std::ignore =
+        write_cache_file(directory / file_name_of(name), codec::known_file(std::move(known), name));
 }
 
 bool has_forgotten(const RosterState& known, const RosterEntry& member) {
@@ -95,7 +90,9 @@ RosterState load(const Seeds& source, const Environment& environment) {
 }  // namespace
 
 Known load_known_members(const Seeds& source, const Environment& environment) {
-    return to_known(load(source, environment));
+    RosterState known = load(source, environment);
+    roster::unpack_wanted(known, source.scope);
+    return to_known(std::move(known));
 }
 
 Result<void> check_known_members(const Seeds& source, const Environment& environment) {
@@ -106,7 +103,7 @@ Result<void> check_known_members(const Seeds& source, const Environment& environ
     if (const auto where = cache_directory(environment)) {
         // Permissions do not show a full disk.
         const std::filesystem::path probe = *where / "probe";
-        std::error_code failed = write_cache_file(probe, Value::object());
+        std::error_code failed = write_cache_file(probe, "{}");
         if (!failed) {
             std::filesystem::remove(probe, failed);
             return {};
@@ -127,11 +124,8 @@ void save_known_members(const Seeds& source, const Known& known, const Environme
     if (!where || !is_kept(source) || !was_listed) {
         return;
     }
-    Value document =
-        codec::known_document(roster::merge(std::move(state), load(source, environment)));
-    const std::string name = codec::source_name(source_of_file(source));
-    document.set("source", name);
-    std::ignore = write_cache_file(*where / file_name_of(name), document);
+    write_known(*where, source_of_file(source),
+                roster::merge(std::move(state), load(source, environment)));
 }
 
 void save_forgotten_members(const Seeds& source, const Known& known,
@@ -156,7 +150,7 @@ void save_forgotten_members(const Seeds& source, const Known& known,
             }
         }
         if (is_changed) {
-            std::ignore = write_cache_file(file.path(), document);
+            std::ignore = write_cache_file(file.path(), codec::to_json(document));
         }
     }
 }
@@ -169,9 +163,7 @@ void remove_known_cluster(Seeds source, const std::string& scope, const Environm
     source.scope.clear();
     const std::string name_of_all = codec::source_name(source);
     if (auto known = read_known(*where, source)) {
-        Value document = codec::known_document(roster::without_cluster(*std::move(known), scope));
-        document.set("source", name_of_all);
-        std::ignore = write_cache_file(*where / file_name_of(name_of_all), document);
+        write_known(*where, source, roster::without_cluster(*std::move(known), scope));
     }
     source.scope = scope;
     if (const std::string name = codec::source_name(source); name != name_of_all) {

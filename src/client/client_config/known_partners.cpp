@@ -1,6 +1,7 @@
 #include "client_config/known_partners.hpp"
 
 #include "client_config/cache_files.hpp"
+#include "codec/json.hpp"
 #include "codec/partnerships.hpp"
 #include "codec/source_name.hpp"
 
@@ -13,7 +14,8 @@ constexpr const char* k_file_name = "partners.json";
 
 void write(const std::vector<Partnership>& partnerships, const Environment& environment) {
     if (const auto directory = cache_directory(environment)) {
-        std::ignore = write_cache_file(*directory / k_file_name, codec::rows_of(partnerships));
+        std::ignore = write_cache_file(*directory / k_file_name,
+                                       codec::to_json(codec::rows_of(partnerships)));
     }
 }
 

@@ -5,6 +5,7 @@
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "codec/packed_cluster.hpp"
 #include "codec/registrator_id.hpp"
 
 #include <algorithm>
@@ -108,6 +109,16 @@ RosterEntry known_member(const Value& row) {
     return entry;
 }
 
+void add_known_members(const Value::Array& rows, std::vector<RosterEntry>& members) {
+    for (const Value& row : rows) {
+        RosterEntry member = known_member(row);
+        const bool is_ended_container = member.seen_at && member.is_found_by_address();
+        if (member.api || member.memory.is_forgotten || is_ended_container) {
+            members.push_back(std::move(member));
+        }
+    }
+}
+
 Value known_row(const RosterEntry& member) {
     constexpr std::size_t k_max_fields = 20;
     Value::Object row;
@@ -139,13 +150,7 @@ RosterState known_of(const Value& document) {
     known.found_at = *found_at;
     const auto& rows = list_field(document, "members");
     known.members.reserve(rows.size());
-    for (const Value& row : rows) {
-        RosterEntry member = known_member(row);
-        const bool is_ended_container = member.seen_at && member.is_found_by_address();
-        if (member.api || member.memory.is_forgotten || is_ended_container) {
-            known.members.push_back(std::move(member));
-        }
-    }
+    add_known_members(rows, known.members);
     for (const Value& cluster : list_field(document, "clusters")) {
         known.configs[text_field(cluster, "scope")] = cluster;
     }
@@ -164,7 +169,8 @@ RosterState known_of(const Value& document) {
     return known;
 }
 
-Value known_document(const RosterState& known) {
+Value known_document(RosterState known) {
+    unpack_all(known);
     Value rows = Value::array();
     std::set<std::string> scopes;
     for (const RosterEntry& member : known.members) {

@@ -10,8 +10,11 @@ namespace patroni::codec {
 
 Value known_row(const RosterEntry& member);
 RosterEntry known_member(const Value& row);
+/// Leaves out the rows that are of no use.
+void add_known_members(const Value::Array& rows, std::vector<RosterEntry>& members);
 
-Value known_document(const RosterState& known);
+/// Its last field is `members`.
+Value known_document(RosterState known);
 /// Returns no members if the document is of another kind.
 RosterState known_of(const Value& document);
 

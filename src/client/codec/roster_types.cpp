@@ -11,7 +11,7 @@ struct [[gnu::visibility("hidden")]] Known::Notes {
 };
 
 bool Known::empty() const noexcept {
-    return !notes_ || notes_->state.members.empty();
+    return !notes_ || (notes_->state.members.empty() && notes_->state.packed.empty());
 }
 
 Known to_known(RosterState state) {

@@ -7,7 +7,9 @@
 #include <patroni/types/discovery.hpp>
 
 #include <algorithm>
+#include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -62,10 +64,28 @@ struct RosterEntry {
     }
 };
 
+/// The entries of a cluster that a caller does not need. See codec/packed_cluster.hpp.
+struct PackedCluster {
+    std::string scope = {};
+    std::string system_identifier = {};
+    std::vector<std::int64_t> containers = {};  ///< The `fingerprint` of each entry.
+    std::string rows = {};                      ///< The `known_row` of each, separated by commas.
+};
+
+/// What the entries do not show of the listing that they are from. It is never stored.
+struct ListingFacts {
+    std::size_t size = 0;
+    std::vector<Problem> problems = {};
+};
+
 /// What a client keeps from one round of requests to the next.
 struct RosterState {
     std::vector<RosterEntry> members = {};
+    /// Further containers, which were all listed. Sorted by scope.
+    std::vector<std::shared_ptr<const PackedCluster>> packed = {};
     WallTime found_at{};  ///< When the source last listed its members.
+    /// Only for registrator, and only if this process has made that listing.
+    std::optional<ListingFacts> listing = {};
     /// The last known dynamic configuration of each cluster, by scope.
     std::map<std::string, Value> configs = {};
     KnownStore store = {};
@@ -74,8 +94,8 @@ struct RosterState {
 
     /// False if it has no members, or only forgotten ones.
     bool expects_members() const noexcept {
-        return std::ranges::any_of(
-            members, [](const RosterEntry& member) { return !member.memory.is_forgotten; });
+        const auto is_expected = [](const RosterEntry& one) { return !one.memory.is_forgotten; };
+        return !packed.empty() || std::ranges::any_of(members, is_expected);
     }
 };
 
@@ -88,7 +108,11 @@ struct Census : RosterState {
     std::string source = {};
     std::vector<Problem> problems = {};
     bool is_remembered = false;
+    /// The members are those of `Roster::recently_listed`, and the source was not read.
+    bool is_excerpt = false;
     StoreAlarm alarm = StoreAlarm::none;  ///< Of the source. Also `none` if it is unknown.
+
+    bool omits_clusters() const noexcept { return is_excerpt || !packed.empty(); }
 };
 
 RosterEntry to_entry(DiscoveredMember member);

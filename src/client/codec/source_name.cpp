@@ -46,12 +46,16 @@ std::string source_of_site(Seeds source) {
     return name_hash(source_name(source));
 }
 
-std::string name_hash(std::string_view name) {
-    std::uint64_t hash = 0xcbf29ce484222325U;
-    for (const char c : name) {
+std::uint64_t stable_hash(std::string_view text, std::uint64_t before) {
+    std::uint64_t hash = before;
+    for (const char c : text) {
         hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3U;
     }
-    return std::to_string(hash);
+    return hash;
+}
+
+std::string name_hash(std::string_view name) {
+    return std::to_string(stable_hash(name));
 }
 
 }  // namespace patroni::codec

@@ -3,6 +3,7 @@
 
 #include <patroni/seeds.hpp>
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -15,7 +16,9 @@ std::string source_name(const Seeds& source);
 /// `Partnership::Site::source`: the same for all clusters of a source.
 std::string source_of_site(Seeds source);
 
-/// The FNV-1a hash as a decimal number.
+/// The FNV-1a hash, which is the same in every process. `before` is that of an earlier text.
+std::uint64_t stable_hash(std::string_view text, std::uint64_t before = 0xcbf29ce484222325U);
+/// That hash as a decimal number.
 std::string name_hash(std::string_view name);
 
 }  // namespace patroni::codec

@@ -18,7 +18,8 @@ class [[gnu::visibility("hidden")]] Client::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, ClientOptions options)
         : loop_(runtime, {.max_connections = options.max_connections, .log = options.log}),
-          roster_(std::make_shared<roster::Roster>(roster::adopt(options.known, seeds.kind))),
+          roster_(std::make_shared<roster::Roster>(roster::adopt(options.known, seeds.kind),
+                                                   seeds.scope)),
           reader_(loop_, std::move(seeds), std::move(options), roster_) {
         if (reader_.seeds().endpoints.empty() && !dcs::must_find_endpoints(reader_.seeds())) {
             throw Failure(

@@ -64,6 +64,9 @@ void remember_members(const Findings& found, roster::Roster& roster) {
     if (found.discovery.is_remembered && !roster::lists_addresses(found.source.kind)) {
         return;
     }
+    if (found.discovery.is_excerpt) {
+        return;  // Each response was the expected one.
+    }
     RosterState learned = roster::learned_from(found.discovery, found.observations);
     learned.members.insert(learned.members.end(), found.skipped.begin(), found.skipped.end());
     restore_published_addresses(learned.members);
@@ -73,7 +76,8 @@ void remember_members(const Findings& found, roster::Roster& roster) {
 }  // namespace
 
 bool Findings::has_other_clusters() const {
-    return !skipped.empty() || keys.has_stopped_cluster_beside(discovery.members);
+    return !skipped.empty() || discovery.omits_clusters() ||
+           keys.has_stopped_cluster_beside(discovery.members);
 }
 
 std::vector<observe::Group> Findings::clusters() const {

@@ -9,6 +9,7 @@
 
 #include <patroni/seeds.hpp>
 
+#include <span>
 #include <vector>
 
 namespace patroni {
@@ -21,7 +22,8 @@ struct Findings {
     std::vector<observe::OverviewAnswer>& overviews;
     const std::vector<Discovery>& stored;  ///< Patroni's keys beside those of registrator.
     const KeySearch& keys;
-    roster::Members skipped = {};  ///< Containers of other clusters, which were not queried.
+    /// Containers of other clusters, which were not queried.
+    std::span<const RosterEntry> skipped = {};
 
     bool has_other_clusters() const;
     std::vector<observe::Group> clusters() const;

@@ -106,8 +106,8 @@ void MemberList::note_addresses(const Census& listed) {
     }
 }
 
-bool MemberList::add_member(const Origin& api, const std::optional<HostPort>& postgres) {
-    return members_.emplace(api, postgres).second;
+void MemberList::add_member(const Origin& api, const std::optional<HostPort>& postgres) {
+    members_.emplace(api, postgres);
 }
 
 roster::Members MemberList::forget_contacts(const std::string& scope) {

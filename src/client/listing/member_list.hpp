@@ -107,8 +107,7 @@ protected:
     roster::Roster& roster() const noexcept { return roster_; }
     observe::Contacts& contacts() const noexcept { return contacts_; }
     const requests::Addresses& members() const noexcept { return members_; }
-    /// Returns false if it has this address already.
-    bool add_member(const Origin& api, const std::optional<HostPort>& postgres);
+    void add_member(const Origin& api, const std::optional<HostPort>& postgres);
     /// Lists the members again. After a failure, the earlier ones stay.
     void update_addresses();
     /// Earlier requests do not count as the first one of a member.

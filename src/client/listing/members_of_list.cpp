@@ -89,12 +89,12 @@ Result<Census> MembersOfList::list_members() {
     const Result<Discovery>& listing = *listing_;
     std::optional<Census> listed;
     if (listing) {
-        RosterState known = roster().known();
+        RosterState known = known_members();
         drop_forgotten_entries(known);
         listed = roster::make_census(*listing, std::move(known), seeds().kind, wall_now());
         listed->found_at = listed_at_;  // It must not replace the newer listing of a status.
     } else {
-        listed = members_after_failure(seeds(), listing.error(), roster().known(), has_reported());
+        listed = members_after_failure(seeds(), listing.error(), known_members(), has_reported());
     }
     if (!listed) {
         return listing.error();

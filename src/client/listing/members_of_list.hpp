@@ -32,6 +32,7 @@ protected:
     std::optional<requests::Duration> search_interval(const Origin& api,
                                                       Progress progress) const override;
 
+    virtual RosterState known_members() const { return roster().known(); }
     requests::Need listing_need(Progress progress) const;
     /// `search_interval` for an address that has never responded, and otherwise nullopt.
     std::optional<requests::Duration> interval_if_unplaced(const Origin& api,

@@ -26,11 +26,21 @@ void MembersOfRegistrator::on_keys(const Result<Discovery>& stored) {
 void MembersOfRegistrator::recheck_skipped(requests::Time now) {
     query_from(now);
     skips_other_clusters_ = false;
-    for (const RosterEntry& member : std::exchange(skipped_, {})) {
-        if (member.api && add_member(*member.api, member.postgres)) {
-            contacts().forget(*member.api);
+    const requests::Addresses queried = members();
+    update_addresses();
+    for (const auto& [api, postgres] : members()) {
+        if (!queried.contains(api)) {
+            contacts().forget(api);
         }
     }
+}
+
+RosterState MembersOfRegistrator::known_members() const {
+    RosterState known = roster().known();
+    if (!skips_other_clusters_) {
+        codec::unpack_all(known);
+    }
+    return known;
 }
 
 Result<Census> MembersOfRegistrator::list_members() {

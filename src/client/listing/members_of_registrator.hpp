@@ -22,6 +22,7 @@ public:
     std::size_t size() const noexcept override { return members().size() + skipped_.size(); }
 
 private:
+    RosterState known_members() const override;
     Result<Census> list_members() override;
     bool examine(Census& listed, roster::Observations& observations, Overviews& overviews,
                  requests::Time now) override;

@@ -34,24 +34,6 @@ Error no_such_cluster(const StatusReport& report, const std::string& scope) {
 
 }  // namespace
 
-IsWantedCluster scope_and_partners(const std::string& scope, const roster::Members& members) {
-    std::set<std::string> identifiers;
-    for (const RosterEntry& member : members) {
-        if (!scope.empty() && member.scope && selects_cluster(scope, *member.scope)) {
-            identifiers.insert(member.memory.system_identifier);
-        }
-    }
-    identifiers.erase("");
-    return [scope, identifiers](const std::string& other, const std::string& identifier) {
-        return other.empty() || selects_cluster(scope, other) || identifiers.contains(identifier);
-    };
-}
-
-bool is_in_other_cluster(const RosterEntry& member, const IsWantedCluster& is_wanted) {
-    return member.scope && member.memory.cluster_source == FactSource::live &&
-           !is_wanted(*member.scope, member.memory.system_identifier);
-}
-
 roster::Members extract_other_containers(Census& listed, const IsWantedCluster& is_wanted) {
     roster::Members others;
     for (RosterEntry& member : std::exchange(listed.members, {})) {

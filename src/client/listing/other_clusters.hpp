@@ -1,30 +1,17 @@
+// What a call about one cluster does with the others of its source. No I/O.
 #pragma once
 
 #include "codec/roster_types.hpp"
-#include "roster/merge.hpp"
+#include "roster/wanted_clusters.hpp"
 
 #include <patroni/status.hpp>
 #include <patroni/types/result.hpp>
 
-#include <functional>
 #include <string>
 
 namespace patroni {
 
-// One directory of registrator can have thousands of clusters. A program that needs one of them
-// should not pay for the others. No I/O.
-
-/// Takes a scope and a system identifier.
-using IsWantedCluster = std::function<bool(const std::string&, const std::string&)>;
-
-/// Accepts the clusters of `scope`, and their possible partners: those with the same data. With an
-/// empty scope, it accepts all.
-IsWantedCluster scope_and_partners(const std::string& scope, const roster::Members& members);
-
-/// Only its own response proves that a member is in another cluster.
-bool is_in_other_cluster(const RosterEntry& member, const IsWantedCluster& is_wanted);
-
-/// Removes those members from `listed`, and returns them.
+/// Removes the members of other clusters from `listed`, and returns them.
 roster::Members extract_other_containers(Census& listed, const IsWantedCluster& is_wanted);
 
 /// True if the cluster may have a member among the containers that were skipped. A new member can

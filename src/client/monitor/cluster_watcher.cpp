@@ -38,7 +38,7 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
     : http_(http),
       seeds_(std::move(seeds)),
       store_(store),
-      roster_(std::make_shared<roster::Roster>(roster::adopt(known, seeds_.kind))),
+      roster_(std::make_shared<roster::Roster>(roster::adopt(known, seeds_.kind), seeds_.scope)),
       options_(options),
       source_(store_ ? Source::store : Source::members),
       store_timer_(http.context()),

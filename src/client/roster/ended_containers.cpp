@@ -14,7 +14,7 @@ public:
     EndedContainers(Members& members, Observations& observations, WallTime now)
         : members_(members), observations_(observations), now_(now) {}
 
-    void release_postgres_ports(const Members& skipped) {
+    void release_postgres_ports(std::span<const RosterEntry> skipped) {
         std::multimap<HostPort, const RosterEntry*> users;
         const auto add_ports = [&](const RosterEntry& member) {
             if (member.api) {
@@ -151,8 +151,8 @@ private:
 
 }  // namespace
 
-void settle_ended_containers(Members& members, Observations& observations, const Members& skipped,
-                             WallTime now) {
+void settle_ended_containers(Members& members, Observations& observations,
+                             std::span<const RosterEntry> skipped, WallTime now) {
     const bool has_silent_container = std::ranges::any_of(members, [](const RosterEntry& member) {
         return member.memory.silent_since && member.is_container();
     });

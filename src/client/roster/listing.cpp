@@ -2,6 +2,7 @@
 
 #include "codec/gone_members.hpp"
 #include "codec/roster_types.hpp"
+#include "roster/wanted_clusters.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -120,6 +121,9 @@ std::string make_key() {
 
 RosterState adopt(const Known& known, Seeds::Kind source) {
     RosterState state = to_roster_state(known);
+    if (source != Seeds::Kind::registrator) {
+        codec::unpack_all(state);
+    }
     add_keys(state.members, source);
     return state;
 }
@@ -151,6 +155,11 @@ void add_keys(Members& members, Seeds::Kind source) {
 
 Census make_census(Discovery found, RosterState known, Seeds::Kind source, WallTime now) {
     Census listed;
+    if (source == Seeds::Kind::registrator) {
+        listed.listing = {.size = found.members.size(), .problems = found.problems};
+    }
+    drop_packed_containers(found.members, known);
+    listed.packed = std::move(known.packed);
     listed.members = to_entries(std::move(found.members));
     listed.clusters = std::move(found.clusters);
     listed.seed_overview = std::move(found.seed_overview);
@@ -190,6 +199,38 @@ Census make_census(Discovery found, RosterState known, Seeds::Kind source, WallT
     return listed;
 }
 
+Census census_of_excerpt(RosterState excerpt, WallTime now) {
+    Discovery found;
+    found.source = to_string(Seeds::Kind::registrator);
+    found.problems = excerpt.listing.value_or(ListingFacts()).problems;
+    for (const RosterEntry& container : excerpt.members) {
+        if (container.seen_at) {
+            continue;
+        }
+        DiscoveredMember& member = found.members.emplace_back(to_discovered(container));
+        if (container.memory.postgres_source != FactSource::none) {
+            member.postgres.reset();
+        }
+    }
+    Census census =
+        make_census(std::move(found), std::move(excerpt), Seeds::Kind::registrator, now);
+    census.is_excerpt = true;
+    return census;
+}
+
+bool is_expected_response(const RosterEntry& container, bool was_silent,
+                          const Result<MemberStatus>& response) {
+    if (!response || was_silent) {
+        return !response && was_silent;
+    }
+    const MemberMemory& known = container.memory;
+    return container.scope == response->scope && !known.is_forgotten &&
+           known.was_primary == (response->role == Role::primary) &&
+           known.system_identifier ==
+               response->system_identifier.value_or(known.system_identifier) &&
+           known.patroni_name == response->name.value_or(known.patroni_name);
+}
+
 RosterEntry as_missing(const GoneMember& gone, const std::optional<std::string>& scope,
                        WallTime now) {
     return {.name = gone.name,
@@ -216,7 +257,9 @@ Census recall(RosterState known) {
 RosterState learned_from(const Census& polled,
                          const std::vector<observe::Observation>& observations) {
     RosterState learned;
+    learned.packed = polled.packed;
     learned.found_at = polled.found_at;
+    learned.listing = polled.listing;
     learned.store = polled.store;
     learned.members.reserve(polled.members.size());
     const auto scope_of_all = reported_scope(observations);

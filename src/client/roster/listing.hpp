@@ -27,6 +27,11 @@ void add_keys(Members& members, Seeds::Kind source);
 /// Completes the members that the source has just listed, and adds the missing ones. Containers
 /// and former leaders become members to query. The others become `gone` members of their cluster.
 Census make_census(Discovery found, RosterState known, Seeds::Kind source, WallTime now);
+/// The same with the result of `Roster::recently_listed` in place of a listing.
+Census census_of_excerpt(RosterState excerpt, WallTime now);
+/// False if the result shows more than the roster knows, so that the listing may be out of date.
+bool is_expected_response(const RosterEntry& container, bool was_silent,
+                          const Result<MemberStatus>& response);
 
 /// Turns a gone member into one to query.
 RosterEntry as_missing(const GoneMember& gone, const std::optional<std::string>& scope,

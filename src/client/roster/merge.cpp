@@ -4,6 +4,7 @@
 #include "base/cluster_name.hpp"
 #include "base/sort_by.hpp"
 #include "codec/gone_members.hpp"
+#include "codec/packed_cluster.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -234,6 +235,23 @@ void add_older_facts(RosterEntry& member, RosterEntry&& older, WallTime now) {
     member.memory.forgotten_at = forgotten_at;
 }
 
+/// Keeps a cluster packed only if both have the same entries for it, or if `older` is empty.
+void unpack_differences(RosterState& newer, RosterState& older) {
+    if (older.members.empty() && older.packed.empty()) {
+        return;
+    }
+    const auto differs_from = [](const RosterState& other) {
+        return [&packed = other.packed](const PackedCluster& cluster) {
+            const auto same =
+                std::ranges::lower_bound(packed, cluster.scope, {}, &PackedCluster::scope);
+            return same == packed.end() ||
+                   (same->get() != &cluster && (*same)->rows != cluster.rows);
+        };
+    };
+    codec::unpack(newer, differs_from(older));
+    codec::unpack(older, differs_from(newer));
+}
+
 }  // namespace
 
 Members match_members(Members& newer, Members older, WallTime listed_at, WallTime now,
@@ -274,6 +292,7 @@ RosterState merge(RosterState first, RosterState second) {
     if (codec::is_other_store(second.store, first.store)) {
         return first;
     }
+    unpack_differences(first, second);
     first.members = merge_members(std::move(first.members), std::move(second.members),
                                   second.found_at, first.found_at);
     first.configs.merge(second.configs);
@@ -284,6 +303,8 @@ RosterState merge(RosterState first, RosterState second) {
 }
 
 RosterState without_cluster(RosterState known, std::string_view scope) {
+    std::erase_if(known.packed,
+                  [scope](const auto& cluster) { return selects_cluster(scope, cluster->scope); });
     std::erase_if(known.members, [scope](const RosterEntry& member) {
         return member.scope && selects_cluster(scope, *member.scope);
     });

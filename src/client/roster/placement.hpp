@@ -8,6 +8,7 @@
 
 #include <patroni/types/cluster.hpp>
 
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -43,7 +44,7 @@ void place_by_records(Members& members, const std::vector<ClusterRecords>& clust
 /// Docker gives the ports of an ended container to any other one. So a silent container loses the
 /// addresses that another one has, and passes its key to the container that has replaced it.
 /// `skipped` are the containers that this round has not queried.
-void settle_ended_containers(Members& members, Observations& observations, const Members& skipped,
-                             WallTime now);
+void settle_ended_containers(Members& members, Observations& observations,
+                             std::span<const RosterEntry> skipped, WallTime now);
 
 }  // namespace patroni::roster

@@ -7,16 +7,36 @@
 #include "codec/roster_types.hpp"
 #include "observe/member_identity.hpp"
 #include "report/cluster_notes.hpp"
+#include "roster/wanted_clusters.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <set>
+#include <unordered_map>
 #include <utility>
 
 namespace patroni::roster {
 namespace {
 
 constexpr std::size_t k_usual_cluster_size = 3;
+
+/// A listing takes about 10 us for each container, so its share of the time stays the same. A
+/// directory of fewer than 100 containers is listed for each round.
+std::chrono::seconds listing_lifetime(std::size_t containers) {
+    constexpr std::size_t k_containers_per_second = 100;
+    constexpr std::size_t k_max_seconds = 10;
+    return std::chrono::seconds(std::min(containers / k_containers_per_second, k_max_seconds));
+}
+
+/// A silent container may come back at other ports.
+bool are_all_responding(const Members& containers) {
+    const auto is_listed = [](const RosterEntry& container) { return !container.seen_at; };
+    return std::ranges::any_of(containers, is_listed) &&
+           std::ranges::none_of(containers, [&](const RosterEntry& container) {
+               return is_listed(container) && container.memory.silent_since;
+           });
+}
 
 bool can_be_forgotten(const RosterEntry& member) {
     // A container that is not listed can still respond.
@@ -77,11 +97,16 @@ Error several_are_meant(std::string_view name, const std::vector<RosterEntry*>& 
 
 }  // namespace
 
-Roster::Roster(RosterState known) {
+Roster::Roster(RosterState known, std::string scope) : scope_(std::move(scope)) {
     set(std::move(known));
 }
 
 void Roster::set(RosterState known) {
+    unpack_wanted(known, scope_);
+    if (!scope_.empty()) {
+        codec::pack(known, std::not_fn(scope_and_partners(scope_, known.members)));
+    }
+    ++version_;
     by_scope_.clear();
     for (RosterEntry& member : std::exchange(known.members, {})) {
         Members& siblings = by_scope_[member.scope.value_or("")];
@@ -91,6 +116,30 @@ void Roster::set(RosterState known) {
     std::erase_if(known.configs,
                   [this](const auto& config) { return !by_scope_.contains(config.first); });
     facts_ = std::move(known);
+    if (facts_.listing) {
+        find_shared_scopes();
+    }
+}
+
+void Roster::find_shared_scopes() {
+    shared_scopes_.clear();
+    std::unordered_map<std::string_view, const std::string*> scope_by_identifier;
+    for (const auto& [scope, members] : by_scope_) {
+        for (const RosterEntry& member : members) {
+            if (!member.scope || member.memory.cluster_source != FactSource::live) {
+                shared_scopes_.insert(scope);
+            }
+            if (member.memory.system_identifier.empty()) {
+                continue;
+            }
+            const std::string* first =
+                scope_by_identifier.try_emplace(member.memory.system_identifier, &scope)
+                    .first->second;
+            if (first != &scope) {
+                shared_scopes_.insert({*first, scope});
+            }
+        }
+    }
 }
 
 std::size_t Roster::size() const {
@@ -116,9 +165,35 @@ RosterState Roster::known_cluster(const std::string& scope) const {
     return copy_of_cluster(scope);
 }
 
+std::optional<RosterState> Roster::recently_listed(const std::string& scope, WallTime now) const {
+    const std::lock_guard lock(mutex_);
+    const auto own = by_scope_.find(scope);
+    if (!facts_.listing || own == by_scope_.end() || now < facts_.found_at ||
+        now - facts_.found_at >= listing_lifetime(facts_.listing->size) ||
+        !are_all_responding(own->second)) {
+        return std::nullopt;
+    }
+    RosterState excerpt{.members = own->second,
+                        .found_at = facts_.found_at,
+                        .listing = facts_.listing,
+                        .promotions_due = facts_.promotions_due};
+    const IsWantedCluster is_wanted = scope_and_partners(scope, excerpt.members);
+    for (const std::string& shared : shared_scopes_) {
+        const auto others = by_scope_.find(shared);
+        if (others != own && others != by_scope_.end()) {
+            std::ranges::remove_copy_if(
+                others->second, std::back_inserter(excerpt.members),
+                [&](const RosterEntry& other) { return is_in_other_cluster(other, is_wanted); });
+        }
+    }
+    return excerpt;
+}
+
 RosterState Roster::copy_of_cluster(const std::string& scope) const {
     const auto is_other = [&](const auto& entry) { return !selects_cluster(scope, entry.first); };
     RosterState known = facts_;
+    std::erase_if(known.packed,
+                  [&](const auto& one) { return !selects_cluster(scope, one->scope); });
     std::erase_if(known.configs, is_other);
     std::erase_if(known.promotions_due, is_other);
     for (const auto& cluster : by_scope_) {
@@ -152,6 +227,11 @@ std::vector<std::string> Roster::scopes() const {
     return scopes;
 }
 
+std::uint64_t Roster::version() const {
+    const std::lock_guard lock(mutex_);
+    return version_;
+}
+
 KnownStore Roster::store() const {
     const std::lock_guard lock(mutex_);
     return facts_.store;
@@ -178,6 +258,10 @@ void Roster::remember_cluster(const std::string& scope, RosterState found) {
     RosterState merged = merge(std::move(found), copy_of_cluster(scope));
     const auto is_own = [&](const auto& entry) { return selects_cluster(scope, entry.first); };
     std::erase_if(by_scope_, is_own);
+    std::erase_if(facts_.packed,
+                  [&](const auto& one) { return selects_cluster(scope, one->scope); });
+    codec::unpack_all(merged);
+    ++version_;
     for (RosterEntry& member : merged.members) {
         by_scope_[member.scope.value_or(scope)].push_back(std::move(member));
     }
@@ -249,6 +333,8 @@ void Roster::on_cluster(const Cluster& cluster, WallTime now) {
 void Roster::on_cluster_removed(const std::string& scope) {
     const std::lock_guard lock(mutex_);
     by_scope_.erase(scope);
+    facts_.listing.reset();
+    ++version_;
 }
 
 Result<bool> Roster::forget(std::string_view name, std::string_view scope, WallTime now) {

@@ -7,8 +7,11 @@
 #include <patroni/status.hpp>
 #include <patroni/types/result.hpp>
 
+#include <cstdint>
 #include <map>
 #include <mutex>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,15 +27,21 @@ namespace patroni::roster {
 /// No I/O and no clock. Thread-safe.
 class Roster {
 public:
-    explicit Roster(RosterState known = {});
+    /// With a scope, the containers of other clusters are packed. Only `known` shows them then.
+    explicit Roster(RosterState known = {}, std::string scope = {});
 
     RosterState known() const;
     /// What a round needs that reads only this cluster from a DCS.
     RosterState known_cluster(const std::string& scope) const;
+    /// The containers that a round for this cluster queries, if it can do without a listing of
+    /// registrator: the last one is recent for its size, and all of the cluster have responded.
+    std::optional<RosterState> recently_listed(const std::string& scope, WallTime now) const;
     Members members_of(const std::string& scope) const;
     /// Those of a cluster that the source no longer lists, including the forgotten ones.
     Members missing(const std::string& scope) const;
     std::vector<std::string> scopes() const;
+    /// It changes whenever the listed containers may have changed.
+    std::uint64_t version() const;
     KnownStore store() const;
     /// The last known dynamic configuration; null: unknown.
     Value config_of(const std::string& scope) const;
@@ -59,13 +68,18 @@ public:
 private:
     void add_absent(const observe::ClusterRef& cluster);
     void set(RosterState known);
+    void find_shared_scopes();
     RosterState copy_of_cluster(const std::string& scope) const;
     std::size_t size() const;
     RosterEntry& entry_of(const std::string& name, const std::string& scope, WallTime now);
 
+    std::string scope_;
     mutable std::mutex mutex_;
+    std::uint64_t version_ = 0;
     RosterState facts_;  ///< All but the members.
     std::map<std::string, Members> by_scope_;
+    /// Their containers can be in any cluster, or are partners of another one.
+    std::set<std::string> shared_scopes_;
     /// Members without a response in the last report, which have their name from Patroni.
     Members absent_;
 };

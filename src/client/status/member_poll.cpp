@@ -98,6 +98,35 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
             [this, owner = owner_.lock()] { on_discovery(*request_.listed); }));
         return;
     }
+    const bool may_skip_listing =
+        !memory_.only_scope.empty() && memory_.skips_other_clusters && !memory_.needs_listing;
+    if (auto excerpt = may_skip_listing ? roster().recently_listed(memory_.only_scope, wall_now())
+                                        : std::nullopt) {
+        return poll_excerpt(*std::move(excerpt));
+    }
+    read_source();
+}
+
+void MemberPoll::poll_excerpt(RosterState excerpt) {
+    note_silent_members(excerpt);
+    discovery_ = roster::census_of_excerpt(std::move(excerpt), wall_now());
+    rest::map_addresses(request_.seeds, discovery_);
+    query_members();
+}
+
+bool MemberPoll::has_only_expected_responses() const {
+    for (std::size_t index = 0; index < observations_.size(); ++index) {
+        const RosterEntry& member = discovery_.members[index];
+        const auto api = published_api(member.api);
+        if (api && !roster::is_expected_response(member, were_silent_.contains(*api),
+                                                 observations_[index].answer)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void MemberPoll::read_source() {
     auto source = request_;
     source.deadline = part_of(request_.deadline, k_source_percent);
     source.member_budget = budget_;
@@ -135,6 +164,7 @@ void MemberPoll::restart(Result<Discovery> listed, Callback<void(std::optional<E
         }
     }
     earlier_.merge(before_merge_);
+    may_check_replicas_ = earlier_.empty() || discovery_.is_excerpt;
     source_error_ = seed_error_ = std::nullopt;
     poll(std::move(listed));
 }
@@ -226,12 +256,17 @@ RosterState MemberPoll::known_members() {
     if (wall_now() - known.found_at > k_max_leaderless_gap) {
         known.promotions_due.clear();
     }
+    roster::unpack_wanted(known, memory_.skips_other_clusters ? memory_.only_scope : "");
+    note_silent_members(known);
+    return known;
+}
+
+void MemberPoll::note_silent_members(const RosterState& known) {
     for (const RosterEntry& member : known.members) {
         if (member.memory.silent_since && member.api) {
             were_silent_.insert(*member.api);
         }
     }
-    return known;
 }
 
 Error MemberPoll::source_too_slow(steady_clock::duration elapsed) const {
@@ -379,6 +414,10 @@ void MemberPoll::on_observation(std::size_t index, observe::Observation&& seen) 
 }
 
 void MemberPoll::on_all_observed() {
+    if (discovery_.is_excerpt && !is_cancelled_ && !has_only_expected_responses()) {
+        source_ = Source::awaited_after_members;
+        return read_source();
+    }
     if (request_.seeds.kind == Seeds::Kind::api) {
         memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
         if (query_spare_seeds()) {
@@ -447,8 +486,7 @@ void MemberPoll::check_gone_standbys() {
 }
 
 void MemberPoll::check_replicas() {
-    // A repeated poll has the results of the first one.
-    if (!memory_.checks_health || is_cancelled_ || !earlier_.empty()) {
+    if (!memory_.checks_health || is_cancelled_ || !may_check_replicas_) {
         return end(std::nullopt);
     }
     auto questions = sample_replicas(discovery_, observations_, memory_.replicas, steady_now());

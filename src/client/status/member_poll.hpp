@@ -40,12 +40,17 @@ struct PollMemory {
     /// With `only_scope` and registrator, the containers of other clusters get no request. After a
     /// poll that has queried all of them, it is true again.
     bool skips_other_clusters = true;
+    /// The last report lacks a leader or a member, so a recent listing is not enough.
+    bool needs_listing = false;
     /// Gives a member less time than the deadline would. It can be empty.
     ResponseTimeout response_timeout = {};
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
 /// (`GET /patroni`).
+///
+/// For one cluster of a large directory of registrator, it begins with the containers of a recent
+/// listing. It lists them again if a response is not the expected one.
 class MemberPoll {
 public:
     /// `memory` must outlive this object.
@@ -78,6 +83,7 @@ public:
     std::vector<observe::Observation>& observations() noexcept { return observations_; }
     /// The containers of other clusters, which were not queried.
     const roster::Members& skipped() const noexcept { return skipped_; }
+    bool has_skipped_containers() const { return !skipped_.empty() || discovery_.omits_clusters(); }
     /// Members of other clusters get at most `GET /patroni`.
     IsWantedCluster wanted_clusters() const {
         return scope_and_partners(memory_.only_scope, discovery_.members);
@@ -97,13 +103,17 @@ private:
         read,
     };
 
+    void read_source();
     void on_source_late();
     void on_discovery(Result<Discovery> result);
     void poll(Result<Discovery> listed);
+    void poll_excerpt(RosterState excerpt);
+    bool has_only_expected_responses() const;
     Error source_too_slow(std::chrono::steady_clock::duration elapsed) const;
     Result<Census> fall_back_to(const RosterState& known, Error error);
 
     RosterState known_members();
+    void note_silent_members(const RosterState& known);
     void add_unlisted_seeds(std::set<Origin> known);
 
     void query_members();
@@ -145,6 +155,7 @@ private:
     std::map<Origin, observe::Observation> earlier_;       ///< From before `restart`.
     std::map<Origin, observe::Observation> before_merge_;  ///< See `merge_seed_responses`.
     std::set<Origin> were_silent_;                         ///< In the last poll, however long ago.
+    bool may_check_replicas_ = true;  ///< A repeated poll has the results of the first one.
     bool is_cancelled_ = false;
     std::vector<Operation> operations_;
 };

@@ -1,0 +1,105 @@
+#include "codec/known_file.hpp"
+
+#include "codec/fields.hpp"
+#include "codec/json.hpp"
+#include "codec/known_document.hpp"
+#include "codec/packed_cluster.hpp"
+
+#include <ranges>
+#include <utility>
+#include <vector>
+
+namespace patroni::codec {
+namespace {
+
+/// `members` is the last field of the document.
+constexpr std::string_view k_end_of_members = "]}";
+
+Value description_of(const PackedCluster& cluster) {
+    Value::Object fields;
+    fields.emplace_back("scope", cluster.scope);
+    fields.emplace_back("system_identifier", cluster.system_identifier);
+    fields.emplace_back("containers",
+                        Value::Array(cluster.containers.begin(), cluster.containers.end()));
+    return fields;
+}
+
+/// Removes what joins a line with the next one, or ends the document.
+std::string_view without_line_end(std::string_view line) {
+    if (line.ends_with(',')) {
+        line.remove_suffix(1);
+    } else if (line.ends_with(k_end_of_members)) {
+        line.remove_suffix(k_end_of_members.size());
+    }
+    return line;
+}
+
+PackedCluster cluster_of_line(const Value& description, std::string_view line) {
+    PackedCluster cluster{.scope = text_field(description, "scope"),
+                          .system_identifier = text_field(description, "system_identifier"),
+                          .rows = std::string(without_line_end(line))};
+    const Value::Array& containers = list_field(description, "containers");
+    cluster.containers.reserve(containers.size());
+    for (const Value& container : containers) {
+        cluster.containers.push_back(container.if_int() != nullptr ? *container.if_int() : 0);
+    }
+    return cluster;
+}
+
+std::vector<std::string_view> lines_of_file(std::string_view text) {
+    std::vector<std::string_view> lines;
+    while (!text.empty()) {
+        lines.push_back(text.substr(0, text.find('\n')));
+        text.remove_prefix(std::min(text.size(), lines.back().size() + 1));
+    }
+    return lines;
+}
+
+}  // namespace
+
+std::string known_file(RosterState known, const std::string& source) {
+    pack(known, [](const std::string&, const std::string&) { return true; });
+    const auto packed = std::exchange(known.packed, {});
+    Value::Array descriptions;
+    std::size_t size_of_lines = 0;
+    for (const auto& cluster : packed) {
+        descriptions.push_back(description_of(*cluster));
+        size_of_lines += cluster->rows.size() + 2;
+    }
+    Value::Object fields;
+    fields.emplace_back("source", source);
+    fields.emplace_back("packed", std::move(descriptions));
+    Value document = known_document(std::move(known));
+    fields.append_range(*document.if_object() | std::views::as_rvalue);
+
+    std::string text = to_json(std::move(fields));
+    text.reserve(text.size() + size_of_lines);
+    text.resize(text.size() - k_end_of_members.size());
+    for (const auto& cluster : packed) {
+        text += text.ends_with('[') ? "\n" : ",\n";
+        text += cluster->rows;
+    }
+    return std::move(text).append(k_end_of_members);
+}
+
+std::optional<RosterState> known_of_file(std::string_view text, const std::string& source) {
+    const std::vector<std::string_view> lines = lines_of_file(text);
+    const auto head = parse_json(
+        lines.empty() ? "" : std::string(without_line_end(lines.front())).append(k_end_of_members));
+    const bool has_lines = head && text.ends_with(k_end_of_members) &&
+                           list_field(*head, "packed").size() + 1 == lines.size();
+    // Earlier releases have written one line, and so does a program that changes the JSON.
+    const auto whole = has_lines ? Result<Value>(Value()) : parse_json(text);
+    const Result<Value>& document = has_lines ? head : whole;
+    if (!document || text_field(*document, "source") != source) {
+        return std::nullopt;
+    }
+    RosterState known = known_of(*document);
+    for (std::size_t line = 1; has_lines && line < lines.size(); ++line) {
+        known.packed.push_back(std::make_shared<const PackedCluster>(
+            cluster_of_line(list_field(*head, "packed")[line - 1], lines[line])));
+    }
+    return known;
+}
+
+}  // namespace patroni::codec
