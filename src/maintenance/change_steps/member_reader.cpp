@@ -41,8 +41,10 @@ public:
           done_(std::move(done)) {
         request_.uses_member_names = true;
         if (has_containers()) {
-            request_.roster->remember(roster::adopt(reads_.known, seeds.kind));
+            request_.roster =
+                std::make_shared<roster::Roster>(roster::adopt(*reads_.known, seeds.kind), scope_);
             memory_->poll.only_scope = scope_;
+            memory_->poll.needs_listing = reads_.needs_listing;
         }
     }
 
@@ -66,7 +68,11 @@ private:
         if (!report || !has_containers()) {
             return on_report(report);
         }
-        reads_.known = to_known(request_.roster->known());
+        reads_.needs_listing = memory_->poll.needs_listing;
+        if (memory_->was_outdated) {
+            return start();
+        }
+        *reads_.known = to_known(request_.roster->known());
         reads_.has_queried_all_containers |= !memory_->has_skipped_containers;
         if (reads_.has_queried_all_containers || !may_have_skipped_member(*report, scope_)) {
             return on_report(report);
@@ -183,7 +189,7 @@ Cluster read_from_members(const Seeds& seeds, const Known& known, const MemberOp
                           const std::string& scope, std::chrono::milliseconds timeout) {
     using Clusters = std::vector<Cluster>;
     const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
-    MemberReads reads{.known = known};
+    MemberReads reads{.known = std::make_shared<Known>(known)};
     CallLoop loop(nullptr, {.log = options.log});
     auto clusters = loop.block<Clusters>(
         timeout, [&](std::chrono::milliseconds, Callback<void(Result<Clusters>)> done) {

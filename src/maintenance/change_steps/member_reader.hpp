@@ -12,6 +12,7 @@
 #include <patroni/types/result.hpp>
 
 #include <chrono>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -23,9 +24,10 @@ constexpr std::chrono::milliseconds k_members_timeout{2500};
 /// What the reads of one task share.
 struct MemberReads {
     /// With registrator: the containers, including those that it may no longer list.
-    Known known = {};
+    std::shared_ptr<Known> known = std::make_shared<Known>();
     bool is_for_change = false;  ///< See `select_cluster_to_change`.
     bool has_queried_all_containers = false;
+    bool needs_listing = false;  ///< See PollMemory.
 };
 
 /// Reads a cluster and its dynamic configuration from the members, for a source without a DCS.

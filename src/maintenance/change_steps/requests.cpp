@@ -68,7 +68,7 @@ rest::MemberAccess member_access(const MemberOptions& options, const RequestLimi
 }
 
 Requests::Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits,
-                   Known known)
+                   std::shared_ptr<Known> known)
     : loop_(loop),
       calls_(&loop.runtime(), {.log = options.log}),
       seeds_(std::move(seeds)),

@@ -6,6 +6,7 @@
 #include "observe/published_addresses.hpp"
 #include "report/commit_path.hpp"
 #include "rest/member_trust.hpp"
+#include "roster/merge.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -62,6 +63,23 @@ ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accept
             .save_known = options.save_known};
 }
 
+/// The statuses and the plans of a task then need only one listing.
+void share_containers(const std::shared_ptr<Known>& containers, ClusterReader::Options& reading) {
+    reading.load_known = [containers, load = std::move(reading.load_known)](const Seeds& seeds) {
+        if (!load) {
+            return *containers;
+        }
+        return to_known(roster::merge(to_roster_state(*containers), to_roster_state(load(seeds))));
+    };
+    reading.save_known = [containers, save = std::move(reading.save_known)](const Seeds& seeds,
+                                                                            const Known& known) {
+        *containers = known;
+        if (save) {
+            save(seeds, known);
+        }
+    };
+}
+
 bool has_eligible(const ClusterStatus& cluster, const advice::MemberFilter& filter) {
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
         return member.can_take_over == true && (!filter || filter(member));
@@ -95,10 +113,14 @@ Session::Session(const Seeds& seeds, Options options)
       given_seeds_(seeds),
       seeds_(seeds),
       options_(std::move(options.maintenance)),
+      containers_(std::make_shared<Known>(options_.known)),
       reading_(reading_of(options_, options.accepts_published, std::move(options.partners))) {
     if (const auto timeout = loop_.options().timeout) {
         limits_.store_timeout = std::min(*timeout, limits_.store_timeout);
         limits_.member_timeout = *timeout;
+    }
+    if (seeds_.kind == Seeds::Kind::registrator) {
+        share_containers(containers_, reading_);
     }
     reader_.emplace(loop_.runtime(), seeds_, reading_);
 }
@@ -106,7 +128,7 @@ Session::Session(const Seeds& seeds, Options options)
 Requests& Session::requests() {
     if (!requests_) {
         use_member_names();
-        requests_.emplace(loop_, seeds_, options_.member, limits_, options_.known);
+        requests_.emplace(loop_, seeds_, options_.member, limits_, containers_);
     }
     return *requests_;
 }
