@@ -17,6 +17,17 @@ patroni::MonitorOptions with_access(patroni::MonitorOptions options,
     return options;
 }
 
+std::unique_ptr<ContainerThread> containers_of(patroni::Runtime& loop,
+                                               const patctl::ResolvedSource& source,
+                                               patroni::Monitor& monitor) {
+    if (source.seeds.kind != patroni::Seeds::Kind::registrator) {
+        return nullptr;
+    }
+    return std::make_unique<ContainerThread>(
+        loop, source.seeds, impl_of(monitor)->roster(),
+        patroni::MemberOptions{.tls = source.client.member_tls, .log = source.client.log});
+}
+
 }  // namespace
 
 Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
@@ -27,7 +38,7 @@ Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
       environment(std::move(of_cache)),
       monitor(loop, source.seeds, with_access(std::move(options), source.client)),
       records(monitor, source.client),
-      commands(loop, with_memory(program), environment) {
+      commands(loop, with_memory(program), environment, containers_of(loop, source, monitor)) {
     impl_of(monitor)->set_status_options(source.client);
 }
 

@@ -29,12 +29,15 @@ Result<Value> discover_answer(const CommandResult& command) {
 }
 
 /// The document of `patctl api` would have the line ends of the body escaped.
+Value answer_of(const patroni::Reply<patroni::RawRequest::Data>& reply) {
+    return Value::object({{"status", reply.status}, {"text", reply.body}});
+}
+
 Result<Value> get_answer(const CommandResult& command) {
     if (!command.call) {
         return error_of(command);
     }
-    const auto& reply = command.call->reply;
-    return Value::object({{"status", reply.status}, {"text", reply.body}});
+    return answer_of(command.call->reply);
 }
 
 Result<Value> wait_answer(const CommandResult& command) {
@@ -51,8 +54,12 @@ Result<Value> wait_answer(const CommandResult& command) {
 }  // namespace
 
 ReadCommands::ReadCommands(patroni::Runtime& runtime, patctl::Options program,
-                           patroni::client_config::Environment environment)
-    : runtime_(runtime), program_(std::move(program)), environment_(std::move(environment)) {}
+                           patroni::client_config::Environment environment,
+                           std::unique_ptr<ContainerThread> containers)
+    : runtime_(runtime),
+      program_(std::move(program)),
+      environment_(std::move(environment)),
+      containers_(std::move(containers)) {}
 
 ReadCommands::~ReadCommands() {
     for (auto& [number, command] : running_) {
@@ -67,10 +74,36 @@ Operation ReadCommands::start(const Discover& discover, Done done) {
 }
 
 Operation ReadCommands::start(const Get& get, Done done) {
+    check_limit();
+    if (!containers_ || get.group || !get.path.starts_with('/')) {
+        run_get(get, std::move(done));
+        return {};
+    }
+    auto on_answer = [this, get, done = std::move(done)](patroni::ContainerReads::Answer answer) {
+        --container_reads_;
+        if (answer) {
+            return *answer ? done(answer_of(**answer)) : done(answer->error());
+        }
+        try {
+            run_get(get, done);
+        } catch (const patroni::Failure& failure) {
+            done(failure.error());
+        }
+    };
+    containers_->start({.member = get.member,
+                        .cluster = get.scope,
+                        .target = get.path,
+                        .timeout = patctl::ConnectionOptions().timeout},
+                       std::move(on_answer));
+    ++container_reads_;
+    return {};
+}
+
+void ReadCommands::run_get(const Get& get, Done done) {
     auto task = task_for("api", get.scope, get.group);
     task.options.words = {"GET", get.path};
     task.options.members_named = {get.member};
-    return run(task, get_answer, std::move(done));
+    run(task, get_answer, std::move(done));
 }
 
 Operation ReadCommands::start(const Wait& wait, Done done) {
@@ -92,12 +125,16 @@ patctl::CommandTask ReadCommands::task_for(std::string_view command, const std::
     return task;
 }
 
-Operation ReadCommands::run(const patctl::CommandTask& task, ReadAnswer read_answer, Done done) {
-    if (running_.size() >= k_max_commands) {
+void ReadCommands::check_limit() const {
+    if (running_.size() + container_reads_ >= k_max_commands) {
         throw patroni::Failure(
             Error{.kind = ErrorKind::limit,
                   .message = "too many discover, get and wait questions are open"});
     }
+}
+
+Operation ReadCommands::run(const patctl::CommandTask& task, ReadAnswer read_answer, Done done) {
+    check_limit();
     const std::uint64_t number = ++last_number_;
     auto on_end = [this, number, read_answer, done = std::move(done)](const CommandResult& result) {
         running_.erase(number);

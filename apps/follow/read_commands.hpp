@@ -1,6 +1,7 @@
 #pragma once
 
 #include "follow/client_request.hpp"
+#include "follow/container_thread.hpp"
 #include "patctl/commands/background_command.hpp"
 
 #include <patroni/types/operation.hpp>
@@ -8,18 +9,21 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 
 namespace follow {
 
 /// Answers "discover", "get" and "wait" with the commands of patctl, each on its own thread. They
 /// belong to no client, so that a client that leaves does not block the loop until they end.
+/// A "get" needs no command if `containers` can answer it.
 class ReadCommands {
 public:
     using Done = std::function<void(const patroni::Result<patroni::Value>&)>;
 
-    /// `program` has the source.
+    /// `program` has the source. `containers` is nullptr unless that is registrator.
     ReadCommands(patroni::Runtime& runtime, patctl::Options program,
-                 patroni::client_config::Environment environment);
+                 patroni::client_config::Environment environment,
+                 std::unique_ptr<ContainerThread> containers);
     /// Stops the commands, and waits for their ends.
     ~ReadCommands();
     ReadCommands(const ReadCommands&) = delete;
@@ -36,6 +40,8 @@ private:
 
     patctl::CommandTask task_for(std::string_view command, const std::string& scope,
                                  std::optional<int> group) const;
+    void check_limit() const;
+    void run_get(const Get& get, Done done);
     patroni::Operation run(const patctl::CommandTask& task, ReadAnswer read_answer, Done done);
 
     patroni::Runtime& runtime_;
@@ -43,6 +49,8 @@ private:
     patroni::client_config::Environment environment_;
     std::map<std::uint64_t, patctl::BackgroundCommand> running_;
     std::uint64_t last_number_ = 0;
+    std::size_t container_reads_ = 0;  ///< That are running.
+    std::unique_ptr<ContainerThread> containers_;
 };
 
 }  // namespace follow

@@ -11,7 +11,9 @@
 #include "listing/source_failure.hpp"
 #include "observe/cluster_choice.hpp"
 #include "rest/address_map.hpp"
+#include "roster/container_index.hpp"
 #include "roster/listing.hpp"
+#include "roster/wanted_clusters.hpp"
 
 #include <algorithm>
 #include <set>
@@ -45,7 +47,9 @@ ChosenMember chosen_container(const RosterEntry& container) {
 class MemberSearch {
 public:
     MemberSearch(Seeds seeds, ClientOptions options, const MemberQuery& query)
-        : seeds_(std::move(seeds)), options_(std::move(options)), query_(query) {}
+        : seeds_(std::move(seeds)), options_(std::move(options)), query_(query) {
+        roster::unpack_wanted(known_, ClusterName::parse(query_.cluster).scope);
+    }
 
     ChosenMembers among_containers() {
         if (auto remembered = recall_container()) {
@@ -186,13 +190,18 @@ private:
         if (query_.member.empty() || options_.known.empty()) {
             return std::nullopt;
         }
-        const Census directory = read_directory();
-        const RosterEntry* container = only_named(directory.members);
+        Census directory = read_directory();
+        if (has_new_container(directory)) {
+            return std::nullopt;  // It can have any name in Patroni.
+        }
+        const roster::ContainerIndex index(std::move(directory.members),
+                                           seeds_.registrator_options.system_identifier);
+        const RosterEntry* container = index.find(query_.member, query_.cluster);
         if (container == nullptr) {
             return std::nullopt;
         }
         ChosenMembers chosen{.of_cluster = {}, .named = chosen_container(*container)};
-        for (const RosterEntry& other : directory.members) {
+        for (const RosterEntry& other : index.containers()) {
             if (other.api && other.scope == container->scope) {
                 chosen.of_cluster.push_back(chosen_container(other));
             }
@@ -221,44 +230,13 @@ private:
         return directory;
     }
 
-    /// Returns nullptr unless the query certainly means one listed container.
-    const RosterEntry* only_named(const roster::Members& containers) const {
-        std::vector<const RosterEntry*> named;
-        std::set<std::string> identifiers;
-        for (const RosterEntry& container : containers) {
-            if (is_new(container)) {
-                return nullptr;  // It can have any name in Patroni.
-            }
-            if (!is_in_cluster(container.scope.value_or("")) ||
-                (!seeds_.registrator_options.system_identifier.empty() &&
-                 container.memory.system_identifier !=
-                     seeds_.registrator_options.system_identifier)) {
-                continue;
-            }
-            if (!container.memory.system_identifier.empty()) {
-                identifiers.insert(container.memory.system_identifier);
-            }
-            if (codec::all_names(container).has(query_.member) ||
-                (container.api && container.api->text() == query_.member)) {
-                named.push_back(&container);
-            }
-        }
-        const bool has_namesakes = !query_.cluster.empty() && identifiers.size() > 1;
-        if (named.size() != 1 || has_namesakes) {
-            return nullptr;
-        }
-        const RosterEntry& only = *named.front();
-        const bool has_own_address =
-            only.api && std::ranges::count(containers, only.api, &RosterEntry::api) == 1;
-        return has_own_address && !only.seen_at && !only.memory.is_forgotten ? &only : nullptr;
-    }
-
-    /// True if no status has queried the container yet.
-    bool is_new(const RosterEntry& container) const {
-        return !container.scope &&
-               std::ranges::none_of(known_.members, [&](const RosterEntry& known) {
-                   return known.registrator_id == container.registrator_id;
-               });
+    /// True if it has a container that no status has queried yet.
+    bool has_new_container(const Census& directory) const {
+        return std::ranges::any_of(directory.members, [this](const RosterEntry& container) {
+            return !container.scope &&
+                   !std::ranges::contains(known_.members, container.registrator_id,
+                                          &RosterEntry::registrator_id);
+        });
     }
 
     /// True for a read that relies on nothing but registrator's key.

@@ -1,0 +1,89 @@
+#include "entry_points/container_reads.hpp"
+
+#include "base/clock.hpp"
+#include "base/deadline_after.hpp"
+#include "codec/member_decoder.hpp"
+#include "rest/address_map.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+bool is_status_of(const RosterEntry& container, const MemberStatus& status) {
+    return codec::identity_mismatch(status, container.scope.value_or(""),
+                                    container.memory.patroni_name,
+                                    container.memory.system_identifier)
+        .empty();
+}
+
+}  // namespace
+
+ContainerReads::ContainerReads(Runtime& runtime, Seeds source,
+                               std::shared_ptr<const roster::Roster> roster, MemberOptions options)
+    : runtime_(runtime),
+      source_(std::move(source)),
+      roster_(std::move(roster)),
+      options_(std::move(options)) {}
+
+const roster::ContainerIndex& ContainerReads::index() {
+    if (const std::uint64_t version = roster_->version(); !index_ || version != indexed_version_) {
+        roster::Members containers = roster_->known().members;
+        rest::map_addresses(source_, containers);
+        indexed_version_ = version;
+        return index_.emplace(std::move(containers), source_.registrator_options.system_identifier);
+    }
+    return *index_;
+}
+
+void ContainerReads::start(const Read& read, Callback<void(Answer)> done) {
+    const RosterEntry* container = index().find(read.member, read.cluster);
+    // Without a scope, no response could show that another container has the address.
+    if (container == nullptr || !container->api || !container->scope) {
+        return done(std::nullopt);
+    }
+    const auto call =
+        calls_.emplace(calls_.end(), *container, Member(runtime_, *container->api, options_),
+                       deadline_after(read.timeout), std::move(done));
+    call->member.start(RawRequest{.target = read.target}, {.timeout = read.timeout},
+                       [this, call](Result<Reply<RawRequest::Data>> reply) {
+                           reply ? on_reply(call, *std::move(reply))
+                                 : fail(call, std::move(reply).error());
+                       });
+}
+
+/// `GET /patroni` and the health checks name their sender. Other responses need a second request.
+void ContainerReads::on_reply(Running call, Reply<RawRequest::Data> reply) {
+    const auto judge = [this, call](const MemberStatus& sender, Reply<RawRequest::Data> own) {
+        finish(call, is_status_of(call->container, sender) ? Answer(std::move(own)) : std::nullopt);
+    };
+    if (const auto status = codec::decode_member_status(reply.body);
+        status && !status->scope.empty()) {
+        return judge(*status, std::move(reply));
+    }
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(call->deadline - steady_now());
+    call->member.start(
+        GetStatus{}, {.timeout = std::max(left, std::chrono::milliseconds(1))},
+        [this, call, judge, reply = std::move(reply)](Result<Reply<MemberStatus>> status) mutable {
+            // The listing is the only evidence for a member whose PostgreSQL is hung.
+            status ? judge(status->data, std::move(reply)) : finish(call, std::nullopt);
+        });
+}
+
+/// The container may have moved. But a second request would block another thread of a slow Patroni.
+void ContainerReads::fail(Running call, Error error) {
+    if (error.kind != ErrorKind::timeout || error.delivery == Delivery::not_sent) {
+        return finish(call, std::nullopt);
+    }
+    error.endpoint = call->container.display_name() + ", " + error.endpoint.raw();
+    finish(call, std::move(error));
+}
+
+void ContainerReads::finish(Running call, Answer answer) {
+    Callback<void(Answer)> done = std::move(call->done);
+    calls_.erase(call);
+    done(std::move(answer));
+}
+
+}  // namespace patroni
