@@ -43,10 +43,6 @@ struct Keepalive {
 };
 void enable_keepalive(int socket, const Keepalive& times);
 
-/// Keeps the next few bytes until `shutdown`, so that one segment has them and the end of the
-/// stream.
-void hold_until_shutdown(int socket);
-
 /// Acknowledges the next received data without a delay.
 void acknowledge_at_once(int socket);
 

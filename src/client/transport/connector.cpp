@@ -102,7 +102,9 @@ void Connector::connect_next() {
     }
     // Otherwise a request in two segments, and resuming a TLS 1.2 session, would wait 40 ms for a
     // delayed ACK.
-    socket_->set_option(boost::asio::ip::tcp::no_delay(true), ec);
+    if (!sends_one_segment) {
+        socket_->set_option(boost::asio::ip::tcp::no_delay(true), ec);
+    }
     // The callback of an attempt that timed out still comes.
     socket_->async_connect(endpoint, [self = shared_from_this(), attempt = next_](auto result) {
         if (self->phase_ == Phase::connecting && self->next_ == attempt) {

@@ -18,6 +18,9 @@ namespace patroni::transport {
 
 using http_protocol::HttpExchange;
 
+/// Every host accepts TCP segments of this size.
+constexpr std::size_t k_smallest_segment = 536;
+
 HttpCall::HttpCall(ClientCore& core, std::weak_ptr<void> core_alive, Call call,
                    HttpExchange exchange, Callback<void(Result<http_protocol::Response>)> done,
                    std::uint64_t number)
@@ -90,6 +93,8 @@ void HttpCall::connect() {
     connector_->on_reached = call_.on_reached;
     connector_->tcp_limit = call_.deadlines.tcp;
     connector_->name_limit = call_.deadlines.name;
+    connector_->sends_one_segment = !call_.keep_alive && !call_.origin.tls && !call_.origin.way &&
+                                    exchange_.unsent().size() <= k_smallest_segment;
     connector_->start([self = shared_from_this()](Result<std::unique_ptr<Stream>> stream) {
         if (stream && self->call_.may_send && !self->call_.may_send()) {
             self->cancel();

@@ -22,7 +22,7 @@ IoResult result_of(ssize_t count, Io when_blocked) {
 }  // namespace
 
 SocketStream::~SocketStream() {
-    if (socket_.is_open()) {
+    if (socket_.is_open() && !has_peer_ended_) {
         ::shutdown(socket_.native_handle(), SHUT_RDWR);
     }
 }
@@ -40,8 +40,8 @@ void SocketStream::cancel_waits() {
 }
 
 void SocketStream::write_last(std::string_view bytes) {
-    hold_until_shutdown(socket_.native_handle());
-    write_some(bytes);
+    ::send(socket_.native_handle(), bytes.data(), bytes.size(),
+           MSG_DONTWAIT | MSG_NOSIGNAL | MSG_MORE);
     boost::system::error_code ignored;
     socket_.shutdown(boost::asio::socket_base::shutdown_send, ignored);
 }
@@ -74,6 +74,7 @@ IoResult PlainStream::read_some(char* data, std::size_t size) {
         result_of(::recv(socket().native_handle(), data, size, MSG_DONTWAIT), Io::want_read);
     if (result.state == Io::done && result.bytes == 0) {
         result.state = Io::eof;
+        on_end_of_data();
     }
     return result;
 }

@@ -72,7 +72,8 @@ public:
 class SocketStream : public Stream {
 public:
     explicit SocketStream(boost::asio::ip::tcp::socket socket) : socket_(std::move(socket)) {}
-    /// Ends the connection even if a child process has inherited the descriptor.
+    /// Ends the connection even if a child process has inherited the descriptor, unless the peer
+    /// has ended it.
     ~SocketStream() override;
 
     boost::asio::ip::tcp::socket& socket() noexcept { return socket_; }
@@ -84,8 +85,12 @@ public:
     void enable_keepalive() override;
     Callback<std::error_code()> release() override;
 
+protected:
+    void on_end_of_data() noexcept { has_peer_ended_ = true; }
+
 private:
     boost::asio::ip::tcp::socket socket_;
+    bool has_peer_ended_ = false;
 };
 
 class PlainStream final : public SocketStream {
