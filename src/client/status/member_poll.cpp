@@ -35,6 +35,8 @@ constexpr std::chrono::milliseconds k_time_after_slow_source{500};
 /// For the responses of all members: 60,000 with 2 kB each.
 constexpr std::size_t k_budget_bytes = std::size_t{128} * 1024 * 1024;
 constexpr std::size_t k_min_batch = 8;
+/// Within this part of the time, a batch waits until connections are free for it.
+constexpr int k_pacing_percent = 25;
 /// After a longer time, a cluster may have had a leader without a promotion.
 constexpr std::chrono::minutes k_max_leaderless_gap{10};
 
@@ -172,6 +174,7 @@ void MemberPoll::restart(Result<Discovery> listed, Callback<void(std::optional<E
 void MemberPoll::cancel() {
     is_cancelled_ = true;
     source_timer_.cancel();
+    next_batch_.cancel();
     for (auto& operation : operations_) {
         operation.cancel();
     }
@@ -332,6 +335,7 @@ void MemberPoll::query_members() {
     observations_.assign(count, {});
     has_ended_.assign(count, false);
     pending_ = count;
+    paces_until_ = part_of(request_.deadline, k_pacing_percent);
     query_batch(0, part_of(request_.deadline, k_members_percent));
 }
 
@@ -363,11 +367,20 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
                 on_observation(index, std::move(seen));
             }));
     }
-    if (next < count) {
-        operations_.push_back(dispatcher_.http().wait(
-            std::chrono::milliseconds(0),
-            [this, owner = owner_.lock(), next, deadline] { query_batch(next, deadline); }));
+    unqueried_ = count - next;
+    if (unqueried_ > 0) {
+        const auto pause =
+            has_free_connections()
+                ? std::chrono::milliseconds(0)
+                : std::chrono::ceil<std::chrono::milliseconds>(paces_until_ - steady_now());
+        next_batch_ = dispatcher_.http().wait(
+            pause, [this, owner = owner_.lock(), next, deadline] { query_batch(next, deadline); });
     }
+}
+
+/// Thousands of waiting requests would only take memory, and push the others out of the caches.
+bool MemberPoll::has_free_connections() const {
+    return pending_ - unqueried_ <= dispatcher_.http().max_connections();
 }
 
 rest::MemberAccess MemberPoll::access(std::size_t index, transport::SteadyTime deadline) const {
@@ -410,6 +423,8 @@ void MemberPoll::on_observation(std::size_t index, observe::Observation&& seen) 
     has_ended_[index] = true;
     if (--pending_ == 0) {
         on_all_observed();
+    } else if (unqueried_ > 0 && has_free_connections()) {
+        std::exchange(next_batch_, {}).cancel();  // That ends its wait.
     }
 }
 

@@ -118,6 +118,7 @@ private:
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);
+    bool has_free_connections() const;
     transport::SteadyTime deadline_for(const RosterEntry& member,
                                        transport::SteadyTime of_all) const;
     std::optional<HostPort> postgres_of(const RosterEntry& member) const;
@@ -151,6 +152,9 @@ private:
     std::vector<observe::Observation> observations_;
     std::vector<bool> has_ended_;
     std::size_t pending_ = 0;
+    std::size_t unqueried_ = 0;  ///< Of the pending members.
+    transport::SteadyTime paces_until_{};
+    Operation next_batch_;
     std::size_t spare_seeds_ = 0;  ///< The last members, from `query_spare_seeds`.
     std::map<Origin, observe::Observation> earlier_;       ///< From before `restart`.
     std::map<Origin, observe::Observation> before_merge_;  ///< See `merge_seed_responses`.

@@ -74,6 +74,10 @@ const Log& HttpClient::log() const {
     return core_->options().log;
 }
 
+std::size_t HttpClient::max_connections() const {
+    return core_->options().max_connections;
+}
+
 void HttpClient::log_request(RequestEvent request) const {
     core_->log_request(std::move(request));
 }

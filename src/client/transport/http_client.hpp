@@ -156,6 +156,7 @@ public:
 
     boost::asio::io_context& context() const;
     const Log& log() const;
+    std::size_t max_connections() const;
     /// For a request that does not use HTTP.
     void log_request(RequestEvent request) const;
 
