@@ -131,6 +131,9 @@ std::optional<double> python_float(const Value& value) {
 }
 
 std::optional<std::int64_t> parse_int(const Value& value, std::string_view base_unit) {
+    if (const std::int64_t* number = value.if_int()) {
+        return *number;
+    }
     const std::string whole = scalar_text(value);
     const std::string_view text = trim(whole);
     auto [number, rest] = parse_c_integer(text);

@@ -29,18 +29,23 @@ std::optional<Lsn> leader_position(const MemberStatus& status) {
     return status.role == Role::standby_leader ? status.standby_position() : status.location;
 }
 
+struct Leader {
+    std::size_t index = 0;
+    bool has_synchronous_standby = false;
+};
+
 /// In a split brain, a primary with standbys comes first.
-std::map<ScopeAndIdentifier, std::size_t> find_leaders(
-    const std::vector<Observation>& observations) {
-    std::map<ScopeAndIdentifier, std::size_t> leaders;
+std::map<ScopeAndIdentifier, Leader> find_leaders(const std::vector<Observation>& observations) {
+    std::map<ScopeAndIdentifier, Leader> leaders;
     for (std::size_t index = 0; index < observations.size(); ++index) {
         const auto& status = observations[index].answer;
         if (!status || !leader_position(*status)) {
             continue;
         }
-        std::size_t& leader = leaders.try_emplace(cluster_of(*status), index).first->second;
-        if (observations[leader].answer->replication.empty()) {
-            leader = index;
+        const Leader next{index, std::ranges::any_of(status->replication, observe::is_synchronous)};
+        Leader& leader = leaders.try_emplace(cluster_of(*status), next).first->second;
+        if (observations[leader.index].answer->replication.empty()) {
+            leader = next;
         }
     }
     return leaders;
@@ -49,9 +54,6 @@ std::map<ScopeAndIdentifier, std::size_t> find_leaders(
 /// Patroni before 3.2 does not report its name, and only a DCS as the source supplies it.
 bool may_wait_for(const MemberStatus& primary, const MemberStatus& standby,
                   const RosterEntry& member) {
-    if (std::ranges::none_of(primary.replication, observe::is_synchronous)) {
-        return false;
-    }
     const auto name = standby.name ? standby.name : observe::patroni_name(member);
     return !name || waits_for(primary, *name);
 }
@@ -161,7 +163,7 @@ std::vector<ProgressQuestion> sample_replicas(const Census& census,
         if (found == leaders.end()) {
             continue;
         }
-        const MemberStatus& leader = *observations[found->second].answer;
+        const MemberStatus& leader = *observations[found->second.index].answer;
         const Origin& api = *members[index].api;
         samples.insert(earlier.extract(api));
         ReplicaSampler& own = samples[api];
@@ -175,13 +177,14 @@ std::vector<ProgressQuestion> sample_replicas(const Census& census,
             continue;
         }
         const std::uint64_t lag_limit = lag_limit_of(members[index], census);
-        replica.notes.is_awaited = may_wait_for(leader, *replica.answer, members[index]);
+        replica.notes.is_awaited = found->second.has_synchronous_standby &&
+                                   may_wait_for(leader, *replica.answer, members[index]);
         begin_round(replica, own, has_fresh_commit(sample));
         note_progress(replica, own, lag_limit);
         if (replica.notes.is_progress_in_doubt) {
             questions.push_back({index, index, lag_limit});
         } else if (seems_ahead(replica, sample, leader)) {
-            questions.push_back({.replica = index, .asked = found->second});
+            questions.push_back({.replica = index, .asked = found->second.index});
         }
     }
     return questions;

@@ -102,7 +102,7 @@ void check_candidates(ClusterStatus& cluster, const observe::PublishedView& publ
     const PromotionRules rules(cluster, published, max_lag);
     const bool can_take_lock = !cluster.has_problem(problem_kind::store_unwritable);
     for (MemberHealth& member : cluster.members) {
-        if (!cluster.is_led_by(member.name)) {
+        if (member.name != cluster.primary && member.name != cluster.standby_leader) {
             member.obstacle = rules.obstacle(member);
             if (member.obstacle.empty() && !can_take_lock) {
                 member.obstacle = "cannot take the leader lock while the DCS rejects writes";

@@ -10,10 +10,10 @@ namespace {
 
 /// False for an address that is left from a stopped member or pod, and can be in use again. The
 /// loopback address of a member on another host is `misconfigured` instead.
-bool has_current_address(const MemberHealth& member) {
-    return observe::published_postgres(member) && member.discovered.api &&
-           member.role != Role::gone && (!member.pod || member.role_source == FactSource::live) &&
-           (!is_local_host(observe::published_postgres(member)->host) ||
+bool is_current_address(const HostPort& postgres, const MemberHealth& member) {
+    return member.discovered.api && member.role != Role::gone &&
+           (!member.pod || member.role_source == FactSource::live) &&
+           (!is_local_host(postgres.host) ||
             is_local_host(observe::published_api(member)->address.host));
 }
 
@@ -53,14 +53,16 @@ void add_sharing_members(const std::vector<const MemberHealth*>& members, Proble
 Problems find_shared_addresses(const ClusterStatus& cluster) {
     std::map<HostPort, std::vector<const MemberHealth*>> by_address;
     for (const MemberHealth& member : cluster.members) {
-        if (has_current_address(member)) {
-            const HostPort postgres = *observe::published_postgres(member);
-            by_address[{host_key(postgres.host), postgres.port}].push_back(&member);
+        const auto postgres = observe::published_postgres(member);
+        if (postgres && is_current_address(*postgres, member)) {
+            by_address[{host_key(postgres->host), postgres->port}].push_back(&member);
         }
     }
     Problems problems;
     for (const auto& [address, members] : by_address) {
-        add_sharing_members(members, problems);
+        if (members.size() > 1) {
+            add_sharing_members(members, problems);
+        }
     }
     return problems;
 }
