@@ -35,6 +35,8 @@ public:
     static constexpr std::size_t max_key_size = static_cast<std::size_t>(-1);
     static constexpr std::size_t max_string_size = static_cast<std::size_t>(-1);
 
+    explicit Builder(const TakeObject* take) : take_(*take) {}
+
     Value root() { return std::move(values_.front()); }
 
     bool on_document_begin(error_code&) { return true; }
@@ -61,7 +63,13 @@ public:
         values_.resize(first_value);
         keys_.resize(first_key);
         make_keys_unique(object);
-        return push(std::move(object), error);
+        if (!push(std::move(object), error)) {
+            return false;
+        }
+        if (take_ && take_(values_.back())) {
+            values_.back() = nullptr;
+        }
+        return true;
     }
 
     bool on_key_part(Text part, std::size_t, error_code&) {
@@ -119,6 +127,7 @@ private:
     /// Enough for the usual responses of Patroni.
     static constexpr std::size_t k_usual_stack = 32;
 
+    const TakeObject& take_;
     boost::container::small_vector<Value, k_usual_stack> values_;
     boost::container::small_vector<std::string, k_usual_stack> keys_;
     std::string partial_;
@@ -167,9 +176,13 @@ void make_keys_unique(Value::Object& fields) {
 }
 
 Result<Value> parse_json(std::string_view text) {
+    return parse_json(text, nullptr);
+}
+
+Result<Value> parse_json(std::string_view text, const TakeObject& take) {
     json::parse_options options;
     options.max_depth = max_json_depth;
-    json::basic_parser<Builder> parser(options);
+    json::basic_parser<Builder> parser(options, &take);
     error_code error;
     std::size_t used = parser.write_some(false, text.data(), text.size(), error);
     if (error == json::error::too_deep) {

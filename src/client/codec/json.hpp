@@ -3,6 +3,7 @@
 #include <patroni/types/result.hpp>
 #include <patroni/types/value.hpp>
 
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -12,6 +13,11 @@ namespace patroni::codec {
 /// 32 levels or four million values. Messages never include the text, which can contain
 /// credentials.
 Result<Value> parse_json(std::string_view text);
+
+/// Returns true if it has taken what it needs of an object. The document then has null instead.
+using TakeObject = std::function<bool(const Value& object)>;
+/// The same for a long list, whose elements need not all be in memory.
+Result<Value> parse_json(std::string_view text, const TakeObject& take);
 
 enum class JsonStyle {
     line,    ///< One line without spaces, in UTF-8.

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <tuple>
 #include <utility>
@@ -90,7 +91,8 @@ bool is_temporary(ErrorKind kind) {
 
 void sort_members(Discovery& discovery) {
     sort_by(discovery.members, [](const DiscoveredMember& member) {
-        return std::make_tuple(member.scope.value_or(""), member.display_name(), member.api);
+        return std::make_tuple(member.scope.value_or(""), member.display_name(),
+                               std::cref(member.api));
     });
 }
 

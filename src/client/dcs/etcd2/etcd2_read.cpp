@@ -9,24 +9,15 @@
 namespace patroni::dcs::etcd2 {
 namespace {
 
-constexpr int k_max_depth = 32;
-
-/// Directories are no keys.
-void add_keys(const Value& node, Snapshot& snapshot, int depth) {
-    const Value* children = node.find("nodes");
-    if (children != nullptr && children->if_array() != nullptr) {
-        if (depth < k_max_depth) {
-            for (const auto& child : *children->if_array()) {
-                add_keys(child, snapshot, depth + 1);
-            }
-        }
-        return;
-    }
+/// Returns false for a directory, which has no value.
+bool add_key(const Value& node, std::vector<Entry>& entries) {
     const std::string* key = codec::find_text(node, "key");
     const std::string* value = codec::find_text(node, "value");
-    if (key != nullptr && value != nullptr) {
-        snapshot.entries.push_back({*key, *value, revision_of(node)});
+    if (key == nullptr || value == nullptr) {
+        return false;
     }
+    entries.push_back({*key, *value, revision_of(node)});
+    return true;
 }
 
 }  // namespace
@@ -40,19 +31,17 @@ http_protocol::Request ReadTree::start() {
 }
 
 Step ReadTree::resume(const http_protocol::Response& response) {
-    if (missing_ == Missing::empty && error_code(response) == k_key_not_found) {
-        return store_state(response);
-    }
+    Snapshot snapshot = store_state(response);
     if (response.status != 200) {
-        return explain(response, path_);
+        const bool is_empty = missing_ == Missing::empty && error_code(response) == k_key_not_found;
+        return is_empty ? Step(std::move(snapshot)) : Step(explain(response, path_));
     }
-    auto document = codec::parse_json(response.body);
+    auto document = codec::parse_json(
+        response.body, [&](const Value& node) { return add_key(node, snapshot.entries); });
     if (!document || document->find("node") == nullptr) {
         return Refusal{undecodable(response, document ? "" : document.error().message), false,
                        true};
     }
-    Snapshot snapshot = store_state(response);
-    add_keys(*document->find("node"), snapshot, 0);
     std::ranges::sort(snapshot.entries, {}, &Entry::key);
     return snapshot;
 }
