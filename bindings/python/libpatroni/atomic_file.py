@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import os
-import tempfile
+lazy import tempfile
 
 from .errors import ConfigurationError
 

@@ -6,6 +6,7 @@ import abc
 import contextlib
 import fcntl
 import os
+import select
 import selectors
 import socket
 import sys
@@ -89,8 +90,13 @@ class Stream(Channel):
 
     def send(self, line: bytes) -> None:
         with self._lock:
-            self._unsent += line
-            self._wake_up()
+            # A pipe takes so short a line completely or not at all. So a KeyboardInterrupt can neither tear it, nor have it sent twice.
+            if len(line) <= select.PIPE_BUF and not self._unsent and not self._is_closed:
+                with contextlib.suppress(OSError):  # The thread that reads tries again, and handles the error.
+                    line = line[os.write(self._input, line):]
+            if line:
+                self._unsent += line
+                self._wake_up()
 
     def stop(self) -> None:
         with self._lock:

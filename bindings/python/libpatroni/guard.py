@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import contextlib
-import inspect
 import os
 import time
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
+lazy import inspect
 
 from .base import BaseMonitor, check_age_limit, check_pooler
 from .errors import PatroniError

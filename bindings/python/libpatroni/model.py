@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import functools
 import os
 import re
 from collections.abc import Mapping, Sequence
@@ -26,8 +27,13 @@ if TYPE_CHECKING:
 
 def known_fields[T](kind: type[T], fields: Mapping[str, Any], **others: Any) -> T:
     """Returns an object of the dataclass `kind` with its known `fields`. `others` override them."""
-    names = {field.name for field in dataclasses.fields(kind)}  # type: ignore[arg-type]
-    return kind(**{**{name: value for name, value in fields.items() if name in names}, **others})
+    names = _field_names(kind)  # type: ignore[arg-type]
+    return kind(**{name: value for name, value in fields.items() if name in names} | others)
+
+
+@functools.cache
+def _field_names(kind: type) -> frozenset[str]:
+    return frozenset(field.name for field in dataclasses.fields(kind))
 
 
 @dataclass(frozen=True)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import concurrent.futures
+import contextlib
 import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -140,7 +141,8 @@ class Monitor(BaseMonitor, Changes[Outcome]):
     def _wait[T](self, request: Request[T], limit: float) -> T:
         future = self._follower.send(request)
         try:
-            concurrent.futures.wait([future], limit)
+            with contextlib.suppress(TimeoutError):
+                future.exception(limit)  # Only waits.
             if not future.done():
                 raise self._overdue(limit)
             return future.result()

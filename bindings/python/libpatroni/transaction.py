@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import asyncio
-import inspect
 import random
 import time
 from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
+lazy import asyncio
+lazy import inspect
 
 from .attempt import Attempt
 from .errors import ConfigurationError
