@@ -156,7 +156,7 @@ class BaseMonitor:
         read = partial(self._follower.selection, is_for_writes=target == "primary", backend_port=backend_port)
         age_limit = "off" if max_lag_seconds == math.inf else max_lag_seconds  # JSON has no infinity.
         return Request("select", read, wait=wait, target=target, max_lag_seconds=age_limit, max_lag_bytes=max_lag_bytes, tags=tags, names=names,
-                       or_primary=or_primary, scope=scope or own, group=group, backend_port=backend_port, pooler=pooler or None)
+                       or_primary=or_primary, scope=scope or own, group=group, backend_port=backend_port, pooler=pooler or None, reuse=True)
 
     def _status[T](self, convert: Callable[[Mapping[str, Any]], T]) -> Request[T]:
         own = self._follower.scope

@@ -15,6 +15,7 @@ from concurrent.futures import Future
 from typing import Any
 
 from .channel import SILENCE_LIMIT, Channel, Unresponsive
+from .deadlines import Deadlines
 from .errors import ConfigurationError, PatroniError, error_from
 from .fork import notice_fork, register, registered
 from .greenlets import ProcessEvent, halt_if_inherited
@@ -83,6 +84,10 @@ class Follower:
         self.clusters: dict[Key, Cluster] = {}
         self._cleared: dict[tuple[Any, ...], int] = {}
         self._permission = WritePermission()
+        #: It is replaced whenever the answers to earlier calls of `select` must no longer be reused.
+        self.epoch = object()
+        #: The thread that checks the links sees each one in time if it is more than LINK_CHECK_INTERVAL ahead.
+        self.deadlines = Deadlines()
         self._watched: weakref.WeakSet[Watched] = weakref.WeakSet()
         self._hung_reads = HungReads(self._hung_read_limit, self._closing, self._report_hung) if self._hung_read_limit else None
 
@@ -213,7 +218,18 @@ class Follower:
         behind_pooler = HostPort(postgres["host"], postgres["port"]) if backend_port or address != postgres else None
         return Selection(address["host"], address["port"], response["generation"], Member.from_fields(response["member"]),
                          response["scope"], response["group"], is_for_writes, self.run, self.lifetimes.of(response["scope"]),
-                         response.get("checks_identity", False), address.get("ip"), behind_pooler, postgres.get("ip"))
+                         response.get("checks_identity", False), address.get("ip"), behind_pooler, postgres.get("ip"),
+                         response.get("last_generation", 0), response.get("system_identifier"))
+
+    def may_reuse(self, selection: Selection, epoch: object) -> bool:
+        """By the rules in docs/contributors/follow-protocol.md, "Reuse an answer". `epoch` is the one from before the question."""
+        notice_fork()
+        channel = self._channel
+        return channel is not None and not channel.has_unhandled_output() and epoch is self.epoch and self.is_current(selection)
+
+    def is_expected_server(self, selection: Selection, identifier: str) -> bool:
+        """Whether a new connection needs no `identity_check`."""
+        return identifier == selection._system_identifier and not self._has_run_ended and self.is_current(selection)
 
     def identity_check(self, selection: Selection, identifier: str) -> Request[None]:
         """Returns a request that fails unless a new connection may be used."""
@@ -276,12 +292,17 @@ class Follower:
             with contextlib.suppress(PatroniError):  # This error must not hide the reported one.
                 self.send(Request("report", lambda _: None, is_repeatable=False, scope=scope, group=group, target=target, sqlstate=sqlstate,
                                   postgres=_address_of(selection), generation=generation))
+        self.epoch = object()  # After the report, so that no answer from before it is reused.
 
     def _check_links(self) -> None:
-        while not self._closing.wait(LINK_CHECK_INTERVAL):
-            for watched in self._all(self._watched):
-                watched.check_link()
-            self._check_permission()
+        due = time.monotonic() + LINK_CHECK_INTERVAL
+        while not self._closing.wait(min(due, self.deadlines.cut_overdue()) - time.monotonic()):
+            if time.monotonic() >= due:
+                for watched in self._all(self._watched):
+                    watched.check_link()
+                self._check_permission()
+                due = time.monotonic() + LINK_CHECK_INTERVAL
+        self.deadlines.close()
 
     def _check_permission(self) -> None:
         """Waits for a permission that ends before the next check, and closes its connections unless it was renewed."""
@@ -382,6 +403,7 @@ class Follower:
             with self._lock:
                 self._channel = None
                 self._has_run_ended = True
+                self.epoch = object()
             self._permission.on_process_ended()
             end = channel.end(is_hung=is_hung)
             halt_if_inherited(process)
@@ -418,6 +440,8 @@ class Follower:
         elif kind == "alive":
             self._permission.on_alive(time_from(line["at"]), line.get("write_permission"))
             self._log_store_warning(line.get("why") or "")
+        elif kind == "reselect":
+            self.epoch = object()
         elif self.scope and line["scope"] != self.scope:
             return
         elif kind == "clear":

@@ -192,6 +192,10 @@ class Selection:
     _behind_pooler: HostPort | None = dataclasses.field(default=None, repr=False)
     #: Like `ip`, for PostgreSQL.
     _postgres_ip: str | None = dataclasses.field(default=None, repr=False)
+    #: A pool can open a connection with each generation up to this one.
+    _last_generation: int = dataclasses.field(default=0, repr=False, compare=False)
+    #: The result of the identity query that patctl has accepted in advance.
+    _system_identifier: str | None = dataclasses.field(default=None, repr=False, compare=False)
 
     @property
     def _is_behind_pooler(self) -> bool:

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import contextlib
-import threading
+import dataclasses
+import itertools
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
 from .base import may_use_pooler
+from .deadlines import CLOSED
 from .errors import PatroniError
-from .greenlets import ProcessEvent
 from .identity import read_async_identifier, read_identifier
 from .model import Selection
 
@@ -28,6 +29,16 @@ class UnconfirmedServer(PatroniError):
     """patctl has not confirmed that a connection has reached the cluster. Select again, and report nothing."""
 
 
+@dataclasses.dataclass(frozen=True)
+class _Answer:
+    """The last selection of patctl. Each further connection takes the next generation."""
+
+    selection: Selection
+    #: That of the Follower, from before the question.
+    epoch: object
+    generations: itertools.count[int]
+
+
 class PoolSelector:
     """Belongs to one pool, and to one cluster. `arguments` are those of `Monitor.select`. The async functions need an AsyncMonitor."""
 
@@ -38,18 +49,25 @@ class PoolSelector:
         self._lifetime = monitor._follower.lifetimes.of(arguments.get("scope"))
         #: Why the last connection was not confirmed, or "".
         self._rejection = ""
+        self._answer: _Answer | None = None
 
     def select(self, wait: float) -> Selection:
-        """Like `Monitor.select`. Raises PatroniError (not_found) after the cluster was forgotten."""
+        """Like `Monitor.select`, without a question while the last answer holds. Raises PatroniError (not_found) after the cluster was forgotten."""
+        if selection := self._reuse_answer():
+            return selection
+        epoch = self.monitor._follower.epoch
         with self._selecting():
             selection = self.monitor.select(**{**self._arguments, "wait": wait})
-        return self._bind(selection)
+        return self._bind(selection, epoch)
 
     async def select_async(self, wait: float) -> Selection:
         """Like `select`."""
+        if selection := self._reuse_answer():
+            return selection
+        epoch = self.monitor._follower.epoch
         with self._selecting():
             selection = await self.monitor.select(**{**self._arguments, "wait": wait})
-        return self._bind(selection)
+        return self._bind(selection, epoch)
 
     def admit(self, guard: Guard, connection: Any, wait: float) -> None:
         """Watches a new connection, and checks its server. Otherwise closes it, and raises UnconfirmedServer or an error of the driver.
@@ -61,7 +79,8 @@ class PoolSelector:
                 with guard.connecting(), self._limiting(guard, wait):
                     identifier = read_identifier(connection)
                 with self._confirming():
-                    self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
+                    if not self.monitor._follower.is_expected_server(guard.selection, identifier):
+                        self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
             on_error.pop_all()
 
     async def admit_async(self, guard: Guard, connection: Any, wait: float) -> None:
@@ -77,8 +96,16 @@ class PoolSelector:
                 with guard.connecting(), self._limiting(guard, wait):
                     identifier = await read_async_identifier(connection)
                 with self._confirming():
-                    await self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
+                    if not self.monitor._follower.is_expected_server(guard.selection, identifier):
+                        await self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
             on_error.pop_all()
+
+    def _reuse_answer(self) -> Selection | None:
+        if answer := self._answer:
+            generation = next(answer.generations)
+            if generation <= answer.selection._last_generation and self.monitor._follower.may_reuse(answer.selection, answer.epoch):
+                return dataclasses.replace(answer.selection, generation=generation)
+        return None
 
     @contextlib.contextmanager
     def _selecting(self) -> Iterator[None]:
@@ -95,47 +122,36 @@ class PoolSelector:
 
     @contextlib.contextmanager
     def _limiting(self, guard: Guard, wait: float) -> Iterator[None]:
-        """Cuts the socket when the time is over, which wakes every driver. A cancel request would wait for the same server."""
-        selection, done = guard.selection, ProcessEvent()
-        limit = min(max(wait, MIN_TIME_FOR_IDENTIFIER), threading.TIMEOUT_MAX)
+        selection, watched, limit = guard.selection, guard._watched, max(wait, MIN_TIME_FOR_IDENTIFIER)
+        if not watched:  # The driver has closed the connection, so the query fails immediately.
+            yield
+            return
         reason = (f"{selection.host}:{selection.port} has accepted the login, but has not sent its system identifier within {limit:.0f} s. "
                   "Check whether the server is hung, or its PgBouncer is paused")
-
-        def cut_when_late() -> None:
-            if not done.wait(limit) and guard._watched:
-                guard._watched.cut(reason)
-
-        timer = threading.Thread(target=cut_when_late, name="libpatroni identity", daemon=True)
-        timer.start()
         try:
-            yield
+            with self.monitor._follower.deadlines.limiting(watched, limit, reason):
+                yield
         except Exception:
-            if not _was_cut_for(guard, reason):
+            if watched.why_cut not in (reason, CLOSED):
                 raise
-        finally:
-            done.set()
-            timer.join()
-        if _was_cut_for(guard, reason):
-            self._rejection = reason
-            raise UnconfirmedServer(reason, "timeout")
+        if watched.why_cut in (reason, CLOSED):
+            self._rejection = watched.why_cut
+            raise UnconfirmedServer(watched.why_cut, "timeout")
 
     @contextlib.contextmanager
     def _confirming(self) -> Iterator[None]:
         try:
             yield
         except PatroniError as error:
-            self._rejection = error.message
+            self._rejection, self._answer = error.message, None
             raise UnconfirmedServer(error.message, "conflict") from error
         self._rejection = ""
 
-    def _bind(self, selection: Selection) -> Selection:
+    def _bind(self, selection: Selection, epoch: object) -> Selection:
         self._lifetime = selection._lifetime
+        self._answer = _Answer(selection, epoch, itertools.count(selection.generation + 1))
         return selection
 
     def _refuse_if_forgotten(self) -> None:
         if scope := self._lifetime.forgotten_scope:
             raise PatroniError(f'the cluster "{scope}" of this pool was forgotten. Create a new pool', "not_found")
-
-
-def _was_cut_for(guard: Guard, reason: str) -> bool:
-    return guard._watched is not None and guard._watched.why_cut == reason

@@ -51,7 +51,9 @@ for line in sys.stdin:
         continue
     if KIND == "crashes" and STARTS == 1:
         os._exit(3)
-    if request["ask"] == "select" and KIND == "finds_nothing":
+    if "reuse" in request and KIND == "lacks_reuse":
+        send(event="answer", id=request["id"], error={"kind": "config", "message": '"reuse" is not a field here: expected id, ask'})
+    elif request["ask"] == "select" and KIND == "finds_nothing":
         time.sleep(request["wait"])
         send(event="answer", id=request["id"], error={"kind": "timeout", "message": "pg1 is a replica", "delivery": "answered"})
     elif request["ask"] == "select":

@@ -3,6 +3,7 @@
 import concurrent.futures
 import contextlib
 import functools
+import threading
 
 import pytest
 import test_statement_errors as pools
@@ -13,6 +14,7 @@ from test_statement_errors import LOGIN, Client, error_of, psycopg
 from libpatroni import Monitor, PatroniError, is_retryable
 from libpatroni.identity import read_identifier
 from libpatroni.psycopg_pool import AsyncConnectionPool, ConnectionPool
+from libpatroni.sqlalchemy import follow
 
 NAME = "SELECT current_setting('cluster_name')"
 
@@ -74,9 +76,42 @@ def name_of(pool):
 
 
 def record_identifiers(monitor):
-    identifiers, check = set(), monitor._follower.identity_check
-    monitor._follower.identity_check = lambda selection, identifier: identifiers.add(identifier) or check(selection, identifier)
+    identifiers, check = set(), monitor._follower.is_expected_server
+    monitor._follower.is_expected_server = lambda selection, identifier: identifiers.add(identifier) or check(selection, identifier)
     return identifiers
+
+
+def record_questions(monitor):
+    asked, send = [], monitor._follower.send
+    monitor._follower.send = lambda request: asked.append(request._fields["ask"]) or send(request)
+    return asked
+
+
+def test_the_expected_server_needs_no_question(client):
+    asked = record_questions(client.monitor)
+    assert name_of(client.open()) == "demo"
+    assert set(asked) == {"select"}
+
+
+def test_a_new_connection_needs_no_question_and_no_thread(primary, patctl, monkeypatch):
+    engine = pools.sqlalchemy.create_engine("postgresql+psycopg://", connect_args=LOGIN, poolclass=pools.sqlalchemy.NullPool)
+    with Monitor(primary.source, program=patctl) as monitor:
+        follow(engine, monitor)
+        engine.connect().close()
+        asked = record_questions(monitor)
+        monkeypatch.delattr(threading.Thread, "start")
+        for _ in range(50):
+            engine.connect().close()
+    assert len(asked) < 10  # It asks while a line of patctl is unread.
+
+
+def test_the_query_ends_when_the_monitor_is_closed(simulator, patctl):
+    with contextlib.closing(Postgres()) as hung, concurrent.futures.ThreadPoolExecutor(1) as thread, \
+            contextlib.closing(Client(pools.PsycopgEngine, simulator.source, patctl, addresses={"pg1": f"127.0.0.1:{hung.port}"})) as client:
+        attempt = thread.submit(error_of, client.open(), NAME)
+        wait_for(lambda: client.monitor._follower.deadlines._pending, 30)
+        client.monitor.close()
+        assert "the Monitor was closed" in str(attempt.result())
 
 
 def test_a_server_may_refuse_the_query(client):

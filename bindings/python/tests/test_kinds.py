@@ -42,7 +42,7 @@ VALUES = [
     ("Verdict", in_schema("status", "$defs/cluster/verdict")),
     ("WriteEvidence", in_schema("status", "$defs/cluster/write_evidence")),
     ("ClusterKind", in_schema("follow", "cluster/kind")),
-    ("EventKind", in_schema("follow", "event") - {"alive", "answer", "clear"}),  # The Monitor handles these itself.
+    ("EventKind", in_schema("follow", "event") - {"alive", "answer", "clear", "reselect"}),  # The Monitor handles these itself.
     ("OutcomeKind", in_schema("operation", "outcome/kind")),
     ("OutcomeReason", in_header("outcome", "Reason")),
     ("ErrorKind", in_header("error", "ErrorKind")),
