@@ -145,7 +145,7 @@ func checkEnums(t *testing.T, path string, node any) {
 }
 
 func checkEnum(t *testing.T, path string, values []any) {
-	handledByWatcher := []string{"alive", "answer", "clear"} // These lines never become an Event.
+	handledByWatcher := []string{"alive", "answer", "clear", "reselect"} // These lines never become an Event.
 	var texts []string
 	for _, value := range values {
 		text, isText := value.(string)

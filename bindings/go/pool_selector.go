@@ -21,7 +21,9 @@ type PoolSelector struct {
 
 	mu        sync.Mutex
 	cluster   *lifetime
-	rejection string // Why the last connection was not confirmed, or empty.
+	rejection string    // Why the last connection was not confirmed, or empty.
+	last      Selection // The result of the last call of Select.
+	epoch     uint64    // That of the Watcher, from before patctl was asked for last.
 }
 
 // NewPoolSelector takes the arguments of Select.
@@ -31,8 +33,13 @@ func (w *Watcher) NewPoolSelector(target Target, options ...SelectOption) *PoolS
 	return &PoolSelector{watcher: w, target: target, options: options, cluster: w.lifetimeOf(requestWith("select", options).Scope)}
 }
 
-// Select is Watcher.Select for a new connection. After ForgetCluster, it always returns ErrNotFound.
+// Select is Watcher.Select for a new connection. While the primary stays the same, it sends no request. After ForgetCluster, it always returns
+// ErrNotFound.
 func (p *PoolSelector) Select(ctx context.Context) (Selection, error) {
+	if selection, holds := p.reuseAnswer(); holds && ctx.Err() == nil {
+		return selection, nil
+	}
+	epoch := p.watcher.epoch.Load()
 	p.mu.Lock()
 	cluster := p.cluster
 	p.mu.Unlock()
@@ -56,9 +63,19 @@ func (p *PoolSelector) Select(ctx context.Context) (Selection, error) {
 		return Selection{}, &explained
 	}
 	if err == nil {
-		p.cluster = selection.cluster
+		p.cluster, p.last, p.epoch = selection.cluster, selection, epoch
 	}
 	return selection, err
+}
+
+// reuseAnswer follows docs/contributors/follow-protocol.md, "Reuse an answer".
+func (p *PoolSelector) reuseAnswer() (selection Selection, holds bool) {
+	p.mu.Lock()
+	p.last.Generation++
+	selection, epoch := p.last, p.epoch
+	p.mu.Unlock()
+	w := p.watcher
+	return selection, selection.Generation <= selection.lastGeneration && w.hasReadAll(time.Now()) && epoch == w.epoch.Load() && w.isConfirmed(selection)
 }
 
 // Connect calls logIn with the result of Select, and then with new selections, until that succeeds. It waits until the context's deadline, or 30 s
@@ -109,9 +126,12 @@ func (p *PoolSelector) CheckIdentity(ctx context.Context, selection Selection, q
 	if err != nil {
 		return err
 	}
-	r := requestAbout("check_identity", selection)
-	r.SystemIdentifier = identifier
-	_, run, err := p.watcher.ask(ctx, r, false)
+	run := selection.run
+	if identifier == "" || identifier != selection.systemIdentifier || !p.watcher.isConfirmed(selection) {
+		r := requestAbout("check_identity", selection)
+		r.SystemIdentifier = identifier
+		_, run, err = p.watcher.ask(ctx, r, false)
+	}
 
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -124,6 +144,7 @@ func (p *PoolSelector) CheckIdentity(ctx context.Context, selection Selection, q
 		p.rejection = ""
 		return nil
 	}
+	p.last = Selection{}
 	return &Error{Kind: ErrConflict, Message: p.rejection, Delivery: NotSent, cause: ctx.Err()}
 }
 

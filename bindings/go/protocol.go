@@ -47,6 +47,7 @@ type request struct {
 	Names       []string          `json:"names,omitempty"`
 	OrPrimary   *bool             `json:"or_primary,omitempty"`
 	Pooler      bool              `json:"pooler,omitempty"`
+	Reuse       bool              `json:"reuse,omitempty"`
 	Wait        *float64          `json:"wait,omitempty"` // Seconds.
 	Postgres    *server           `json:"postgres,omitempty"`
 	Generation  *uint64           `json:"generation,omitempty"`

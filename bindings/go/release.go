@@ -8,6 +8,9 @@ import (
 
 const sameRelease = "install both from one release"
 
+// rejectedField is how an older patctl answers the newest field of a question.
+const rejectedField = `"reuse" is not a field`
+
 // olderPatctlError is the error for output that lacks a field which this package needs.
 func olderPatctlError(delivery Delivery) *Error {
 	return &Error{Kind: ErrProtocol, Message: "patctl is older than this package: " + sameRelease, Delivery: delivery, isLasting: true}
@@ -23,7 +26,7 @@ func parseLine(text []byte) (line, *Error) {
 		return line{}, &Error{Kind: ErrProtocol, Message: message, Delivery: Answered, isLasting: true}
 	case err != nil || received.Format != format:
 		return line{}, &Error{Kind: ErrProtocol, Message: fmt.Sprintf("not a line of patctl follow: %.100q", text), Delivery: Answered}
-	case received.Cluster != nil && lacksNewestField(text):
+	case received.Cluster != nil && lacksNewestField(text), received.Error != nil && strings.Contains(received.Error.Message, rejectedField):
 		return line{}, olderPatctlError(Answered)
 	}
 	return received, nil

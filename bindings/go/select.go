@@ -128,7 +128,9 @@ type Selection struct {
 	postgresIP     string // IP differs from it if the pooler has its own host.
 	hasBackendPort bool
 
-	checksIdentity bool // False with a fake cluster or a single server.
+	checksIdentity   bool   // False with a fake cluster or a single server.
+	systemIdentifier string // The result of the identity query that patctl has accepted in advance, or empty.
+	lastGeneration   uint64 // A pool can open a connection with each generation up to this one.
 }
 
 // HasPooler reports whether Host and Port differ from the address of the member's PostgreSQL, because of Pooler or BackendPort.
@@ -166,7 +168,7 @@ func remainingWait(ctx context.Context) *float64 {
 // of ErrTimeout has the reason for each member, unless a busy machine delays the reasons beyond the deadline.
 func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOption) (Selection, error) {
 	r := requestWith("select", options)
-	r.Target = target
+	r.Target, r.Reuse = target, true
 	if err := r.checkOptions(); err != nil {
 		return Selection{}, err
 	}
@@ -215,7 +217,9 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 		Generation uint64 `json:"generation"`
 		Member     Member `json:"member"`
 
-		ChecksIdentity bool `json:"checks_identity"`
+		ChecksIdentity   bool   `json:"checks_identity"`
+		SystemIdentifier string `json:"system_identifier"`
+		LastGeneration   uint64 `json:"last_generation"`
 	}
 	if err := json.Unmarshal(answer.Answer, &selected); err != nil || selected.Postgres.Host == "" {
 		return Selection{}, &Error{Kind: ErrProtocol, Message: "patctl follow returned no address", Delivery: Answered}
@@ -231,5 +235,6 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 		Host: address.Host, Port: address.Port, IP: address.IP, Generation: selected.Generation, Member: selected.Member,
 		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), r.Target == Primary, selected.Postgres.Address},
 		postgresIP: selected.Postgres.IP, hasBackendPort: r.BackendPort != nil, maxHang: r.maxHang, checksIdentity: selected.ChecksIdentity,
+		systemIdentifier: selected.SystemIdentifier, lastGeneration: selected.LastGeneration,
 	}, nil
 }

@@ -39,6 +39,14 @@ func (w *Watcher) IsCurrent(selection Selection) bool {
 	return w.life.Err() == nil && selection.Generation > w.cleared[selection.pool].idle && selection.run >= w.run && !w.isLostInUse(selection)
 }
 
+// isConfirmed is like IsCurrent, but also false after the end of the patctl that has made the selection.
+func (w *Watcher) isConfirmed(selection Selection) bool {
+	w.mu.Lock()
+	process := w.process
+	w.mu.Unlock()
+	return process != nil && process.number == selection.run && !process.hasEnded() && w.IsCurrent(selection)
+}
+
 // isLostInUse is called with the lock held.
 func (w *Watcher) isLostInUse(selection Selection) bool {
 	if selection.cluster.hasEnded() {
@@ -145,6 +153,7 @@ func (w *Watcher) ReportError(selection Selection, err error) {
 	case process.requests <- r:
 	default: // The queue is full of other reports.
 	}
+	w.epoch.Add(1) // After the report, so that no answer from before it is reused.
 }
 
 // tlsAlert is the Op of the error that crypto/tls returns for an alert of the server.

@@ -31,6 +31,7 @@ type Watcher struct {
 	end       context.CancelFunc
 	work      sync.WaitGroup // Its goroutines.
 	lastID    atomic.Uint64
+	epoch     atomic.Uint64                // Increases whenever the answers to earlier calls of Select must no longer be reused.
 	probes    sync.Map                     // The *lastProbe of each probeKey.
 	inbox     atomic.Pointer[socket.Inbox] // That of process, for use without the lock.
 
@@ -345,6 +346,10 @@ func query[T any](ctx context.Context, w *Watcher, r request, canRepeat bool) (*
 
 // handle processes a line that is not a response.
 func (w *Watcher) handle(from *process, received line) {
+	if received.Event == "reselect" {
+		w.epoch.Add(1)
+		return
+	}
 	if w.isOtherCluster(received.Scope) {
 		return
 	}

@@ -17,7 +17,7 @@ func WhileCurrent(ctx context.Context, isCurrent func() bool, query func(context
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	hasCancelled := make(chan bool, 1)
-	go func() {
+	checks := time.AfterFunc(checkInterval, func() { // Most queries end before the first check, and need no goroutine.
 		defer cancel()
 		for isCurrent() {
 			select {
@@ -28,10 +28,10 @@ func WhileCurrent(ctx context.Context, isCurrent func() bool, query func(context
 			}
 		}
 		hasCancelled <- true
-	}()
+	})
 	err = query(ctx)
 	cancel()
-	return !<-hasCancelled && isCurrent(), err
+	return (checks.Stop() || !<-hasCancelled) && isCurrent(), err
 }
 
 // StaleMessage is for a connection that was not current after WhileCurrent.
