@@ -188,7 +188,7 @@ TEST(ReusedPort, BelongsToTheContainerThatHasRespondedLast) {
         skipped.memory.responded_at = responded_at;
         roster::Members members{primary};
         roster::Observations observations{{.answer = Error{.kind = ErrorKind::connect_refused}}};
-        roster::settle_ended_containers(members, observations, {skipped}, now);
+        roster::settle_ended_containers(members, observations, {&skipped, 1}, now);
         EXPECT_EQ(members[0].postgres.has_value(), responded_at < now);
     }
 }
