@@ -5,6 +5,7 @@
 #include "advice/survivors.hpp"
 #include "base/own_name.hpp"
 #include "base/refused.hpp"
+#include "base/sort_by.hpp"
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
@@ -73,9 +74,8 @@ std::string standby_with_lower_limits(const ClusterStatus& cluster, const Member
     const auto raised = cluster_settings::raised_limits(leader.pending_restart_reason);
     const auto found = std::ranges::find_if(cluster.members, [&](const auto& member) {
         const auto pending = cluster_settings::raised_limits(member.pending_restart_reason);
-        return !cluster.is_led_by(member.name) && std::ranges::any_of(pending, [&](auto limit) {
-            return std::ranges::count(raised, limit) == 0;
-        });
+        const auto stays = [&](auto limit) { return std::ranges::count(raised, limit) == 0; };
+        return std::ranges::any_of(pending, stays) && !cluster.is_led_by(member.name);
     });
     return found == cluster.members.end() ? "" : found->name;
 }
@@ -93,7 +93,7 @@ Result<void> check_end_of_failsafe(const ClusterStatus& cluster, const MemberHea
 Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const MemberFilter& filter) {
     auto members = cluster.successors();
     // A promotion waits until all WAL is replayed, and a long query can block the replay.
-    std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
+    sort_by(members, [&](const MemberHealth* member) {
         return std::tuple(codec::is_being_deleted(member->pod),
                           !report::paused_promotion(*member).empty(),
                           member->has_reason(problem_kind::not_streaming), member->replays_late(),
