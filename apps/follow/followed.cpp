@@ -56,8 +56,8 @@ bool Followed::forget_member(const std::string& member, const std::string& clust
 
 patctl::Options Followed::with_memory(patctl::Options program) {
     if (seeds.kind == patroni::Seeds::Kind::registrator) {
-        program.known_containers = [roster = impl_of(monitor)->roster()] {
-            return to_known(roster->known());
+        program.known_containers = [roster = impl_of(monitor)->roster()](const std::string& scope) {
+            return to_known(roster->known_for(scope));
         };
     }
     return program;

@@ -79,7 +79,7 @@ struct ConnectionOptions {
     /// The options for the source and the connection as words for another process, without the URL.
     std::vector<std::string> source_words;
     /// For the commands of `follow`: returns what its Monitor knows about registrator's containers.
-    std::function<patroni::Known()> known_containers;
+    std::function<patroni::Known(const std::string& scope)> known_containers;
 };
 
 /// What a command reads.

@@ -436,7 +436,7 @@ patroni::Known known_members(const Seeds& seeds, const Options& options, const T
     if (!options.known_containers) {
         return cached;
     }
-    return to_known(patroni::roster::merge(to_roster_state(options.known_containers()),
+    return to_known(patroni::roster::merge(to_roster_state(options.known_containers(seeds.scope)),
                                            to_roster_state(cached)));
 }
 

@@ -1,10 +1,12 @@
 #include "codec/known_file.hpp"
 
+#include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "codec/known_document.hpp"
 #include "codec/packed_cluster.hpp"
 
+#include <algorithm>
 #include <ranges>
 #include <utility>
 #include <vector>
@@ -19,6 +21,8 @@ Value description_of(const PackedCluster& cluster) {
     Value::Object fields;
     fields.emplace_back("scope", cluster.scope);
     fields.emplace_back("system_identifier", cluster.system_identifier);
+    fields.emplace_back("responded_at",
+                        std::int64_t{cluster.responded_at.time_since_epoch().count()});
     fields.emplace_back("containers",
                         Value::Array(cluster.containers.begin(), cluster.containers.end()));
     return fields;
@@ -34,10 +38,13 @@ std::string_view without_line_end(std::string_view line) {
     return line;
 }
 
-PackedCluster cluster_of_line(const Value& description, std::string_view line) {
-    PackedCluster cluster{.scope = text_field(description, "scope"),
-                          .system_identifier = text_field(description, "system_identifier"),
-                          .rows = std::string(without_line_end(line))};
+PackedCluster cluster_of_line(const Value& description, std::string_view line, WallTime now) {
+    PackedCluster cluster{
+        .scope = text_field(description, "scope"),
+        .system_identifier = text_field(description, "system_identifier"),
+        .responded_at = std::min(
+            WallTime(WallTime::duration(int_field(description, "responded_at").value_or(0))), now),
+        .rows = std::string(without_line_end(line))};
     const Value::Array& containers = list_field(description, "containers");
     cluster.containers.reserve(containers.size());
     for (const Value& container : containers) {
@@ -95,9 +102,10 @@ std::optional<RosterState> known_of_file(std::string_view text, const std::strin
         return std::nullopt;
     }
     RosterState known = known_of(*document);
+    const WallTime now = wall_now();
     for (std::size_t line = 1; has_lines && line < lines.size(); ++line) {
         known.packed.push_back(std::make_shared<const PackedCluster>(
-            cluster_of_line(list_field(*head, "packed")[line - 1], lines[line])));
+            cluster_of_line(list_field(*head, "packed")[line - 1], lines[line], now)));
     }
     return known;
 }

@@ -14,11 +14,12 @@ namespace {
 
 using Siblings = std::vector<const RosterEntry*>;
 
-/// A missing container must expire, and one that has never responded can be in another cluster.
+/// A missing container must expire, and a silent one can be forgotten or replaced.
 bool is_settled(const Siblings& containers) {
     return std::ranges::all_of(containers, [&](const RosterEntry* container) {
         return container->is_container() && container->api && !container->seen_at &&
                container->memory.cluster_source == FactSource::live &&
+               !container->memory.silent_since &&
                container->memory.system_identifier == containers.front()->memory.system_identifier;
     });
 }
@@ -29,9 +30,12 @@ PackedCluster packed_cluster(const std::string& scope, const Siblings& container
     for (const RosterEntry* container : containers) {
         cluster.containers.push_back(
             fingerprint(container->registrator_id, container->api.value_or(Origin()).address));
+        cluster.responded_at =
+            std::max(cluster.responded_at, container->memory.responded_at.value_or(WallTime()));
         cluster.rows += cluster.rows.empty() ? "" : ",";
         cluster.rows += to_json(known_row(*container));
     }
+    std::ranges::sort(cluster.containers);
     return cluster;
 }
 

@@ -68,7 +68,8 @@ struct RosterEntry {
 struct PackedCluster {
     std::string scope = {};
     std::string system_identifier = {};
-    std::vector<std::int64_t> containers = {};  ///< The `fingerprint` of each entry.
+    WallTime responded_at{};                    ///< The latest of its entries.
+    std::vector<std::int64_t> containers = {};  ///< The `fingerprint` of each entry, sorted.
     std::string rows = {};                      ///< The `known_row` of each, separated by commas.
 };
 

@@ -10,7 +10,9 @@
 #include <chrono>
 #include <iterator>
 #include <map>
+#include <memory>
 #include <ranges>
+#include <set>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
@@ -235,21 +237,36 @@ void add_older_facts(RosterEntry& member, RosterEntry&& older, WallTime now) {
     member.memory.forgotten_at = forgotten_at;
 }
 
-/// Keeps a cluster packed only if both have the same entries for it, or if `older` is empty.
-void unpack_differences(RosterState& newer, RosterState& older) {
-    if (older.members.empty() && older.packed.empty()) {
-        return;
+/// nullptr if this scope is not packed.
+std::shared_ptr<const PackedCluster> find_packed(const RosterState& known,
+                                                 const std::string& scope) {
+    const auto found = std::ranges::lower_bound(known.packed, scope, {}, &PackedCluster::scope);
+    return found != known.packed.end() && (*found)->scope == scope ? *found : nullptr;
+}
+
+/// A cluster stays packed in `newer` if `older` has the same containers for it, or none. The later
+/// responses count then. The other clusters are unpacked in both.
+void merge_packed(RosterState& newer, RosterState& older) {
+    if (newer.packed.empty()) {
+        return codec::unpack_all(older);
     }
-    const auto differs_from = [](const RosterState& other) {
-        return [&packed = other.packed](const PackedCluster& cluster) {
-            const auto same =
-                std::ranges::lower_bound(packed, cluster.scope, {}, &PackedCluster::scope);
-            return same == packed.end() ||
-                   (same->get() != &cluster && (*same)->rows != cluster.rows);
-        };
-    };
-    codec::unpack(newer, differs_from(older));
-    codec::unpack(older, differs_from(newer));
+    for (auto& cluster : newer.packed) {
+        const auto other = find_packed(older, cluster->scope);
+        if (other && other->containers == cluster->containers &&
+            other->responded_at > cluster->responded_at) {
+            cluster = other;
+        }
+    }
+    codec::unpack(older, [&](const PackedCluster& cluster) {
+        const auto other = find_packed(newer, cluster.scope);
+        return !other || other->containers != cluster.containers;
+    });
+    std::set<std::string> unpacked;
+    for (const RosterEntry& member : older.members) {
+        unpacked.insert(member.scope.value_or(""));
+    }
+    codec::unpack(newer,
+                  [&](const PackedCluster& cluster) { return unpacked.contains(cluster.scope); });
 }
 
 }  // namespace
@@ -292,7 +309,7 @@ RosterState merge(RosterState first, RosterState second) {
     if (codec::is_other_store(second.store, first.store)) {
         return first;
     }
-    unpack_differences(first, second);
+    merge_packed(first, second);
     first.members = merge_members(std::move(first.members), std::move(second.members),
                                   second.found_at, first.found_at);
     first.configs.merge(second.configs);

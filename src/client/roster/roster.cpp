@@ -152,6 +152,27 @@ std::size_t Roster::size() const {
 
 RosterState Roster::known() const {
     const std::lock_guard lock(mutex_);
+    return copy_of_all();
+}
+
+RosterState Roster::known_for(const std::string& scope) const {
+    const std::lock_guard lock(mutex_);
+    if (scope.empty()) {
+        return copy_of_all();
+    }
+    if (packed_version_ != version_) {
+        packed_ = copy_of_all();
+        codec::pack(packed_, [](const std::string&, const std::string&) { return true; });
+        packed_version_ = version_;
+    }
+    RosterState known = facts_;
+    known.members = packed_.members;
+    known.packed = packed_.packed;
+    unpack_wanted(known, scope);
+    return known;
+}
+
+RosterState Roster::copy_of_all() const {
     RosterState known = facts_;
     known.members.reserve(size());
     for (const auto& [scope, members] : by_scope_) {
@@ -339,6 +360,7 @@ void Roster::on_cluster_removed(const std::string& scope) {
 
 Result<bool> Roster::forget(std::string_view name, std::string_view scope, WallTime now) {
     const std::lock_guard lock(mutex_);
+    ++version_;
     std::vector<RosterEntry*> meant;
     std::set<std::pair<std::string, std::string>> reported;
     for (RosterEntry& absent : absent_) {
@@ -379,6 +401,7 @@ bool Roster::forget_cluster(std::string_view scope, WallTime now) {
         return false;
     }
     const std::lock_guard lock(mutex_);
+    ++version_;
     bool has_forgotten = false;
     for (auto& [own_scope, members] : by_scope_) {
         if (selects_cluster(scope, own_scope)) {

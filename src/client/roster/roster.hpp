@@ -31,6 +31,8 @@ public:
     explicit Roster(RosterState known = {}, std::string scope = {});
 
     RosterState known() const;
+    /// The same for a call about one cluster of registrator: the others are packed.
+    RosterState known_for(const std::string& scope) const;
     /// What a round needs that reads only this cluster from a DCS.
     RosterState known_cluster(const std::string& scope) const;
     /// The containers that a round for this cluster queries, if it can do without a listing of
@@ -40,7 +42,7 @@ public:
     /// Those of a cluster that the source no longer lists, including the forgotten ones.
     Members missing(const std::string& scope) const;
     std::vector<std::string> scopes() const;
-    /// It changes whenever the listed containers may have changed.
+    /// It changes whenever a container may have changed.
     std::uint64_t version() const;
     KnownStore store() const;
     /// The last known dynamic configuration; null: unknown.
@@ -69,6 +71,7 @@ private:
     void add_absent(const observe::ClusterRef& cluster);
     void set(RosterState known);
     void find_shared_scopes();
+    RosterState copy_of_all() const;
     RosterState copy_of_cluster(const std::string& scope) const;
     std::size_t size() const;
     RosterEntry& entry_of(const std::string& name, const std::string& scope, WallTime now);
@@ -80,6 +83,9 @@ private:
     std::map<std::string, Members> by_scope_;
     /// Their containers can be in any cluster, or are partners of another one.
     std::set<std::string> shared_scopes_;
+    /// The members of `packed_version_`, for `known_for`.
+    mutable RosterState packed_;
+    mutable std::uint64_t packed_version_ = 0;
     /// Members without a response in the last report, which have their name from Patroni.
     Members absent_;
 };
