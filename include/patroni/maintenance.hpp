@@ -43,7 +43,8 @@ struct MaintenanceOptions {
     Known known = {};
     /// For a program that stores the members between its runs. It returns those of one cluster; if
     /// there are none, `known` applies. It is called on the thread of the task, also during a wait.
-    /// Without it, the object remembers the members from one WaitFor to the next.
+    /// Without it, the object remembers the members from one WaitFor to the next. With registrator,
+    /// it does so for all tasks.
     std::function<Known(const Seeds&)> load_known = {};
     /// The counterpart of `load_known`: called with `Client::known` after each status.
     std::function<void(const Seeds&, const Known&)> save_known = {};

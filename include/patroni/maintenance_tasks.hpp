@@ -281,7 +281,9 @@ struct OperationPlan {
     /// True if one response is enough. The other members are then not queried.
     bool one_is_enough = false;
 
-    Cluster seen;  ///< The cluster when the plan was made.
+    /// The cluster when the plan was made. In a step of a rolling restart, it has only the leader
+    /// and the restarted member.
+    Cluster seen;
     /// The status on which the checks are based. nullopt if the action needs none.
     std::optional<ClusterStatus> status = {};
 };

@@ -140,7 +140,7 @@ void StatusReader::on_round(std::shared_ptr<Status> status, Result<StatusReport>
         roster_->remember_cluster(seeds_.scope, status->request.roster->known());
         roster_->on_report(*report, seeds_.scope);
     }
-    if (memory_->was_outdated) {
+    if (memory_->was_outdated()) {
         return start_round(status);
     }
     if (must_query_all_containers(*report)) {

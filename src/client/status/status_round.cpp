@@ -459,9 +459,9 @@ void StatusRound::end_step() {
 void StatusRound::finish(Result<StatusReport> report) {
     memory_->requests = members_.requests();
     memory_->has_skipped_containers = members_.has_skipped_containers();
-    PollMemory& poll = memory_->poll;
-    poll.needs_listing = report && may_have_skipped_member(*report, poll.only_scope);
-    memory_->was_outdated = poll.needs_listing && members_.discovery().is_excerpt;
+    memory_->has_read_source = !members_.discovery().is_excerpt;
+    memory_->poll.needs_listing =
+        report && may_have_skipped_member(*report, memory_->poll.only_scope);
     // No cluster pays for the containers that are not placed.
     if (seeds_.kind != Seeds::Kind::registrator) {
         memory_->other_requests = memory_->all_requests() -

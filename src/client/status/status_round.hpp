@@ -43,9 +43,10 @@ struct RoundMemory {
     /// Of those, the ones to no member of its report, such as a seed that is a second address.
     std::size_t other_requests = 0;
     bool has_skipped_containers = false;  ///< In the last round.
-    /// The last round has skipped the listing, but has found that it needs one. Repeat it.
-    bool was_outdated = false;
+    bool has_read_source = false;         ///< In the last round; see `Census::is_excerpt`.
 
+    /// The last round has skipped the listing, but has found that it needs one. Repeat it.
+    bool was_outdated() const { return poll.needs_listing && !has_read_source; }
     std::size_t all_requests() const;
     /// The cost of the last round for a cluster of its report. A member costs nothing if it is
     /// unreachable, or if an earlier request is still awaited.

@@ -160,7 +160,7 @@ Seeds choose_scope(Seeds seeds, const Drain& /*task*/, std::string& /*scope*/) {
 template <class Task>
 Session::Options session_options(const Task& /*task*/, const std::string& scope,
                                  const MaintenanceOptions& options, WaitMemory& memory) {
-    return {.maintenance = memory.with_monitor(options, scope)};
+    return {.maintenance = memory.for_change(options, scope)};
 }
 
 Session::Options session_options(const WaitFor& task, const std::string& scope,

@@ -41,8 +41,8 @@ public:
           done_(std::move(done)) {
         request_.uses_member_names = true;
         if (has_containers()) {
-            request_.roster =
-                std::make_shared<roster::Roster>(roster::adopt(*reads_.known, seeds.kind), scope_);
+            request_.roster = std::make_shared<roster::Roster>(
+                roster::adopt(reads_.containers->known, seeds.kind), scope_);
             memory_->poll.only_scope = scope_;
             memory_->poll.needs_listing = reads_.needs_listing;
         }
@@ -69,10 +69,14 @@ private:
             return on_report(report);
         }
         reads_.needs_listing = memory_->poll.needs_listing;
-        if (memory_->was_outdated) {
+        if (memory_->was_outdated()) {
             return start();
         }
-        *reads_.known = to_known(request_.roster->known());
+        TaskContainers& containers = *reads_.containers;
+        containers.known = to_known(request_.roster->known());
+        if (containers.save && memory_->has_read_source) {
+            std::exchange(containers.save, nullptr)(containers.known);
+        }
         reads_.has_queried_all_containers |= !memory_->has_skipped_containers;
         if (reads_.has_queried_all_containers || !may_have_skipped_member(*report, scope_)) {
             return on_report(report);
@@ -189,7 +193,8 @@ Cluster read_from_members(const Seeds& seeds, const Known& known, const MemberOp
                           const std::string& scope, std::chrono::milliseconds timeout) {
     using Clusters = std::vector<Cluster>;
     const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
-    MemberReads reads{.known = std::make_shared<Known>(known)};
+    MemberReads reads;
+    reads.containers->known = known;
     CallLoop loop(nullptr, {.log = options.log});
     auto clusters = loop.block<Clusters>(
         timeout, [&](std::chrono::milliseconds, Callback<void(Result<Clusters>)> done) {

@@ -12,6 +12,7 @@
 #include <patroni/types/result.hpp>
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -21,10 +22,16 @@ namespace patroni {
 /// The limit for one read.
 constexpr std::chrono::milliseconds k_members_timeout{2500};
 
+/// The containers of registrator, for all statuses and plans of a task. So one listing is enough.
+struct TaskContainers {
+    Known known = {};  ///< From the last read, with those that it no longer lists.
+    /// Called after the first listing of a plan, unless a status has already saved them.
+    std::function<void(const Known&)> save = {};
+};
+
 /// What the reads of one task share.
 struct MemberReads {
-    /// With registrator: the containers, including those that it may no longer list.
-    std::shared_ptr<Known> known = std::make_shared<Known>();
+    std::shared_ptr<TaskContainers> containers = std::make_shared<TaskContainers>();
     bool is_for_change = false;  ///< See `select_cluster_to_change`.
     bool has_queried_all_containers = false;
     bool needs_listing = false;  ///< See PollMemory.

@@ -68,11 +68,11 @@ rest::MemberAccess member_access(const MemberOptions& options, const RequestLimi
 }
 
 Requests::Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits,
-                   std::shared_ptr<Known> known)
+                   std::shared_ptr<TaskContainers> containers)
     : loop_(loop),
       calls_(&loop.runtime(), {.log = options.log}),
       seeds_(std::move(seeds)),
-      member_reads_{.known = std::move(known), .is_for_change = true},
+      member_reads_{.containers = std::move(containers), .is_for_change = true},
       limits_(std::move(limits)),
       access_(member_access(options, limits_)),
       store_options_{.writable = true, .log = options.log} {

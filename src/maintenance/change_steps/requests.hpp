@@ -49,7 +49,7 @@ class Requests {
 public:
     /// Throws Failure (config) if the DCS cannot be opened.
     Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits,
-             std::shared_ptr<Known> known = std::make_shared<Known>());
+             std::shared_ptr<TaskContainers> containers = std::make_shared<TaskContainers>());
 
     StepLoop& loop() { return loop_; }
     bool has_dcs() const { return store_.has_value(); }

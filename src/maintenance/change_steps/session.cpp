@@ -9,6 +9,7 @@
 #include "roster/merge.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace patroni::change_steps {
@@ -63,17 +64,22 @@ ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accept
             .save_known = options.save_known};
 }
 
-/// The statuses and the plans of a task then need only one listing.
-void share_containers(const std::shared_ptr<Known>& containers, ClusterReader::Options& reading) {
+/// Makes the statuses of a task use and update `containers`.
+void share_containers(const std::shared_ptr<TaskContainers>& containers, const Seeds& source,
+                      ClusterReader::Options& reading) {
+    if (reading.save_known) {
+        containers->save = std::bind_front(reading.save_known, source);
+    }
     reading.load_known = [containers, load = std::move(reading.load_known)](const Seeds& seeds) {
         if (!load) {
-            return *containers;
+            return containers->known;
         }
-        return to_known(roster::merge(to_roster_state(*containers), to_roster_state(load(seeds))));
+        return to_known(
+            roster::merge(to_roster_state(containers->known), to_roster_state(load(seeds))));
     };
     reading.save_known = [containers, save = std::move(reading.save_known)](const Seeds& seeds,
                                                                             const Known& known) {
-        *containers = known;
+        *containers = {.known = known};
         if (save) {
             save(seeds, known);
         }
@@ -113,14 +119,14 @@ Session::Session(const Seeds& seeds, Options options)
       given_seeds_(seeds),
       seeds_(seeds),
       options_(std::move(options.maintenance)),
-      containers_(std::make_shared<Known>(options_.known)),
+      containers_(std::make_shared<TaskContainers>(options_.known)),
       reading_(reading_of(options_, options.accepts_published, std::move(options.partners))) {
     if (const auto timeout = loop_.options().timeout) {
         limits_.store_timeout = std::min(*timeout, limits_.store_timeout);
         limits_.member_timeout = *timeout;
     }
     if (seeds_.kind == Seeds::Kind::registrator) {
-        share_containers(containers_, reading_);
+        share_containers(containers_, seeds_, reading_);
     }
     reader_.emplace(loop_.runtime(), seeds_, reading_);
 }

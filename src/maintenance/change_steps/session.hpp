@@ -88,7 +88,7 @@ private:
     Seeds seeds_;
     MaintenanceOptions options_;
     RequestLimits limits_;
-    std::shared_ptr<Known> containers_;  ///< With registrator: the result of the last read.
+    std::shared_ptr<TaskContainers> containers_;
     ClusterReader::Options reading_;
     std::optional<ClusterReader> reader_;  ///< Always set.
     std::optional<Requests> requests_;

@@ -28,10 +28,17 @@ std::string WaitMemory::scope_to_read(const std::string& cluster) const {
 
 MaintenanceOptions WaitMemory::with_monitor(MaintenanceOptions options,
                                             const std::string& cluster) const {
-    if (of_monitor_) {
+    if (of_monitor_ && source_ == Seeds::Kind::registrator) {
+        options.known = to_known(of_monitor_->known_for(ClusterName::parse(cluster).scope));
+    } else if (of_monitor_) {
         options.known = to_known(of_monitor_->known_cluster(scope_to_read(cluster)));
     }
     return options;
+}
+
+MaintenanceOptions WaitMemory::for_change(MaintenanceOptions options, const std::string& cluster) {
+    return source_ == Seeds::Kind::registrator ? attach(std::move(options), cluster)
+                                               : with_monitor(std::move(options), cluster);
 }
 
 MaintenanceOptions WaitMemory::attach(MaintenanceOptions options, const std::string& cluster) {
@@ -107,9 +114,7 @@ void WaitMemory::forget_cluster(Seeds seeds, const MaintenanceOptions& options,
         RosterState& known =
             by_scope_.try_emplace(scope_to_read(cluster), to_roster_state(options.known))
                 .first->second;
-        std::erase_if(known.members, [&](const RosterEntry& member) {
-            return member.scope && selects_cluster(cluster, *member.scope);
-        });
+        known = roster::without_cluster(std::move(known), cluster);
     } else if (options.save_known) {
         seeds.scope = name.scope;
         roster::Roster stored(to_roster_state(options.load_known(seeds)));

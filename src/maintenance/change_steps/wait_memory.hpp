@@ -24,8 +24,9 @@ public:
     /// `monitor` can be nullptr, and need not outlive this object.
     WaitMemory(Seeds::Kind source, const std::shared_ptr<Monitor::Impl>& monitor);
 
-    /// Returns the options for a change.
-    MaintenanceOptions with_monitor(MaintenanceOptions options, const std::string& cluster) const;
+    /// Returns the options for a change. With registrator, they are those of a wait: without a
+    /// memory, each change would query all containers.
+    MaintenanceOptions for_change(MaintenanceOptions options, const std::string& cluster);
     /// Returns the options for a wait. They must not outlive this object. A program with
     /// `load_known` has its own memory, so its options stay as they are.
     MaintenanceOptions attach(MaintenanceOptions options, const std::string& cluster);
@@ -35,6 +36,7 @@ public:
     void forget_cluster(Seeds seeds, const MaintenanceOptions& options, const std::string& cluster);
 
 private:
+    MaintenanceOptions with_monitor(MaintenanceOptions options, const std::string& cluster) const;
     /// Only a DCS is read by scope. For any other source, it is empty.
     std::string scope_to_read(const std::string& cluster) const;
     void remember(const std::string& scope, RosterState found);
