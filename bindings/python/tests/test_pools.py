@@ -369,6 +369,8 @@ def test_django(cluster, fake_cluster, monkeypatch):
     exec(example("DATABASES").replace("etcd3://10.0.0.1", fake_cluster.source), names)  # noqa: S102
     for database in names["DATABASES"].values():  # test_django_pool.py has the pool.
         database.update(OPTIONS={}, CONN_MAX_AGE=600)
+    if not settings.configured:  # monkeypatch inspects the settings.
+        settings.configure()
     monkeypatch.setattr(settings, "_wrapped", django.utils.functional.empty)  # Other tests configure Django too.
     settings.configure(DATABASES={**names["DATABASES"], "wrong": {"ENGINE": "libpatroni.django", "NAME": "app", "PATRONI": {"url": "x"}}})
     django.setup()
