@@ -4,6 +4,7 @@
 #include <patroni/simulator.hpp>
 
 #include <array>
+#include <chrono>
 #include <iostream>
 #include <spawn.h>
 #include <string>
@@ -15,7 +16,10 @@ namespace {
 
 std::string start_cluster(patroni::Simulator& simulator) {
     simulator.add_cluster({.scope = "batman", .members = {"pg1", "pg2", "pg3"}});
-    simulator.lag("pg3", 5U << 20);
+    simulator.write(1U << 20);
+    simulator.stall_replication("pg3");
+    simulator.advance(std::chrono::seconds(40));
+    simulator.write(5U << 20);
     return "http://" + simulator.api("pg1").text();
 }
 
