@@ -74,7 +74,7 @@ TEST_F(RecentListing, EndsAfterSomeTime) {
 TEST_F(RecentListing, DoesNotHideANewMember) {
     sim_.add_member("a4", "a");
     list("a4");
-    sim_.advance(30s);
+    sim_.start("a4");
     const ClusterStatus cluster = status();
     EXPECT_EQ(cluster.members.size(), 4U);
     EXPECT_FALSE(cluster.has_problem(problem_kind::unlisted_member));
@@ -156,11 +156,14 @@ TEST_F(LargeDirectory, OnlyTheFirstTaskQueriesTheOtherClusters) {
     const auto plan = [&](const char* scope) {
         return maintenance.run(ReloadMembers{}, {.scope = scope, .dry_run = true}).plan;
     };
+    const auto show_config = [&](const char* scope) {
+        return patctl({"config", "show", scope, "--registrator", url_, "--timeout=60"}, around_);
+    };
     EXPECT_EQ(plan("a").requests.size(), 3U);
-    ASSERT_EQ(run({"config", "show", "a"}).code, 0);
+    ASSERT_EQ(show_config("a").code, 0);
     const std::size_t requests = sim_.traffic("c1x").requests;
     EXPECT_EQ(plan("b").requests.size(), 2U);
-    EXPECT_EQ(run({"config", "show", "b"}).code, 0);
+    EXPECT_EQ(show_config("b").code, 0);
     EXPECT_EQ(sim_.traffic("c1x").requests, requests);
 }
 
