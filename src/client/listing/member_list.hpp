@@ -70,6 +70,7 @@ public:
     virtual requests::Addresses spare_seeds() const { return {}; }
     /// All addresses whose results are in use.
     std::set<Origin> addresses() const;
+    /// What a report costs, in members.
     virtual std::size_t size() const noexcept { return members_.size(); }
     /// Why the members are those of an earlier time. Empty if they are not.
     std::string problem() const;

@@ -3,6 +3,14 @@
 #include <utility>
 
 namespace patroni::listing {
+namespace {
+
+std::size_t cost_in_members(const RosterState& known) {
+    constexpr std::size_t k_packed_clusters_per_member = 10;
+    return known.members.size() + (known.packed.size() / k_packed_clusters_per_member);
+}
+
+}  // namespace
 
 MembersOfRegistrator::MembersOfRegistrator(Seeds source, roster::Roster& known,
                                            observe::Contacts& results, IsWantedCluster is_wanted)
@@ -46,6 +54,7 @@ RosterState MembersOfRegistrator::known_members() const {
 Result<Census> MembersOfRegistrator::list_members() {
     Result<Census> listed = MembersOfList::list_members();
     if (listed) {
+        size_ = cost_in_members(*listed);
         skipped_ = skips_other_clusters_ ? extract_other_containers(*listed, is_wanted_)
                                          : roster::Members();
     }
@@ -75,6 +84,9 @@ bool MembersOfRegistrator::examine(Census& listed, roster::Observations& observa
     const Findings found{seeds(), listed, observations, overviews, stored, keys_, skipped_};
     find_clusters(found, now);
     update_roster(found, names_, roster());
+    if (!seeds().scope.empty()) {  // The roster has just packed the other clusters.
+        size_ = cost_in_members(roster().known());
+    }
     search_keys(found);
     skips_other_clusters_ = true;
     return found.has_other_clusters();

@@ -19,7 +19,7 @@ public:
     void on_keys(const Result<Discovery>& stored) override;
     void recheck_skipped(requests::Time now) override;
     std::vector<requests::Need> needs(Progress progress, requests::Time now) override;
-    std::size_t size() const noexcept override { return members().size() + skipped_.size(); }
+    std::size_t size() const noexcept override { return size_; }
 
 private:
     RosterState known_members() const override;
@@ -39,6 +39,7 @@ private:
     IsWantedCluster is_wanted_;
     bool skips_other_clusters_;
     roster::Members skipped_;
+    std::size_t size_ = 0;
     roster::ContainerNames names_{roster::ContainerNames::Lifetime::lasting};
 
     KeySearch keys_;

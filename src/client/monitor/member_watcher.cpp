@@ -18,6 +18,8 @@ using observe::ObservedClusters;
 /// A report covers all members of the source. This time between two reports limits their share of
 /// the processor. With three members it rounds to zero.
 constexpr std::chrono::microseconds k_report_gap_per_member{100};
+/// The same after an update that has only found that first responses are missing.
+constexpr std::chrono::microseconds k_check_gap_per_member{10};
 /// A start with more members than this is background work, which has lower limits.
 constexpr std::size_t k_max_members_in_foreground = 48;
 
@@ -226,7 +228,8 @@ void MemberWatcher::state_needs() {
 // Reports
 
 void MemberWatcher::request_report() {
-    const auto gap = k_report_gap_per_member * static_cast<int>(list_->size());
+    const auto gap = (was_incomplete_ ? k_check_gap_per_member : k_report_gap_per_member) *
+                     static_cast<int>(list_->size());
     report_due_ = updated_at_ + std::chrono::floor<requests::Duration>(gap);
     update();
 }
@@ -235,7 +238,8 @@ void MemberWatcher::update() {
     const requests::Time now = steady_now();
     if (report_due_ && *report_due_ <= now) {
         report_due_ = list_->complete_at();
-        if (*report_due_ <= now) {
+        was_incomplete_ = *report_due_ > now;
+        if (!was_incomplete_) {
             report_due_.reset();
             make_report();
         }

@@ -88,7 +88,8 @@ private:
     std::unique_ptr<listing::MemberList> list_;  ///< nullptr while it is stopped.
     std::optional<requests::Time> report_due_;
     requests::Time updated_at_{};
-    bool has_cluster_ = false;  ///< In the last report.
+    bool was_incomplete_ = false;  ///< The last update has made no report.
+    bool has_cluster_ = false;     ///< In the last report.
     bool awaits_cluster_ = false;
     std::set<Name> leaderless_;               ///< Among the selected clusters.
     std::set<std::string> unlisted_members_;  ///< Of the requested cluster, in its last overview.
