@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <memory>
 #include <utility>
 
 namespace patronictl {
@@ -21,12 +22,16 @@ using patroni::client_config::MemberSettings;
 using patroni::client_config::Settings;
 using patroni::client_config::StoreSettings;
 
-/// Separates the source options from the other words. An option that the command itself has, such
-/// as `-d` of `query`, belongs to the command.
-std::pair<std::vector<std::string>, std::vector<std::string>> sort_words(
-    const std::vector<std::string>& arguments) {
+struct SortedWords {
     std::vector<std::string> about_source;
     std::vector<std::string> rest;
+    bool names_cluster = false;  ///< The command has an argument, and its first one is the cluster.
+};
+
+/// Separates the source options from the other words. An option that the command itself has, such
+/// as `-d` of `query`, belongs to the command.
+SortedWords sort_words(const std::vector<std::string>& arguments) {
+    SortedWords sorted;
     const CommandSpec* command = nullptr;
     for (std::size_t i = 0; i < arguments.size(); ++i) {
         // As in all patctl commands.
@@ -40,19 +45,20 @@ std::pair<std::vector<std::string>, std::vector<std::string>> sort_words(
             source = nullptr;
         }
         const bool is_url = !word.starts_with('-') && word.find("://") != std::string::npos;
-        auto& target = source != nullptr || is_url ? about_source : rest;
+        auto& target = source != nullptr || is_url ? sorted.about_source : sorted.rest;
         target.push_back(word);
         const OptionSpec* option = own != nullptr ? own : source;
         if (option != nullptr && option->takes_value() && name == word &&
             i + 1 < arguments.size()) {
             target.push_back(arguments[++i]);
         }
+        sorted.names_cluster |= command != nullptr && !is_url && !word.starts_with('-');
         if (command == nullptr && option == nullptr) {
             const auto found = std::ranges::find(command_table(), word, &CommandSpec::name);
             command = found != command_table().end() ? *found : nullptr;
         }
     }
-    return {std::move(about_source), std::move(rest)};
+    return sorted;
 }
 
 Settings settings_of(const patctl::ResolvedSource& source) {
@@ -70,20 +76,27 @@ Settings settings_of(const patctl::ResolvedSource& source) {
 }
 
 /// Sets up a source of members. `scope` becomes their only cluster, if there is only one.
-void use_members(PatctlSource& taken, const patctl::ResolvedSource& source) {
+void use_members(PatctlSource& taken, const patctl::ResolvedSource& source, bool names_cluster,
+                 const patctl::Terminal& terminal) {
     const patroni::MemberOptions options{.tls = source.client.member_tls, .log = source.client.log};
     const auto timeout =
         std::min(taken.limit.value_or(patroni::k_members_timeout), patroni::k_members_timeout);
-    const auto read = [seeds = source.seeds, known = source.client.known, options,
+    const auto containers = std::make_shared<patroni::TaskContainers>(
+        source.client.known, [seeds = source.seeds, &terminal](const patroni::Known& known) {
+            patctl::remember_members(seeds, known, terminal);
+        });
+    const auto read = [seeds = source.seeds, containers, options,
                        timeout](const std::string& scope) {
         patroni::Seeds named = seeds;
         named.scope = scope;  // The name on the command line takes precedence.
-        return read_from_members(named, known, options, scope, timeout);
+        return read_from_members(named, containers, options, scope, timeout);
     };
     std::optional<patroni::Cluster> first;
     try {
-        first = read(source.seeds.scope);
-        if (!first->scope.empty()) {
+        if (!names_cluster || source.seeds.kind != patroni::Seeds::Kind::registrator) {
+            first = read(source.seeds.scope);
+        }
+        if (first && !first->scope.empty()) {
             taken.settings.configuration.set_derived("scope", first->scope);
         }
     } catch (const patroni::Failure& failure) {
@@ -96,7 +109,12 @@ void use_members(PatctlSource& taken, const patctl::ResolvedSource& source) {
     taken.members = [=](const std::string& path, std::optional<int> group, bool) mutable {
         const std::string name = scope_of(path);
         auto known = std::exchange(first, std::nullopt);
-        const auto seen = known && known->scope == name ? *std::move(known) : read(name);
+        patroni::Cluster seen;
+        try {
+            seen = known && known->scope == name ? *std::move(known) : read(name);
+        } catch (const patroni::Failure& failure) {
+            throw Fail(to_line(failure.error()));
+        }
         if (seen.members.empty()) {
             throw Fail("The source has no member of the cluster " + patroni::in_quotes(name) +
                        ". Omit the name, or give a member of that cluster");
@@ -110,7 +128,7 @@ void use_members(PatctlSource& taken, const patctl::ResolvedSource& source) {
 }  // namespace
 
 PatctlSource take_source(const std::vector<std::string>& arguments, patctl::Terminal& terminal) {
-    auto [about_source, rest] = sort_words(arguments);
+    auto [about_source, rest, names_cluster] = sort_words(arguments);
     PatctlSource taken{std::move(rest), Settings(Configuration(Dialect::patctl)), {}, {}};
     // `discover` has all source options.
     const auto options = patctl::parse_options("discover", about_source);
@@ -129,7 +147,7 @@ PatctlSource take_source(const std::vector<std::string>& arguments, patctl::Term
     }
     taken.settings = settings_of(*source);
     if (!is_store(source->seeds.kind)) {
-        use_members(taken, *source);
+        use_members(taken, *source, names_cluster, terminal);
     }
     return taken;
 }

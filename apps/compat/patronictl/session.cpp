@@ -181,8 +181,9 @@ DcsCluster Session::read_members(const std::string& path) const {
             "member");
     }
     const patroni::MemberOptions options{.tls = needed(settings_.members).tls};
-    const patroni::Cluster seen = read_from_members(
-        seeds(), {}, options, scope_of(path), std::min(time_left(), patroni::k_members_timeout));
+    const patroni::Cluster seen =
+        read_from_members(seeds(), std::make_shared<patroni::TaskContainers>(), options,
+                          scope_of(path), std::min(time_left(), patroni::k_members_timeout));
     return view_of_members(seen, path, options, /*needs_config=*/true);
 }
 

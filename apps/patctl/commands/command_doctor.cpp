@@ -71,6 +71,9 @@ int run_doctor(const Options& options, Terminal& terminal) {
         source->client.sql.timeout = options.timeout;
     }
     auto request = host_access(*source, options, terminal);
+    request.save_containers = [&](const patroni::Known& known) {
+        remember_members(source->seeds, known, terminal);
+    };
     request.options.timeout *= is_slow ? 4 : 1;
     if (request.options.uses_ssh && !options.has_timeout) {
         request.extra_host_time = std::chrono::seconds(15);  // Hosts are often busy in an incident.

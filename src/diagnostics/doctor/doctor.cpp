@@ -281,6 +281,9 @@ void check_members(const Request& request, const StoreCheck& store, Deadline end
         }
         Client client(std::move(seeds), std::move(options));
         auto status = read_status_patiently(client, request, store, end);
+        if (request.seeds.kind == Seeds::Kind::registrator && request.save_containers) {
+            request.save_containers(client.known());
+        }
         if (request.seeds.kind == Seeds::Kind::registrator && !request.seeds.scope.empty()) {
             status.clusters = {
                 observe::select_cluster(status.clusters, request.seeds.scope).value()};

@@ -7,6 +7,7 @@
 #include <patroni/doctor.hpp>
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -32,6 +33,8 @@ struct Request {
     std::shared_ptr<SudoLogin> sudo = {};  ///< Set by `with_sudo`.
     /// Further time for the hosts. One that does not accept the connection of ssh gets none of it.
     std::chrono::seconds extra_host_time{0};
+    /// Gets what the status has learned about registrator's containers. It can be empty.
+    std::function<void(const Known&)> save_containers = {};
 };
 
 /// Returns `read(request)`, which may read hosts. If sudo demands a password on one of them, it

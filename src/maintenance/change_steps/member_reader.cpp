@@ -189,12 +189,12 @@ Operation read_from_members(requests::Dispatcher& dispatcher, const Seeds& seeds
     return operation_of(reader);
 }
 
-Cluster read_from_members(const Seeds& seeds, const Known& known, const MemberOptions& options,
-                          const std::string& scope, std::chrono::milliseconds timeout) {
+Cluster read_from_members(const Seeds& seeds, std::shared_ptr<TaskContainers> containers,
+                          const MemberOptions& options, const std::string& scope,
+                          std::chrono::milliseconds timeout) {
     using Clusters = std::vector<Cluster>;
     const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
-    MemberReads reads;
-    reads.containers->known = known;
+    MemberReads reads{.containers = std::move(containers)};
     CallLoop loop(nullptr, {.log = options.log});
     auto clusters = loop.block<Clusters>(
         timeout, [&](std::chrono::milliseconds, Callback<void(Result<Clusters>)> done) {

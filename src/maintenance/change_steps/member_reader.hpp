@@ -45,7 +45,8 @@ Operation read_from_members(requests::Dispatcher& dispatcher, const Seeds& seeds
 
 /// The same on an event loop of its own. Without a cluster of this name, the result has no members.
 /// Throws Failure.
-Cluster read_from_members(const Seeds& seeds, const Known& known, const MemberOptions& options,
-                          const std::string& scope, std::chrono::milliseconds timeout);
+Cluster read_from_members(const Seeds& seeds, std::shared_ptr<TaskContainers> containers,
+                          const MemberOptions& options, const std::string& scope,
+                          std::chrono::milliseconds timeout);
 
 }  // namespace patroni
