@@ -1,5 +1,6 @@
 #include "follow/followed.hpp"
 
+#include "client_config/cache_files.hpp"
 #include "client_config/known_members.hpp"
 #include "codec/roster_types.hpp"
 #include "monitor/monitor_impl.hpp"
@@ -17,13 +18,12 @@ patroni::MonitorOptions with_access(patroni::MonitorOptions options,
     return options;
 }
 
-std::unique_ptr<ContainerThread> containers_of(patroni::Runtime& loop,
-                                               const patctl::ResolvedSource& source,
-                                               patroni::Monitor& monitor) {
-    if (source.seeds.kind != patroni::Seeds::Kind::registrator) {
+std::unique_ptr<ReadThread> reads_of(patroni::Runtime& loop, const patctl::ResolvedSource& source,
+                                     patroni::Monitor& monitor) {
+    if (!patroni::RosterReads::supports(source.seeds.kind)) {
         return nullptr;
     }
-    return std::make_unique<ContainerThread>(
+    return std::make_unique<ReadThread>(
         loop, source.seeds, impl_of(monitor)->roster(),
         patroni::MemberOptions{.tls = source.client.member_tls, .log = source.client.log});
 }
@@ -38,12 +38,15 @@ Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
       environment(std::move(of_cache)),
       monitor(loop, source.seeds, with_access(std::move(options), source.client)),
       records(monitor, source.client),
-      commands(loop, with_memory(program), environment, containers_of(loop, source, monitor)) {
+      commands(loop, with_memory(program), environment, reads_of(loop, source, monitor)) {
     impl_of(monitor)->set_status_options(source.client);
 }
 
 void Followed::read_cache() {
-    monitor.remember(patroni::client_config::load_known_members(seeds, environment));
+    const auto changed_at = patroni::client_config::last_change_of_cache(environment);
+    if (!changed_at || changed_at != std::exchange(read_cache_of, changed_at)) {
+        monitor.remember(patroni::client_config::load_known_members(seeds, environment));
+    }
 }
 
 bool Followed::forget_member(const std::string& member, const std::string& cluster) {

@@ -8,6 +8,7 @@
 #include <patroni/monitor.hpp>
 #include <patroni/runtime.hpp>
 
+#include <filesystem>
 #include <optional>
 #include <string>
 
@@ -30,6 +31,7 @@ struct Followed {
     patroni::Runtime& runtime;
     patroni::Seeds seeds;  ///< Without a scope: all clusters of the source.
     patroni::client_config::Environment environment;
+    std::optional<std::filesystem::file_time_type> read_cache_of;  ///< See `last_change_of_cache`.
     patroni::Monitor monitor;
     RecordQueue records;
     ReadCommands commands;

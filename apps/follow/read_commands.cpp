@@ -55,11 +55,11 @@ Result<Value> wait_answer(const CommandResult& command) {
 
 ReadCommands::ReadCommands(patroni::Runtime& runtime, patctl::Options program,
                            patroni::client_config::Environment environment,
-                           std::unique_ptr<ContainerThread> containers)
+                           std::unique_ptr<ReadThread> reads)
     : runtime_(runtime),
       program_(std::move(program)),
       environment_(std::move(environment)),
-      containers_(std::move(containers)) {}
+      reads_(std::move(reads)) {}
 
 ReadCommands::~ReadCommands() {
     for (auto& [number, command] : running_) {
@@ -75,12 +75,12 @@ Operation ReadCommands::start(const Discover& discover, Done done) {
 
 Operation ReadCommands::start(const Get& get, Done done) {
     check_limit();
-    if (!containers_ || get.group || !get.path.starts_with('/')) {
+    if (!reads_ || get.group || !get.path.starts_with('/')) {
         run_get(get, std::move(done));
         return {};
     }
-    auto on_answer = [this, get, done = std::move(done)](patroni::ContainerReads::Answer answer) {
-        --container_reads_;
+    auto on_answer = [this, get, done = std::move(done)](patroni::RosterReads::Answer answer) {
+        --roster_reads_;
         if (answer) {
             return *answer ? done(answer_of(**answer)) : done(answer->error());
         }
@@ -90,12 +90,12 @@ Operation ReadCommands::start(const Get& get, Done done) {
             done(failure.error());
         }
     };
-    containers_->start({.member = get.member,
-                        .cluster = get.scope,
-                        .target = get.path,
-                        .timeout = patctl::ConnectionOptions().timeout},
-                       std::move(on_answer));
-    ++container_reads_;
+    reads_->start({.member = get.member,
+                   .cluster = get.scope,
+                   .target = get.path,
+                   .timeout = patctl::ConnectionOptions().timeout},
+                  std::move(on_answer));
+    ++roster_reads_;
     return {};
 }
 
@@ -126,7 +126,7 @@ patctl::CommandTask ReadCommands::task_for(std::string_view command, const std::
 }
 
 void ReadCommands::check_limit() const {
-    if (running_.size() + container_reads_ >= k_max_commands) {
+    if (running_.size() + roster_reads_ >= k_max_commands) {
         throw patroni::Failure(
             Error{.kind = ErrorKind::limit,
                   .message = "too many discover, get and wait questions are open"});

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "follow/client_request.hpp"
-#include "follow/container_thread.hpp"
+#include "follow/read_thread.hpp"
 #include "patctl/commands/background_command.hpp"
 
 #include <patroni/types/operation.hpp>
@@ -15,15 +15,15 @@ namespace follow {
 
 /// Answers "discover", "get" and "wait" with the commands of patctl, each on its own thread. They
 /// belong to no client, so that a client that leaves does not block the loop until they end.
-/// A "get" needs no command if `containers` can answer it.
+/// A "get" needs no command if `reads` can answer it.
 class ReadCommands {
 public:
     using Done = std::function<void(const patroni::Result<patroni::Value>&)>;
 
-    /// `program` has the source. `containers` is nullptr unless that is registrator.
+    /// `program` has the source. `reads` can be nullptr.
     ReadCommands(patroni::Runtime& runtime, patctl::Options program,
                  patroni::client_config::Environment environment,
-                 std::unique_ptr<ContainerThread> containers);
+                 std::unique_ptr<ReadThread> reads);
     /// Stops the commands, and waits for their ends.
     ~ReadCommands();
     ReadCommands(const ReadCommands&) = delete;
@@ -49,8 +49,8 @@ private:
     patroni::client_config::Environment environment_;
     std::map<std::uint64_t, patctl::BackgroundCommand> running_;
     std::uint64_t last_number_ = 0;
-    std::size_t container_reads_ = 0;  ///< That are running.
-    std::unique_ptr<ContainerThread> containers_;
+    std::size_t roster_reads_ = 0;  ///< That are running.
+    std::unique_ptr<ReadThread> reads_;
 };
 
 }  // namespace follow

@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <cerrno>
+#include <chrono>
 #include <fstream>
 #include <string>
 #include <system_error>
@@ -20,6 +21,20 @@ std::optional<std::filesystem::path> cache_directory(const Environment& environm
     }
     const auto home = environment.set("HOME");
     return home ? std::optional(std::filesystem::path(*home) / ".cache" / "patctl") : std::nullopt;
+}
+
+std::optional<std::filesystem::file_time_type> last_change_of_cache(
+    const Environment& environment) {
+    using Time = std::filesystem::file_time_type;
+    // Two changes within a tick of the kernel's clock get the same time.
+    constexpr std::chrono::milliseconds k_longest_tick{50};
+    std::error_code failed;
+    const Time changed_at =
+        std::filesystem::last_write_time(cache_directory(environment).value_or(""), failed);
+    if (failed || Time::clock::now() - changed_at < k_longest_tick) {
+        return std::nullopt;
+    }
+    return changed_at;
 }
 
 std::string read_cache_text(const std::filesystem::path& file) {

@@ -16,6 +16,9 @@ namespace patroni::client_config {
 /// nullopt without a cache directory.
 std::optional<std::filesystem::path> cache_directory(const Environment& environment);
 
+/// The same time means that no file has changed. nullopt if that is unknown.
+std::optional<std::filesystem::file_time_type> last_change_of_cache(const Environment& environment);
+
 /// Empty if the file is unusable.
 std::string read_cache_text(const std::filesystem::path& file);
 /// Returns null if the file is unusable.

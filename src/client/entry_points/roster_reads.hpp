@@ -15,9 +15,9 @@
 
 namespace patroni {
 
-/// Sends GET requests to the containers of a roster that a Monitor keeps current, without a listing
+/// Sends GET requests to the members of a roster that a Monitor keeps current, without a listing
 /// of its own. A response counts only if it is from the member that the roster has at that address.
-class ContainerReads {
+class RosterReads {
 public:
     struct Read {
         std::string member;   ///< Any of its names.
@@ -30,15 +30,18 @@ public:
 
     /// Use it only on the thread of `runtime`. Give it another Runtime than the Monitor, whose own
     /// requests to a member would wait for a slow read.
-    ContainerReads(Runtime& runtime, Seeds source, std::shared_ptr<const roster::Roster> roster,
-                   MemberOptions options);
+    RosterReads(Runtime& runtime, Seeds source, std::shared_ptr<const roster::Roster> roster,
+                MemberOptions options);
+
+    /// The roster of any other source is no faster than a search, or lacks the way to a member.
+    static bool supports(Seeds::Kind source);
 
     /// `done` can be called before this function returns. It is not called after the destructor.
     void start(const Read& read, Callback<void(Answer)> done);
 
 private:
     struct Call {
-        RosterEntry container;
+        RosterEntry expected;
         Member member;
         std::chrono::steady_clock::time_point deadline;
         Callback<void(Answer)> done;
@@ -46,6 +49,7 @@ private:
     using Running = std::list<Call>::iterator;
 
     const roster::ContainerIndex& index();
+    std::optional<RosterEntry> find(const Read& read);
     void on_reply(Running call, Reply<RawRequest::Data> reply);
     void fail(Running call, Error error);
     void finish(Running call, Answer answer);

@@ -1,4 +1,4 @@
-#include "follow/container_thread.hpp"
+#include "follow/read_thread.hpp"
 
 #include "base/start_thread.hpp"
 
@@ -6,26 +6,26 @@
 
 namespace follow {
 
-using patroni::ContainerReads;
+using patroni::RosterReads;
 
-ContainerThread::ContainerThread(patroni::Runtime& callers, patroni::Seeds source,
-                                 std::shared_ptr<const patroni::roster::Roster> roster,
-                                 patroni::MemberOptions options)
+ReadThread::ReadThread(patroni::Runtime& callers, patroni::Seeds source,
+                       std::shared_ptr<const patroni::roster::Roster> roster,
+                       patroni::MemberOptions options)
     : callers_(callers), reads_(own_, std::move(source), std::move(roster), std::move(options)) {}
 
-ContainerThread::~ContainerThread() {
+ReadThread::~ReadThread() {
     if (thread_.joinable()) {
         own_.stop();
         thread_.join();
     }
 }
 
-void ContainerThread::start(ContainerReads::Read read, Done done) {
+void ReadThread::start(RosterReads::Read read, Done done) {
     if (!thread_.joinable()) {
         thread_ = patroni::start_thread([this] { own_.run_until_stopped(); });
     }
     auto pass_back = [this, alive = std::weak_ptr(alive_),
-                      done = std::move(done)](ContainerReads::Answer answer) mutable {
+                      done = std::move(done)](RosterReads::Answer answer) mutable {
         callers_.post([alive, done = std::move(done), answer = std::move(answer)]() mutable {
             if (!alive.expired()) {
                 done(std::move(answer));

@@ -1,4 +1,4 @@
-#include "entry_points/container_reads.hpp"
+#include "entry_points/roster_reads.hpp"
 
 #include "base/clock.hpp"
 #include "base/deadline_after.hpp"
@@ -11,23 +11,24 @@
 namespace patroni {
 namespace {
 
-bool is_status_of(const RosterEntry& container, const MemberStatus& status) {
-    return codec::identity_mismatch(status, container.scope.value_or(""),
-                                    container.memory.patroni_name,
-                                    container.memory.system_identifier)
+bool is_status_of(const RosterEntry& member, const MemberStatus& status) {
+    const std::string name =
+        member.is_found_by_address() ? member.memory.patroni_name : member.name.value_or("");
+    return codec::identity_mismatch(status, member.scope.value_or(""), name,
+                                    member.memory.system_identifier)
         .empty();
 }
 
 }  // namespace
 
-ContainerReads::ContainerReads(Runtime& runtime, Seeds source,
-                               std::shared_ptr<const roster::Roster> roster, MemberOptions options)
+RosterReads::RosterReads(Runtime& runtime, Seeds source,
+                         std::shared_ptr<const roster::Roster> roster, MemberOptions options)
     : runtime_(runtime),
       source_(std::move(source)),
       roster_(std::move(roster)),
       options_(std::move(options)) {}
 
-const roster::ContainerIndex& ContainerReads::index() {
+const roster::ContainerIndex& RosterReads::index() {
     if (const std::uint64_t version = roster_->version(); !index_ || version != indexed_version_) {
         roster::Members containers = roster_->known().members;
         rest::map_addresses(source_, containers);
@@ -37,14 +38,30 @@ const roster::ContainerIndex& ContainerReads::index() {
     return *index_;
 }
 
-void ContainerReads::start(const Read& read, Callback<void(Answer)> done) {
-    const RosterEntry* container = index().find(read.member, read.cluster);
-    // Without a scope, no response could show that another container has the address.
-    if (container == nullptr || !container->api || !container->scope) {
+bool RosterReads::supports(Seeds::Kind source) {
+    return source == Seeds::Kind::registrator ||
+           (is_store(source) && source != Seeds::Kind::kubernetes);
+}
+
+std::optional<RosterEntry> RosterReads::find(const Read& read) {
+    if (source_.kind == Seeds::Kind::registrator) {
+        const RosterEntry* container = index().find(read.member, read.cluster);
+        return container != nullptr ? std::optional(*container) : std::nullopt;
+    }
+    roster::Members members = roster_->members_of(read.cluster);
+    rest::map_addresses(source_, members);
+    const auto named = std::ranges::find(members, read.member, &RosterEntry::name);
+    return named != members.end() && !named->seen_at ? std::optional(*named) : std::nullopt;
+}
+
+void RosterReads::start(const Read& read, Callback<void(Answer)> done) {
+    const std::optional<RosterEntry> member = find(read);
+    // Without a scope, no response could show that another member has the address.
+    if (!member || !member->api || !member->scope) {
         return done(std::nullopt);
     }
     const auto call =
-        calls_.emplace(calls_.end(), *container, Member(runtime_, *container->api, options_),
+        calls_.emplace(calls_.end(), *member, Member(runtime_, *member->api, options_),
                        deadline_after(read.timeout), std::move(done));
     call->member.start(RawRequest{.target = read.target}, {.timeout = read.timeout},
                        [this, call](Result<Reply<RawRequest::Data>> reply) {
@@ -54,9 +71,9 @@ void ContainerReads::start(const Read& read, Callback<void(Answer)> done) {
 }
 
 /// `GET /patroni` and the health checks name their sender. Other responses need a second request.
-void ContainerReads::on_reply(Running call, Reply<RawRequest::Data> reply) {
+void RosterReads::on_reply(Running call, Reply<RawRequest::Data> reply) {
     const auto judge = [this, call](const MemberStatus& sender, Reply<RawRequest::Data> own) {
-        finish(call, is_status_of(call->container, sender) ? Answer(std::move(own)) : std::nullopt);
+        finish(call, is_status_of(call->expected, sender) ? Answer(std::move(own)) : std::nullopt);
     };
     if (const auto status = codec::decode_member_status(reply.body);
         status && !status->scope.empty()) {
@@ -71,16 +88,16 @@ void ContainerReads::on_reply(Running call, Reply<RawRequest::Data> reply) {
         });
 }
 
-/// The container may have moved. But a second request would block another thread of a slow Patroni.
-void ContainerReads::fail(Running call, Error error) {
+/// The member may have moved. But a second request would block another thread of a slow Patroni.
+void RosterReads::fail(Running call, Error error) {
     if (error.kind != ErrorKind::timeout || error.delivery == Delivery::not_sent) {
         return finish(call, std::nullopt);
     }
-    error.endpoint = call->container.display_name() + ", " + error.endpoint.raw();
+    error.endpoint = call->expected.display_name() + ", " + error.endpoint.raw();
     finish(call, std::move(error));
 }
 
-void ContainerReads::finish(Running call, Answer answer) {
+void RosterReads::finish(Running call, Answer answer) {
     Callback<void(Answer)> done = std::move(call->done);
     calls_.erase(call);
     done(std::move(answer));
