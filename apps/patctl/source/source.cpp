@@ -436,8 +436,10 @@ patroni::Known known_members(const Seeds& seeds, const Options& options, const T
     if (!options.known_containers) {
         return cached;
     }
-    return to_known(patroni::roster::merge(to_roster_state(options.known_containers(seeds.scope)),
-                                           to_roster_state(cached)));
+    patroni::RosterState known = patroni::roster::merge(
+        to_roster_state(options.known_containers(seeds.scope)), to_roster_state(cached));
+    known.is_cached = true;  // The Monitor saves its containers itself.
+    return to_known(std::move(known));
 }
 
 Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,

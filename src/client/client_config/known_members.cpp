@@ -10,7 +10,6 @@
 #include "codec/source_name.hpp"
 #include "roster/listing.hpp"
 #include "roster/merge.hpp"
-#include "roster/wanted_clusters.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -90,9 +89,7 @@ RosterState load(const Seeds& source, const Environment& environment) {
 }  // namespace
 
 Known load_known_members(const Seeds& source, const Environment& environment) {
-    RosterState known = load(source, environment);
-    roster::unpack_wanted(known, source.scope);
-    return to_known(std::move(known));
+    return to_known(load(source, environment));
 }
 
 Result<void> check_known_members(const Seeds& source, const Environment& environment) {
@@ -120,6 +117,9 @@ Result<void> check_known_members(const Seeds& source, const Environment& environ
 void save_known_members(const Seeds& source, const Known& known, const Environment& environment) {
     const auto where = cache_directory(environment);
     RosterState state = to_roster_state(known);
+    if (state.is_cached) {
+        return;
+    }
     const bool was_listed = state.found_at != WallTime();
     if (!where || !is_kept(source) || !was_listed) {
         return;

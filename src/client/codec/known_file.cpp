@@ -28,6 +28,25 @@ Value description_of(const PackedCluster& cluster) {
     return fields;
 }
 
+Value listing_value(const ListingFacts& listing) {
+    Value problems = Value::array();
+    for (const Problem& problem : listing.problems) {
+        problems.push_back(Value::object(
+            {{"kind", problem.kind}, {"where", problem.where}, {"message", problem.message}}));
+    }
+    return Value::object(
+        {{"size", std::uint64_t{listing.size}}, {"problems", std::move(problems)}});
+}
+
+ListingFacts listing_of(const Value& stored) {
+    ListingFacts listing{.size = natural_field(stored, "size").value_or(0)};
+    for (const Value& problem : list_field(stored, "problems")) {
+        listing.problems.push_back({text_field(problem, "kind"), text_field(problem, "where"),
+                                    text_field(problem, "message")});
+    }
+    return listing;
+}
+
 /// Removes what joins a line with the next one, or ends the document.
 std::string_view without_line_end(std::string_view line) {
     if (line.ends_with(',')) {
@@ -75,6 +94,9 @@ std::string known_file(RosterState known, const std::string& source) {
     }
     Value::Object fields;
     fields.emplace_back("source", source);
+    if (known.listing) {
+        fields.emplace_back("listing", listing_value(*known.listing));
+    }
     fields.emplace_back("packed", std::move(descriptions));
     Value document = known_document(std::move(known));
     fields.append_range(*document.if_object() | std::views::as_rvalue);
@@ -102,6 +124,10 @@ std::optional<RosterState> known_of_file(std::string_view text, const std::strin
         return std::nullopt;
     }
     RosterState known = known_of(*document);
+    if (const Value* listing = document->find("listing")) {
+        known.listing = listing_of(*listing);
+        known.is_cached = true;
+    }
     const WallTime now = wall_now();
     for (std::size_t line = 1; has_lines && line < lines.size(); ++line) {
         known.packed.push_back(std::make_shared<const PackedCluster>(

@@ -1,5 +1,6 @@
-// The file of the cache of members. It is a `known_document` with two further fields:
+// The file of the cache of members. It is a `known_document` with further fields:
 // - `source` is the name of the source.
+// - `listing` has the ListingFacts.
 // - `packed` describes the lines after the first one. Each has the rows of one PackedCluster.
 #pragma once
 

@@ -73,7 +73,7 @@ struct PackedCluster {
     std::string rows = {};                      ///< The `known_row` of each, separated by commas.
 };
 
-/// What the entries do not show of the listing that they are from. It is never stored.
+/// What the entries do not show of the listing that they are from.
 struct ListingFacts {
     std::size_t size = 0;
     std::vector<Problem> problems = {};
@@ -84,9 +84,9 @@ struct RosterState {
     std::vector<RosterEntry> members = {};
     /// Further containers, which were all listed. Sorted by scope.
     std::vector<std::shared_ptr<const PackedCluster>> packed = {};
-    WallTime found_at{};  ///< When the source last listed its members.
-    /// Only for registrator, and only if this process has made that listing.
-    std::optional<ListingFacts> listing = {};
+    WallTime found_at{};                       ///< When the source last listed its members.
+    std::optional<ListingFacts> listing = {};  ///< Only for registrator.
+    bool is_cached = false;                    ///< It has nothing that the cache of patctl lacks.
     /// The last known dynamic configuration of each cluster, by scope.
     std::map<std::string, Value> configs = {};
     KnownStore store = {};

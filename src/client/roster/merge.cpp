@@ -309,6 +309,7 @@ RosterState merge(RosterState first, RosterState second) {
     if (codec::is_other_store(second.store, first.store)) {
         return first;
     }
+    first.is_cached = first.is_cached && second.is_cached;
     merge_packed(first, second);
     first.members = merge_members(std::move(first.members), std::move(second.members),
                                   second.found_at, first.found_at);

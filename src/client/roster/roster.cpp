@@ -142,6 +142,11 @@ void Roster::find_shared_scopes() {
     }
 }
 
+void Roster::on_change() {
+    ++version_;
+    facts_.is_cached = false;
+}
+
 std::size_t Roster::size() const {
     std::size_t count = 0;
     for (const auto& [scope, members] : by_scope_) {
@@ -282,7 +287,7 @@ void Roster::remember_cluster(const std::string& scope, RosterState found) {
     std::erase_if(facts_.packed,
                   [&](const auto& one) { return selects_cluster(scope, one->scope); });
     codec::unpack_all(merged);
-    ++version_;
+    on_change();
     for (RosterEntry& member : merged.members) {
         by_scope_[member.scope.value_or(scope)].push_back(std::move(member));
     }
@@ -355,12 +360,12 @@ void Roster::on_cluster_removed(const std::string& scope) {
     const std::lock_guard lock(mutex_);
     by_scope_.erase(scope);
     facts_.listing.reset();
-    ++version_;
+    on_change();
 }
 
 Result<bool> Roster::forget(std::string_view name, std::string_view scope, WallTime now) {
     const std::lock_guard lock(mutex_);
-    ++version_;
+    on_change();
     std::vector<RosterEntry*> meant;
     std::set<std::pair<std::string, std::string>> reported;
     for (RosterEntry& absent : absent_) {
@@ -401,7 +406,7 @@ bool Roster::forget_cluster(std::string_view scope, WallTime now) {
         return false;
     }
     const std::lock_guard lock(mutex_);
-    ++version_;
+    on_change();
     bool has_forgotten = false;
     for (auto& [own_scope, members] : by_scope_) {
         if (selects_cluster(scope, own_scope)) {

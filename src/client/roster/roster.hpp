@@ -71,6 +71,7 @@ private:
     void add_absent(const observe::ClusterRef& cluster);
     void set(RosterState known);
     void find_shared_scopes();
+    void on_change();
     RosterState copy_of_all() const;
     RosterState copy_of_cluster(const std::string& scope) const;
     std::size_t size() const;

@@ -3,7 +3,7 @@
 #include "codec/json.hpp"
 #include "codec/known_file.hpp"
 #include "codec/packed_cluster.hpp"
-#include "entry_points/container_reads.hpp"
+#include "entry_points/roster_reads.hpp"
 #include "unit/roster/directory_fixture.hpp"
 
 #include <patroni/maintenance.hpp>
@@ -48,7 +48,7 @@ protected:
 
     ClusterStatus status() { return client_.status(k_limit).clusters.at(0); }
 
-    VirtualTime time_{steady_now(), wall_now()};
+    VirtualTime time_{steady_now(), std::chrono::floor<std::chrono::seconds>(wall_now())};
     Client client_{seeds("a")};
 };
 
@@ -118,21 +118,34 @@ TEST_F(LargeDirectory, AClientOfOneClusterPacksTheOthers) {
     EXPECT_EQ(stored.members.size(), 5 + (2 * k_further_clusters));
 }
 
-TEST_F(LargeDirectory, ACommandForOneClusterRemembersWhatHappensToTheOthers) {
+TEST_F(RecentListing, ACommandForOneClusterRemembersWhatHappensToTheOthers) {
     ASSERT_EQ(run({"status", "a"}).code, 0);
     sim_.add_member("b3", "b");
     list("b3");
+    time_.wall += 2s;
     ASSERT_EQ(run({"status", "a"}).code, 0);
     sim_.kill("b3");
     unlist("b3");
+    time_.wall += 2s;
     const std::size_t requests = sim_.traffic("b1").requests;
     ASSERT_EQ(run({"status", "a"}).code, 0);
     EXPECT_EQ(sim_.traffic("b1").requests, requests);
     EXPECT_THAT(run({"status", "b"}).out, ::testing::ContainsRegex("patroni@b3[^\n]*gone"));
 }
 
+TEST_F(RecentListing, ServesTheNextCommand) {
+    sim_.put(SimulatedStore::etcd2, "/pg-8008/host:broken:8008", "no address");
+    const Printed first = run({"status", "b"});
+    const std::size_t before = dcs_requests();
+    const Printed second = run({"status", "b"});
+    EXPECT_EQ(dcs_requests(), before);
+    EXPECT_EQ(second.code, first.code);
+    EXPECT_THAT(second.out + second.err, HasSubstr("host:broken:8008"));
+}
+
 TEST_F(LargeDirectory, ACommandListsItOnce) {
     ASSERT_EQ(run({"status"}).code, 0);
+    VirtualTime time{steady_now(), wall_now()};
     for (const std::vector<std::string>& command : {std::vector<std::string>{"status", "b"},
                                                     {"wait", "b", "--for=ok"},
                                                     {"dsn", "b"},
@@ -141,7 +154,7 @@ TEST_F(LargeDirectory, ACommandListsItOnce) {
                                                     {"reload", "b", "--dry-run"},
                                                     {"restart", "b", "--rolling", "--dry-run"},
                                                     {"switchover", "b", "--dry-run"}}) {
-        const VirtualTime time{steady_now(), wall_now()};
+        time = {steady_now(), std::chrono::floor<std::chrono::seconds>(time.wall) + 10s};
         const std::size_t before = dcs_requests();
         use_virtual_time(&time);
         const Printed printed = run(command);
@@ -191,12 +204,12 @@ protected:
         known_ = to_roster_state(client.known());
     }
 
-    ContainerReads::Answer get(const std::string& member, const std::string& target = "/patroni") {
+    RosterReads::Answer get(const std::string& member, const std::string& target = "/patroni") {
         Runtime runtime;
-        ContainerReads reads(runtime, seeds(), std::make_shared<roster::Roster>(known_), {});
-        ContainerReads::Answer answer;
+        RosterReads reads(runtime, seeds(), std::make_shared<roster::Roster>(known_), {});
+        RosterReads::Answer answer;
         reads.start({.member = member, .cluster = "", .target = target, .timeout = k_limit},
-                    [&](ContainerReads::Answer got) { answer = std::move(got); });
+                    [&](RosterReads::Answer got) { answer = std::move(got); });
         runtime.run();
         return answer;
     }
@@ -210,6 +223,25 @@ TEST_F(ReadsOfContainers, AStatusIsOneRequest) {
     EXPECT_THAT(get("patroni@b2").value()->body, HasSubstr("\"b2\""));
     EXPECT_EQ(sim_.traffic("b2").requests, of_member + 1);
     EXPECT_THAT(get("b2", "/config").value()->body, HasSubstr("loop_wait"));
+    EXPECT_EQ(sim_.etcd_traffic().requests, of_dcs);
+}
+
+TEST_F(ReadsOfContainers, FindsAMemberOfADcsByItsScope) {
+    const Seeds source = Seeds::etcd3(sim_.etcd().text()).value();
+    Client client(source);
+    client.status(k_limit);
+    const std::size_t of_dcs = sim_.etcd_traffic().requests;
+    Runtime runtime;
+    RosterReads reads(runtime, source,
+                      std::make_shared<roster::Roster>(to_roster_state(client.known())), {});
+    std::map<std::string, RosterReads::Answer> answers;
+    for (const char* scope : {"a", "b"}) {
+        reads.start({.member = "b2", .cluster = scope, .target = "/patroni", .timeout = k_limit},
+                    [&, scope](RosterReads::Answer got) { answers[scope] = std::move(got); });
+    }
+    runtime.run();
+    EXPECT_FALSE(answers.at("a"));
+    EXPECT_THAT(answers.at("b").value()->body, HasSubstr("\"b2\""));
     EXPECT_EQ(sim_.etcd_traffic().requests, of_dcs);
 }
 
