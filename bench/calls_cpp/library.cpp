@@ -94,8 +94,11 @@ Call switchover() {
 }
 
 Call doctor() {
-    return [seeds = source()] {
-        const DoctorReport report = run_doctor(seeds, {.timeout = k_timeout});
+    Client client(source());
+    client.status(k_timeout);
+    return [seeds = source(), known = client.known()] {
+        const DoctorReport report =
+            run_doctor(seeds, {.client = {.known = known}, .timeout = k_timeout});
         return std::to_string(std::ranges::count(report.members, true, &DoctorReport::Member::ok));
     };
 }

@@ -8,6 +8,7 @@ from .programs import BY_HAND, PACKAGES, by_hand, curl, library, patctl
 from .sides import Command, runs
 from .table import Row
 
+LISTING_SECONDS = 10  # For so long, a listing of registrator serves further commands.
 MEMBER_LINE = r"\bpg\d+\b.*\b(?:running|streaming)\b"
 RUNNING = r'\{[^{]*"state": "running"'
 
@@ -91,6 +92,8 @@ def status_of_one(inputs: Inputs) -> Iterator[Row]:
                                  lambda one: curl_status(one, reads_source=False)), target=3)
     for clusters in (among_many, among_many.through_dcs(), inputs.hundred.scoped(), inputs.consul.scoped()):
         yield beside_command("`status SCOPE`", clusters, "curl: the source and its members", patctl_status, curl_status)
+    yield Row("`status SCOPE` that must list again", "patctl", among_many, "curl: the source and its members",
+              lambda: runs(patctl_status(among_many), pause=LISTING_SECONDS), lambda: runs(curl_status(among_many)), seconds=2.5 * LISTING_SECONDS)
     yield beside_command("`status SCOPE` without a cache", among_many, "curl: the source and each container", patctl_status,
                          lambda _: curl_status(inputs.many), is_cold=True)
 

@@ -61,16 +61,17 @@ class Command(NamedTuple):
 
 
 @contextlib.contextmanager
-def runs(command: Command, *, is_cold: bool = False) -> Iterator[Callable[[], Sample]]:
-    """Times a command. It has the member cache of an earlier run, unless it `is_cold`."""
+def runs(command: Command, *, is_cold: bool = False, pause: float = 0) -> Iterator[Callable[[], Sample]]:
+    """Times a command. It has the member cache of a run `pause` seconds ago, unless it `is_cold`."""
     def measure() -> Sample:
+        time.sleep(pause)
         if is_cold:
             shutil.rmtree(environment["XDG_CACHE_HOME"], ignore_errors=True)
         return command.run(environment)[0]
 
     with new_home() as environment:
         if not is_cold:
-            measure()
+            command.run(environment)
         yield measure
 
 
