@@ -230,7 +230,7 @@ void LiveCluster::on_observed(const observe::ObservedCluster& observed,
     replicas_.on_status(observed, contacts);
     unlisted_successor_ = unlisted_successor(observed, overview);
     update_pause(contacts, now);
-    update_succession(contacts);
+    update_succession(contacts, now);
 
     LockReport report =
         reported_lock_.judge(observed, overview, rules_.last_leader(), contacts, now);
@@ -280,7 +280,7 @@ bool LiveCluster::is_premature(const LockReport& report, const observe::Contacts
 void LiveCluster::on_contacts(const observe::Contacts& contacts, Time now) {
     if (source_ != RouteRules::Source::store) {
         update_pause(contacts, now);
-        update_succession(contacts);
+        update_succession(contacts, now);
     }
     std::map<std::string, std::uint64_t> applied;
     for (const TopologyMember& shown : topology_->members) {
@@ -365,7 +365,7 @@ void LiveCluster::update_pause(const observe::Contacts& contacts, Time now) {
     }
 }
 
-void LiveCluster::update_succession(const observe::Contacts& contacts) {
+void LiveCluster::update_succession(const observe::Contacts& contacts, Time now) {
     std::vector<const TopologyMember*> others;
     for (const TopologyMember& member : members_) {
         if (member.name != rules_.last_leader() && member.role != Role::gone) {
@@ -384,6 +384,9 @@ void LiveCluster::update_succession(const observe::Contacts& contacts) {
         found.successor = Successor::unknown;
     }
     rules_.lock_expiry().on_succession(found);
+    if (pods_) {
+        rules_.set_sight(find_sight(others, contacts, contact_of_leader(contacts), config_), now);
+    }
 }
 
 void LiveCluster::on_connect(std::string_view name, std::optional<ErrorKind> failure,

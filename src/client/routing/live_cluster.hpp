@@ -107,7 +107,7 @@ private:
     void set_members(const observe::ObservedCluster& observed);
     bool is_premature(const LockReport& report, const observe::Contacts& contacts, Time now);
     void update_pause(const observe::Contacts& contacts, Time now);
-    void update_succession(const observe::Contacts& contacts);
+    void update_succession(const observe::Contacts& contacts, Time now);
     void on_contact(TopologyMember& member, const observe::Contact& contact, Time now);
     std::string other_identity(const TopologyMember& member, const MemberStatus& response) const;
     const observe::Contact& contact_of_leader(const observe::Contacts& contacts);

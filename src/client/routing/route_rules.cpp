@@ -50,6 +50,7 @@ void RouteRules::on_lock_changed(const std::optional<Lock>& lock, Time now) {
     }
     if (source_ == Source::store) {  // Not before: a DCS that is back reports its data later.
         expiry_.reset();
+        unseen_.reset();
     }
     if (!lock) {
         on_lock_released(now);
@@ -111,6 +112,8 @@ void RouteRules::set_source(Source source, Time now) {
     source_ = source;
     if (source == Source::store) {  // The DCS knows the lock holder.
         split_ = Split::none;
+    } else {
+        unseen_.on_dcs_lost(now);
     }
     decide(now);
 }
@@ -278,6 +281,7 @@ void RouteRules::decide(Time now) {
         expiry_.reset();
     }
     expiry_.update(now);
+    unseen_.update(expiry_.timing(), config_.paused, now);
     if (awaits_confirmation() && now >= *confirmation_due_) {  // R15
         close_sessions(members_[last_leader_]);
     }
@@ -294,6 +298,10 @@ void RouteRules::decide(Time now) {
     Member& leader = members_[last_leader_];
     if (!leader.absence.empty()) {  // R14
         hold(reason_against_leader(leader.absence));
+    } else if (unseen_.holds_writes()) {  // R16
+        close_sessions(leader);
+        hold("neither the API server nor a REST API responds, so a failover would go unnoticed, and "
+             "later commits would be lost. Allow connections to Patroni's REST API in each pod");
     } else if (expiry_.holds_writes()) {  // R13
         close_sessions(leader);
         hold(reason_without_patroni());
@@ -489,10 +497,11 @@ void RouteRules::close_sessions(Member& member) {
 // Results
 
 std::optional<RouteRules::Time> RouteRules::due() const {
-    if (expiry_.holds_writes()) {
-        return std::nullopt;  // No timeout ends it, so one that has passed would stay due.
+    const auto unseen_due = unseen_.due(expiry_.timing());
+    if (expiry_.holds_writes() || unseen_.holds_writes()) {
+        return unseen_due;  // No timeout ends the wait, so one that has passed would stay due.
     }
-    return earlier(earlier(expiry_.due(), timeout_due()),
+    return earlier(earlier(earlier(expiry_.due(), unseen_due), timeout_due()),
                    awaits_confirmation() ? confirmation_due_ : std::nullopt);
 }
 

@@ -2,6 +2,7 @@
 
 #include "routing/lock_expiry.hpp"
 #include "routing/probe.hpp"
+#include "routing/unseen_failover.hpp"
 
 #include <patroni/error.hpp>
 #include <patroni/types/member_status.hpp>
@@ -29,7 +30,7 @@ enum class Split {
 };
 
 /// Detects the failovers of a cluster (`on_lock_changed`), and decides which member is writable and
-/// which sessions are stale. conformance/rules.md has the rules R1 to R15.
+/// which sessions are stale. conformance/rules.md has the rules R1 to R16.
 ///
 /// The leader lock changes before a promotion is complete, and a primary with a hung Patroni
 /// accepts writes after it has lost the lock. So the members' own reports count as well.
@@ -84,6 +85,8 @@ public:
     /// For the facts that only R13 uses. They take effect with the next event.
     LockExpiry& lock_expiry() noexcept { return expiry_; }
     const LockExpiry& lock_expiry() const noexcept { return expiry_; }
+    /// For R16. It takes effect with the next event.
+    void set_sight(Sight sight, Time now) noexcept { unseen_.on_sight(sight, now); }
     void on_config_changed(Config config, Time now);
     /// For a pause that a member reports. It takes effect with the next event.
     void set_paused(bool is_paused);
@@ -209,6 +212,7 @@ private:
     std::optional<Lock> lock_;
     std::string last_leader_;
     LockExpiry expiry_;                    ///< Of the last leader's lock, while no DCS responds.
+    UnseenFailover unseen_;
     std::uint64_t acquired_revision_ = 0;  ///< Of the lock when its holder acquired it.
     std::uint64_t newest_revision_ = 0;
     /// The last leader has neither the lock nor permission to remain primary since then.
