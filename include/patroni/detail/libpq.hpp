@@ -241,11 +241,15 @@ inline PoolSessionState state(const PGconn* connection) {
     }
 }
 
-/// Throws no LibpqError, so that the pool does not repeat what may have been committed.
+/// It is no LibpqError, so that the pool does not repeat what may have been committed.
+[[noreturn]] inline void throw_already_ended() {
+    throw std::logic_error(
+        "the transaction has already ended. Leave COMMIT and ROLLBACK to the pool");
+}
+
 inline void check_not_ended(const PGconn* connection) {
     if (PQtransactionStatus(connection) == PQTRANS_IDLE) {
-        throw std::logic_error(
-            "the transaction has already ended. Leave COMMIT and ROLLBACK to the pool");
+        throw_already_ended();
     }
 }
 

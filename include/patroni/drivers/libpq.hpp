@@ -51,13 +51,13 @@ struct Libpq {
 
         /// Runs one or more statements, and returns the result of the last one.
         Rows execute(const std::string& statement) {
-            libpq_detail::check_not_ended(connection_);
+            before(statement);
             return libpq_detail::checked(connection_, PQexec(connection_, statement.c_str()));
         }
         /// Runs one statement with values for `$1`, `$2` and so on; see LibpqParameter. Throws
         /// LibpqError (22021) for a string with a zero byte, which no text of PostgreSQL can hold.
         Rows execute(const std::string& statement, const LibpqParameters& parameters) {
-            libpq_detail::check_not_ended(connection_);
+            before(statement);
             std::vector<const char*> texts;
             for (const LibpqParameter& parameter : parameters.values()) {
                 const std::optional<std::string>& text = parameter.text();
@@ -75,8 +75,10 @@ struct Libpq {
         }
         /// The pool calls this. Do not call it yourself.
         void commit() {
+            if (has_sent_commit_) {
+                libpq_detail::throw_already_ended();
+            }
             libpq_detail::check_before_commit(connection_);
-            has_sent_commit_ = true;
             execute("COMMIT");
         }
         /// See PoolTransactionWithOwnCommit.
@@ -89,6 +91,11 @@ struct Libpq {
         std::string server() const { return libpq_detail::server_of(connection_); }
 
     private:
+        void before(const std::string& statement) {
+            libpq_detail::check_not_ended(connection_);
+            has_sent_commit_ = has_sent_commit_ || detail::has_commit(statement);
+        }
+
         PGconn* connection_;
         bool has_sent_commit_ = false;
     };

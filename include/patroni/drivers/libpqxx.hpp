@@ -8,10 +8,18 @@
 
 #include <exception>
 #include <functional>
+#include <new>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <type_traits>
 #include <utility>
+
+#if __has_include(<libpq-fe.h>) || !__has_include(<postgresql/libpq-fe.h>)
+#include <libpq-events.h>
+#else  // Debian, without the flags of pkg-config
+#include <postgresql/libpq-events.h>
+#endif
 
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wcpp"  // libpqxx 6 includes <ciso646>.
@@ -42,6 +50,30 @@ struct PqxxHandle {
     }
 };
 template struct PqxxHandle<&pqxx::connection::raw_connection>;
+
+/// libpqxx shows no statement to the driver, so this event procedure of libpq looks at the results.
+/// Its instance data is not null after a COMMIT, even if the next transaction has begun.
+inline int note_commit(PGEventId event, void* info, void* /*unused*/) {
+    if (event == PGEVT_RESULTCREATE) {
+        const auto* created = static_cast<PGEventResultCreate*>(info);
+        if (std::string_view(PQcmdStatus(created->result)) == "COMMIT") {
+            PQsetInstanceData(created->conn, &note_commit, created->conn);
+        }
+    }
+    return 1;
+}
+
+/// Forgets the earlier commits of this connection.
+inline void watch_commits(PGconn* connection) {
+    if (PQsetInstanceData(connection, &note_commit, nullptr) == 0 &&
+        PQregisterEventProc(connection, &note_commit, "libpatroni", nullptr) == 0) {
+        throw std::bad_alloc();
+    }
+}
+
+inline bool has_committed(const PGconn* connection) {
+    return PQinstanceData(connection, &note_commit) != nullptr;
+}
 
 #if PQXX_VERSION_MAJOR >= 7
 using PqxxConnection = pqxx::connection;
@@ -89,17 +121,25 @@ inline bool is_aborted(pqxx::work& work) {
 ///
 /// Its exceptions are those of libpqxx. A rejected login is a `pqxx::broken_connection`. Notices
 /// go to the log of the Monitor, and to the handlers that you have given to the connection.
+///
+/// The driver sees a `COMMIT` statement of your function only in its response. If that response is
+/// lost, the pool repeats the function.
 struct Libpqxx {
     using Connection = libpq_detail::PqxxConnection;  ///< A `pqxx::connection`.
 
     /// It converts to `pqxx::work&`.
     struct Transaction {
         /// Sends BEGIN.
-        explicit Transaction(Connection& connection) : work(connection) {}
+        explicit Transaction(Connection& connection) : work(connection) {
+            libpq_detail::watch_commits(libpq_detail::handle_of(connection));
+        }
 
         /// The pool calls this.
         void commit() {
             const PGconn* handle = libpq_detail::handle_of(work.conn());
+            if (libpq_detail::has_committed(handle)) {
+                libpq_detail::throw_already_ended();
+            }
             try {
                 // If the function has only rolled back, `work.commit()` reports that.
                 if (PQtransactionStatus(handle) != PQTRANS_IDLE || may_have_committed()) {
@@ -115,8 +155,9 @@ struct Libpqxx {
         /// See PoolTransactionWithOwnCommit. libpqxx shows the state of a transaction only by what
         /// it refuses.
         bool may_have_committed() {
-            if (PQtransactionStatus(libpq_detail::handle_of(work.conn())) == PQTRANS_IDLE &&
-                !libpq_detail::is_aborted(work)) {
+            const PGconn* handle = libpq_detail::handle_of(work.conn());
+            if (libpq_detail::has_committed(handle) ||
+                (PQtransactionStatus(handle) == PQTRANS_IDLE && !libpq_detail::is_aborted(work))) {
                 return true;
             }
             try {

@@ -104,6 +104,9 @@ std::function<void()> libpq_canceller(auto* connection) {
     };
 }
 
+/// True if one of these SQL statements is COMMIT or END.
+bool has_commit(std::string_view statements) noexcept;
+
 /// PgBouncer has one SQLSTATE for nearly all errors. If `message` rejects a login, this returns the
 /// SQLSTATE that PostgreSQL would send.
 std::optional<std::string> sqlstate_of_pooler_login(std::string_view message);

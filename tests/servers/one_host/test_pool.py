@@ -180,13 +180,19 @@ class Drivers(PoolTestCase):
             for ending in ("throw", "return"):
                 self.assert_has(tour("own", f"commit {ending} INSERT INTO written VALUES (1)"), **unknown)
                 self.assert_has(tour("own", f"none {ending} INSERT INTO written VALUES (2); COMMIT"), **unknown)
-                self.assertEqual(self.rows(), ["1", "2"])
+                self.assert_has(tour("own", f"none {ending} INSERT INTO written VALUES (3); COMMIT; BEGIN"), **unknown)
+                self.assertEqual(self.rows(), ["1", "2", "3"])
+            self.assert_has(tour("transaction", "INSERT INTO written VALUES (1); COMMIT AND CHAIN; SELECT fail('40001')"), **unknown)
+            self.assertEqual(self.rows(), ["1"])
             for ending in ("throw", "return", "lose"):
                 for n in (1, 2, 4):
                     self.assert_has(tour("own", f"commit {ending} INSERT INTO deferred VALUES ({n})"), **unknown)
             self.assert_has(tour("own", "none throw INSERT INTO written VALUES (3)"), result="driver", message="the function has failed", runs=1)
             self.assertEqual(self.rows(), [])
         self.each(INSTALLED, check)
+
+    def test_a_commit_statement_without_a_response_is_not_repeated(self):
+        self.assert_has(self.tour("libpq")("transaction", "INSERT INTO deferred VALUES (2); COMMIT"), delivery="may_have_been_sent", runs=1)
 
     def test_a_pool_of_four_behind_a_lock(self):
         self.each((*INSTALLED, "own-libpq"), self.check_a_pool_of_four_behind_a_lock)
