@@ -28,6 +28,7 @@ public:
                  PoolGuard& guard, bool is_for_writes);
 
     std::optional<std::string> sqlstate(const std::exception& exception) const;
+    bool is_for_writes() const noexcept { return is_for_writes_; }
     bool knows_state() const noexcept { return functions_.state != nullptr; }
     bool can_query() const noexcept { return functions_.query_value != nullptr; }
     /// Throws the exceptions of the driver.

@@ -20,6 +20,13 @@ constexpr const char* k_own_commit =
     "the function has ended its transaction, so its changes may be committed. Look for them on the "
     "primary, and leave COMMIT and ROLLBACK to the pool";
 
+constexpr const char* k_nested_commit =
+    "the transaction was rolled back, but its function has run another transaction, which may be "
+    "committed. Look for its changes on the primary before you repeat the function";
+
+/// The attempts of this thread that may have committed on a primary, in any pool.
+thread_local std::uint64_t commits_of_thread = 0;
+
 Error unknown_commit(const char* message, const PoolEntry& entry, const std::exception& cause) {
     Error error = pool_driver_error(ErrorKind::reset, message, entry.endpoint, cause);
     if (entry.cut == PoolEntry::Cut::cancelled) {
@@ -38,16 +45,28 @@ PoolTransaction::PoolTransaction(PoolSupply& supply, PoolCall& call, PoolEntry& 
       sessions_(supply.sessions()),
       call_(call),
       entry_(entry),
-      use_(supply.connections(), entry, call, call.options().stop) {}
+      use_(supply.connections(), entry, call, call.options().stop),
+      earlier_commits_(commits_of_thread) {}
+
+PoolTransaction::~PoolTransaction() {
+    if (stage_ != Stage::working && sessions_.is_for_writes()) {
+        ++commits_of_thread;
+    }
+}
 
 bool PoolTransaction::run(const PoolCore::Attempt& attempt, bool is_last,
                           CommitPosition* position) {
-    Stage stage = Stage::working;
     try {
-        attempt(entry_, stage);
+        attempt(entry_, stage_);
     } catch (const std::exception& exception) {
-        if (!may_repeat(exception, stage, is_last)) {
+        const HostPort endpoint = entry_.endpoint;  // `may_repeat` releases the entry.
+        if (!may_repeat(exception, is_last)) {
             throw;
+        }
+        if (commits_of_thread != earlier_commits_) {
+            Error error = pool_driver_error(ErrorKind::reset, k_nested_commit, endpoint, exception);
+            error.delivery = Delivery::may_have_been_sent;
+            throw Failure(std::move(error));
         }
         return false;
     }
@@ -87,16 +106,16 @@ void PoolTransaction::prepare_commit(const PoolSessions& sessions, PoolEntry& en
 
 /// Releases the connection. Returns false if the exception is for the caller, and throws Failure
 /// if another one is.
-bool PoolTransaction::may_repeat(const std::exception& exception, Stage stage, bool is_last) {
+bool PoolTransaction::may_repeat(const std::exception& exception, bool is_last) {
     using SessionVerdict = PoolSessions::Verdict;
     const bool is_cut = dynamic_cast<const CutBeforeCommit*>(&exception) != nullptr;
     const std::optional<std::string> sqlstate = is_cut ? "" : sessions_.sqlstate(exception);
     // An unknown exception of `commit` does not show that the server has rejected it.
     const bool is_rejected = sqlstate && rejects_commit(*sqlstate);
     std::optional<Error> unknown;
-    if (stage == Stage::committed_by_work) {
+    if (stage_ == Stage::committed_by_work) {
         unknown = unknown_commit(k_own_commit, entry_, exception);
-    } else if (stage == Stage::committing && !is_rejected) {
+    } else if (stage_ == Stage::committing && !is_rejected) {
         unknown = unknown_commit(k_unknown_commit, entry_, exception);
     }
     SessionVerdict verdict = SessionVerdict::statement;
@@ -104,7 +123,7 @@ bool PoolTransaction::may_repeat(const std::exception& exception, Stage stage, b
         verdict = SessionVerdict::lost;
     } else if (sqlstate) {
         verdict = sessions_.judge(entry_, *sqlstate);
-    } else if (stage != Stage::working) {
+    } else if (stage_ != Stage::working) {
         verdict = SessionVerdict::suspect;
     }
     const HostPort endpoint = entry_.endpoint;

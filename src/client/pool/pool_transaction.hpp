@@ -6,6 +6,7 @@
 
 #include <patroni/detail/pool_core.hpp>
 
+#include <cstdint>
 #include <exception>
 
 namespace patroni {
@@ -14,6 +15,9 @@ namespace patroni {
 class PoolTransaction {
 public:
     PoolTransaction(PoolSupply& supply, PoolCall& call, PoolEntry& entry);
+    ~PoolTransaction();
+    PoolTransaction(const PoolTransaction&) = delete;
+    PoolTransaction& operator=(const PoolTransaction&) = delete;
 
     /// Returns false if the transaction was rolled back, and should be repeated. Completes
     /// `position` unless that is nullptr.
@@ -26,7 +30,7 @@ public:
 private:
     using Stage = PoolCore::Stage;
 
-    bool may_repeat(const std::exception& exception, Stage stage, bool is_last);
+    bool may_repeat(const std::exception& exception, bool is_last);
     void complete(CommitPosition& position) noexcept;
 
     const PoolSupply& supply_;
@@ -34,6 +38,8 @@ private:
     PoolCall& call_;
     PoolEntry& entry_;
     PoolUse use_;
+    Stage stage_ = Stage::working;
+    std::uint64_t earlier_commits_;  ///< Of this thread. A later one is within the function.
 };
 
 }  // namespace patroni

@@ -91,6 +91,34 @@ TEST_F(PoolTest, NeverRepeatsAFunctionThatMayHaveCommitted) {
     }
 }
 
+TEST_F(PoolTest, DoesNotRepeatAFunctionThatHasCommittedAnotherTransaction) {
+    auto pool = make_pool();
+    auto other = make_pool();
+    for (auto* inner : {&pool, &other}) {
+        database_.commits.clear();
+        const auto work = [&](Transaction& transaction) {
+            inner->transaction([](Transaction&) {});
+            transaction.lose("");
+        };
+        EXPECT_EQ(error_of([&] { pool.transaction(work); }).delivery, Delivery::may_have_been_sent);
+        EXPECT_EQ(database_.commits.size(), 1U);
+    }
+}
+
+TEST_F(PoolTest, RepeatsAFunctionThatHasOnlyReadInAnotherTransaction) {
+    auto pool = make_pool();
+    auto replicas = make_pool({.selector = {.target = Selector::Target::replica}});
+    database_.commit_errors = {"40001"};
+    int attempts = 0;
+    pool.transaction([&](Transaction&) {
+        if (++attempts == 2) {  // The rejected commit of the first attempt does not count either.
+            replicas.transaction([](Transaction&) {});
+            throw SqlError("40001");
+        }
+    });
+    EXPECT_EQ(attempts, 3);
+}
+
 TEST_F(PoolTest, LimitsTheAttemptsOfATransaction) {
     auto pool = make_pool();
     int attempts = 0;
