@@ -157,7 +157,8 @@ inline bool log_notices(PGconn* connection) {
         const std::string_view english = field_of(notice, PG_DIAG_SEVERITY_NONLOCALIZED);
         detail::log_notice(argument, english.empty() ? field_of(notice, PG_DIAG_SEVERITY) : english,
                            field_of(notice, PG_DIAG_SQLSTATE),
-                           field_of(notice, PG_DIAG_MESSAGE_PRIMARY));
+                           field_of(notice, PG_DIAG_MESSAGE_PRIMARY),
+                           field_of(notice, PG_DIAG_SOURCE_FUNCTION));
         of_libpq(nullptr, notice);
     };
     PQsetNoticeReceiver(connection, receive, key);

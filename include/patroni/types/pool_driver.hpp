@@ -115,8 +115,9 @@ std::optional<std::string> sqlstate_of_pooler_login(std::string_view message);
 /// Pool has called `connect`.
 void* notice_key_of_new_connection() noexcept;
 /// Passes a notice to the log of the pool's Monitor. It ignores an unknown or outdated key.
+/// `routine` is the function of PostgreSQL that has sent the notice.
 void log_notice(const void* key, std::string_view severity, std::string_view sqlstate,
-                std::string_view message) noexcept;
+                std::string_view message, std::string_view routine) noexcept;
 
 }  // namespace detail
 }  // namespace patroni

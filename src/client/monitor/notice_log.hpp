@@ -18,6 +18,8 @@ struct Notice {
     UntrustedText severity;  ///< In English.
     UntrustedText sqlstate;
     UntrustedText message;
+    /// A commit has stopped waiting for its synchronous standby. PostgreSQL confirms it anyway.
+    bool ends_wait_for_standby = false;
 };
 
 /// Logs the notices of all pools of a Monitor. Only `admit` is thread-safe.

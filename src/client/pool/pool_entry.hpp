@@ -45,6 +45,8 @@ struct PoolEntry : PoolCore::Slot {
     std::shared_ptr<Descriptor> duplicate;
     StallDetector stall_detector;
     std::unique_ptr<monitor::NoticeRoute> notices;
+    /// Set by `notices` when a commit has stopped waiting for its synchronous standby.
+    std::shared_ptr<std::atomic<bool>> has_skipped_standby;
     std::uint64_t generation = 0;
     std::uint64_t system_identifier = 0;  ///< 0: unknown.
     Time opened_at;

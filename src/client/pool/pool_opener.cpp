@@ -30,10 +30,12 @@ void* detail::notice_key_of_new_connection() noexcept {
 }
 
 void detail::log_notice(const void* key, std::string_view severity, std::string_view sqlstate,
-                        std::string_view message) noexcept {
+                        std::string_view message, std::string_view routine) noexcept {
     try {
+        // That warning has no SQLSTATE of its own, and its text can be translated.
+        const bool ends_wait = routine == "SyncRepWaitForLSN" && severity == "WARNING";
         monitor::NoticeRoute::deliver(
-            key, {std::string(severity), std::string(sqlstate), std::string(message)});
+            key, {std::string(severity), std::string(sqlstate), std::string(message), ends_wait});
     } catch (const std::exception&) {
         return;  // Without memory, the notice is lost. No exception may pass through libpq.
     }
@@ -166,8 +168,12 @@ void PoolOpener::run(Opening& opening) {
 
 PoolOpener::Outcome PoolOpener::connect(const Opening& opening) {
     const HostPort& endpoint = opening.endpoint;
+    const auto has_skipped_standby = std::make_shared<std::atomic<bool>>();
     auto notices = std::make_unique<monitor::NoticeRoute>(
-        [&monitor = monitor_, endpoint](monitor::Notice notice) {
+        [&monitor = monitor_, endpoint, has_skipped_standby](monitor::Notice notice) {
+            if (notice.ends_wait_for_standby) {
+                *has_skipped_standby = true;
+            }
             monitor.log_notice(endpoint, std::move(notice));
         });
     route_of_new_connection = notices.get();
@@ -198,6 +204,7 @@ PoolOpener::Outcome PoolOpener::connect(const Opening& opening) {
     PoolEntry* entry = connections_.add(std::move(slot), opening.generation);
     if (entry != nullptr) {
         entry->notices = std::move(notices);
+        entry->has_skipped_standby = has_skipped_standby;
     }
     return {.entry = entry};
 }

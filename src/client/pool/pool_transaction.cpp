@@ -56,6 +56,7 @@ PoolTransaction::~PoolTransaction() {
 
 bool PoolTransaction::run(const PoolCore::Attempt& attempt, bool is_last,
                           CommitPosition* position) {
+    *entry_.has_skipped_standby = false;
     try {
         attempt(entry_, stage_);
     } catch (const std::exception& exception) {
@@ -70,7 +71,7 @@ bool PoolTransaction::run(const PoolCore::Attempt& attempt, bool is_last,
         }
         return false;
     }
-    if (entry_.has_cancel_request) {
+    if (entry_.has_cancel_request || *entry_.has_skipped_standby) {
         // PostgreSQL confirms a commit that was cancelled while it waited for its standby.
         const std::runtime_error cause("COMMIT was confirmed after a cancel request");
         throw Failure(unknown_commit(k_unknown_commit, entry_, cause));

@@ -217,6 +217,11 @@ class Drivers(PoolTestCase):
                               != "not_sent" and one)
             self.assert_has(late, result="timeout", delivery="may_have_been_sent", runs=1)
             wait_until("it has ended", lambda: self.sessions("state = 'active'") == 0, 30)
+
+            tour.send("transaction", "INSERT INTO written VALUES (1)")
+            wait_until("another session has cancelled it",
+                       lambda: primary.sql("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'"))
+            self.assert_has(tour.receive(), delivery="may_have_been_sent", runs=1)
         primary = self.cluster.primary()
         self.addCleanup(self.rows)
         self.addCleanup(configure, "RESET synchronous_standby_names", "")

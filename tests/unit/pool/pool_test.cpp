@@ -288,12 +288,25 @@ TEST_F(PoolTest, ASlowLogLosesNoticesInsteadOfFillingTheMemory) {
     Pool pool(monitor, FakeDriver{&database_}, {.timeout = std::chrono::hours(1)});
     const auto lease = pool.acquire();
     for (int i = 0; i < k_sent; ++i) {
-        detail::log_notice(key, "WARNING", "01000", "low stock");
+        detail::log_notice(key, "WARNING", "01000", "low stock", "exec_stmt_raise");
     }
     is_sent.count_down();
     wait_until([&] { return logged + lost == k_sent; });
     EXPECT_GT(logged, 0);
     EXPECT_GT(lost, k_sent / 2);
+}
+
+TEST_F(PoolTest, ACommitThatHasStoppedWaitingForItsStandbyIsUnknown) {
+    const void* key = nullptr;
+    database_.on_connect = [&] { key = detail::notice_key_of_new_connection(); };
+    auto pool = make_pool({.max_connections = 1});
+    const auto warn_in = [&](const char* routine) {
+        pool.transaction(
+            [&](Transaction&) { detail::log_notice(key, "WARNING", "01000", "", routine); });
+    };
+    EXPECT_EQ(error_of([&] { warn_in("SyncRepWaitForLSN"); }).delivery,
+              Delivery::may_have_been_sent);
+    EXPECT_NO_THROW(warn_in("exec_stmt_raise"));
 }
 
 TEST_F(PoolTest, CloseEndsEachKindOfWait) {
