@@ -29,6 +29,7 @@ POOLER_LOGINS = (
     ("42704", "unsupported options startup parameter*"),
     ("42704", "unrecognized configuration parameter *"),
     ("22023", "invalid value for parameter *"),
+    ("22023", "invalid server parameter"),
     ("53300", "no more connections allowed*"),
     ("53300", "client connections exceeded*"),
     ("53300", "sorry, too many clients already"),

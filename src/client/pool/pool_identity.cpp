@@ -14,6 +14,16 @@ namespace {
 /// A connection that is too late for its call still serves the next one.
 constexpr std::chrono::seconds k_min_time_for_identifier{2};
 
+/// PgBouncer passes the parameters of a login to the server only with the first query.
+bool is_late_rejection_of_login(std::string_view message) {
+    const std::string_view line = message.substr(0, message.find('\n'));
+    const std::size_t colon = line.find(':');  // After the severity.
+    const auto sqlstate = colon == std::string_view::npos
+                              ? std::nullopt
+                              : detail::sqlstate_of_pooler_login(trim(line.substr(colon + 1)));
+    return sqlstate == "22023";  // invalid_parameter_value
+}
+
 }  // namespace
 
 Result<void> PoolIdentity::check(PoolEntry& entry, Time deadline,
@@ -47,6 +57,9 @@ Result<std::string> PoolIdentity::read_identifier(const PoolEntry& entry) const 
         return sessions_.query_value(
             entry, "SELECT system_identifier FROM pg_catalog.pg_control_system()");
     } catch (const std::exception& exception) {
+        if (is_late_rejection_of_login(exception.what())) {
+            throw;
+        }
         const std::string sqlstate = sessions_.sqlstate(exception).value_or("");
         if (sessions_.judge(entry, sqlstate) == PoolSessions::Verdict::statement) {
             return std::string();

@@ -392,6 +392,10 @@ class PgbouncerOnEachMember(PoolTestCase):
             self.each(INSTALLED, lambda tour, state=sqlstate: self.assert_has(tour("lease", "", 5000), result="driver", sqlstate=state, withdrawn=0),
                       login=f"{LOGIN} port={self.pooler} {wrong}")
 
+    def test_an_invalid_parameter_fails_without_waiting(self) -> None:
+        self.each(INSTALLED, lambda tour: self.assert_has(tour("lease", "", 5000), result="driver", withdrawn=0),
+                  login=f"{LOGIN} port={self.pooler} dbname=session client_encoding=wrong")
+
     def test_a_pool_of_four_behind_a_lock(self) -> None:
         self.each(INSTALLED, self.check_a_pool_of_four_behind_a_lock, login=f"{LOGIN} dbname=transaction", pooler=True)
 
