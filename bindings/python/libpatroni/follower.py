@@ -82,7 +82,9 @@ class Follower:
         #: Why patctl works without its DCS, or "".
         self._store_warning = ""
         self.clusters: dict[Key, Cluster] = {}
+        #: The last stale generation of each server, and the last one that must be closed even in use.
         self._cleared: dict[tuple[Any, ...], int] = {}
+        self._cleared_in_use: dict[tuple[Any, ...], int] = {}
         self._permission = WritePermission()
         #: It is replaced whenever the answers to earlier calls of `select` must no longer be reused.
         self.epoch = object()
@@ -279,6 +281,8 @@ class Follower:
                 # Keep no reference. After a fork in C, a child can crash when it frees a thread that has ended without a `join`.
                 threading.Thread(target=self._check_links, name="libpatroni links", daemon=True).start()
                 self._checks_links = True
+        if self._is_lost_in_use(watched.selection):  # That was reported during the login.
+            _cut([watched])
         if self._hung_reads and not watched.selection.is_for_writes:
             self._hung_reads.watch(watched)
 
@@ -329,6 +333,10 @@ class Follower:
     def _report_hung(self, selection: Selection) -> None:
         self.report(selection, "08001", 0)
 
+    def _is_lost_in_use(self, selection: Selection) -> bool:
+        last_cut = self._cleared_in_use.get((*selection.pool, *selection._postgres), -1)
+        return _is_forgotten(selection) or self._has_other_primary(selection) or (selection.run == self.run and selection.generation <= last_cut)
+
     def _has_other_primary(self, selection: Selection) -> bool:
         cluster = self.clusters.get((selection.scope, selection.group))
         if not selection.is_for_writes or cluster is None or cluster.writable is None:
@@ -355,6 +363,7 @@ class Follower:
         # A cluster that was forgotten just before the source dropped it was found again, and is unknown now.
         self.clusters = {name: one for name, one in self.clusters.items() if one.kind != "unknown" or self.lifetimes.is_in_use(one.scope)}
         self._cleared = {server: generation for server, generation in self._cleared.items() if server[:2] != key}
+        self._cleared_in_use = {server: generation for server, generation in self._cleared_in_use.items() if server[:2] != key}
         self._permission.on_forgotten(key)
         for watched in self._all(self._watched):
             if _is_forgotten(watched.selection):
@@ -414,6 +423,7 @@ class Follower:
             if self._has_run_ended:
                 self.run += 1
                 self._cleared.clear()
+                self._cleared_in_use.clear()
                 self._has_run_ended = False
 
     def _attach(self, channel: Channel) -> None:
@@ -463,6 +473,7 @@ class Follower:
         generation = clear["generation"]
         self._cleared[key] = max(generation, self._cleared.get(key, 0))
         if clear["cut_in_use"]:
+            self._cleared_in_use[key] = max(generation, self._cleared_in_use.get(key, 0))
             self._close_connections(lambda one: (*one.pool, *one._postgres) == key and one.run == self.run and one.generation <= generation)
 
     def _publish(self, kind: EventKind, line: Mapping[str, Any]) -> None:

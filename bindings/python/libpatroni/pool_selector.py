@@ -75,6 +75,7 @@ class PoolSelector:
         with contextlib.ExitStack() as on_error:
             on_error.callback(connection.close)
             guard.watch(connection.fileno())
+            self._refuse_if_cut(guard)
             if guard.selection._checks_identity:
                 with guard.connecting(), self._limiting(guard, wait):
                     identifier = read_identifier(connection)
@@ -92,6 +93,7 @@ class PoolSelector:
             elif not connection.is_closed():
                 on_error.callback(connection.terminate)
                 guard.watch(connection._transport.get_extra_info("socket").fileno())
+            self._refuse_if_cut(guard)
             if guard.selection._checks_identity:
                 with guard.connecting(), self._limiting(guard, wait):
                     identifier = await read_async_identifier(connection)
@@ -151,6 +153,11 @@ class PoolSelector:
         self._lifetime = selection._lifetime
         self._answer = _Answer(selection, epoch, itertools.count(selection.generation + 1))
         return selection
+
+    def _refuse_if_cut(self, guard: Guard) -> None:
+        if guard.is_cut:
+            self._rejection = f"the connection to {guard.selection.member.name} became stale during its login"
+            raise UnconfirmedServer(self._rejection, "reset")
 
     def _refuse_if_forgotten(self) -> None:
         if scope := self._lifetime.forgotten_scope:

@@ -29,6 +29,15 @@ def test_closes_a_connection_in_use(fake, connection):
     assert not guard.is_current
 
 
+def test_closes_a_connection_that_was_cut_during_its_login(fake, connection):
+    monitor = fake("works")
+    guard = Guard(monitor, monitor.select())
+    guard.report_error("57P01")
+    wait_for(lambda: not guard.is_current)
+    guard.watch(connection.fileno())
+    assert connection.recv(1) == b""
+
+
 def test_keeps_a_connection_in_use_without_data_loss(fake, connection):
     monitor = fake("works")
     guard = Guard(monitor, monitor.select())

@@ -193,6 +193,24 @@ def test_the_transaction_of_a_driver_needs_permission(stage: Stage, adapter: Ada
     assert stage.take_rows() == 0
 
 
+@only("django")
+def test_a_failover_during_the_login(stage: Stage, adapter: Adapter, monkeypatch: Any) -> None:
+    """Without a pool, Django uses a new connection without a further check."""
+    selector, servers = adapter.database._pool_selector, []
+    admit = selector.admit
+
+    def fail_over_first(guard: Any, *arguments: Any) -> None:
+        servers.append(guard.selection.member.name)
+        if len(servers) == 1:
+            stage.cluster.fail_over()
+        admit(guard, *arguments)
+
+    adapter.database.close()
+    monkeypatch.setattr(selector, "admit", fail_over_first)
+    adapter.execute(INSERT)
+    assert (servers, stage.take_rows()) == (["pg1", "pg2"], 1)
+
+
 def test_a_statement_needs_permission(stage: Stage, adapter: Adapter, end_permission: Any) -> None:
     with pytest.raises(Exception, match=r"closed the connection|connection is closed"):
         adapter.run_without_helper(lambda execute: (insert(execute), end_permission(), execute("COMMIT")))
