@@ -44,6 +44,7 @@ def _reporting(method: Callable[..., Awaitable[Any]]) -> Callable[..., Awaitable
     @functools.wraps(method)
     async def call(self: Connection, *args: Any, **kwargs: Any) -> Any:
         if self.guard:
+            self.guard._note_text(args[0] if args else kwargs.get("query"))
             self.guard._before_statement()
         try:
             result = await method(self, *args, **kwargs)

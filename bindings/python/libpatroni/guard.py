@@ -118,6 +118,10 @@ class Guard:
         if not self._monitor._follower.has_permission(self.selection):
             self._confirm_permission()
 
+    def _note_text(self, statements: object) -> None:
+        if self._transaction:
+            self._transaction.on_text(statements)
+
     def _after_statement(self) -> None:
         if self._transaction:
             self._transaction.on_executed()

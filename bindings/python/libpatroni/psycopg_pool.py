@@ -148,6 +148,25 @@ class Route:
         return {**timeout, **psycopg_defaults(guard.selection), **given, **guard.selection.parameters}
 
 
+class _ShowingText:
+    """For a cursor, because its connection does not see the text of a statement."""
+
+    __slots__ = ()
+
+    def execute(self: Any, query: Any, *args: Any, **kwargs: Any) -> Any:
+        if guard := self.connection.guard:
+            guard._note_text(query)
+        return super().execute(query, *args, **kwargs)
+
+
+class _Cursor(_ShowingText, psycopg.Cursor[Any]):
+    __slots__ = ()
+
+
+class _AsyncCursor(_ShowingText, psycopg.AsyncCursor[Any]):
+    __slots__ = ()
+
+
 class _Guarded:
     """The common part of both classes of connections."""
 
@@ -155,6 +174,7 @@ class _Guarded:
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.cursor_factory: Any = _AsyncCursor if isinstance(self, psycopg.AsyncConnection) else _Cursor
         self._cancel_request = CancelRequest()
 
     def cancel(self) -> None:

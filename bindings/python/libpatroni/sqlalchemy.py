@@ -111,7 +111,7 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         if connection is not None and guard and not guard.is_inherited and is_in_transaction(record.driver_connection):
             record.invalidate()
 
-    event.listen(engine, "before_cursor_execute", _before_statement)
+    event.listen(engine, "before_cursor_execute", _before_execute)
     event.listen(engine, "after_cursor_execute", _after_statement)
     event.listen(engine, "commit", _before_commit)
     event.listen(engine, "rollback", _before_rollback)
@@ -142,8 +142,9 @@ def _guard_of(connection: Connection) -> Guard | None:
     return None if connection.invalidated else connection.info.get(KEY)
 
 
-def _before_statement(connection: Connection, *_: object) -> None:
+def _before_execute(connection: Connection, _cursor: object, statement: str, *_: object) -> None:
     if guard := _guard_of(connection):
+        guard._note_text(statement)
         guard._before_statement()
 
 
@@ -155,8 +156,8 @@ def _after_statement(connection: Connection, _cursor: object, _statement: str, _
 def _before_commit(connection: Connection) -> None:
     if check := commit_checks.get(connection):
         check()
-    else:
-        _before_statement(connection)
+    elif guard := _guard_of(connection):
+        guard._before_statement()
 
 
 def _before_rollback(connection: Connection) -> None:

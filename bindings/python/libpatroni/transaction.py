@@ -37,7 +37,7 @@ def run_transaction[T](database: Any, work: Callable[[Any], T], *, max_attempts:
     frozen during a failover repeats its transaction on the new primary.
 
     Raises UnknownCommitError if the transaction may be committed, and never repeats it. That includes a `work` that has ended the transaction
-    itself. The driver's state does not show a `COMMIT` statement of `work` whose response is lost, or one that begins the next transaction.
+    itself. A `COMMIT` statement can go unnoticed if it is no plain string, or if you send it past the adapter, as with your own `cursor_factory`.
 
     Raises RollbackError if `work` has returned although the transaction had failed. Any other exception is that of `work`, the driver or the
     pool, and nothing was committed. Only a hook that runs after the commit, such as Django's `on_commit`, can raise an exception for a

@@ -1,10 +1,11 @@
-"""Finds out from the state of the driver whether the function of `run_transaction` has ended its transaction. Parses no SQL."""
+"""Finds out whether the function of `run_transaction` has ended its transaction, from its statements and the state of the driver."""
 
 from __future__ import annotations
 
 from typing import Any
 
 from .driver_state import is_asyncpg, is_closed, is_in_transaction
+from .own_commit import has_commit
 
 
 class TransactionWatch:
@@ -34,6 +35,12 @@ class TransactionWatch:
             self.may_have_committed |= self._has_begun
         elif not is_asyncpg(self._connection):  # The other drivers notice the end of a connection only within a call.
             self.on_lost_connection()
+
+    def on_text(self, statements: object) -> None:
+        """The state does not show a COMMIT whose response is lost, or one that begins the next transaction."""
+        text = statements.decode(errors="replace") if isinstance(statements, bytes) else statements
+        if isinstance(text, str) and not self._is_stopped:
+            self.may_have_committed |= has_commit(text)
 
     def on_executed(self) -> None:
         """A statement has succeeded, so the transaction had begun."""

@@ -357,11 +357,17 @@ def test_the_function_cannot_commit(stage: Stage, adapter: Adapter) -> None:
 
 
 def test_a_statement_has_ended_the_transaction(stage: Stage, adapter: Adapter) -> None:
-    for statements, rows in [(["ROLLBACK"], 0), (["COMMIT"], 1), (["COMMIT", CONFLICT], 1), (["COMMIT", TERMINATE], 1), (["COMMIT", "BEGIN", CONFLICT], 1)]:
+    for statements, rows in [(["ROLLBACK"], 0), (["COMMIT"], 1), (["COMMIT", CONFLICT], 1), (["COMMIT", TERMINATE], 1), (["COMMIT", "BEGIN", CONFLICT], 1),
+                             (["COMMIT AND CHAIN"], 1), (["COMMIT AND CHAIN", CONFLICT], 1)]:
         with pytest.raises(UnknownCommitError, match="COMMIT or ROLLBACK"):
             adapter.run(lambda execute, statements=statements: [execute(one) for one in (INSERT, *statements)])
         assert (adapter.calls, stage.take_rows()) == (1, rows), statements
     assert outcome(adapter) == "committed after 1"
+
+
+def test_a_commit_statement_without_a_response_is_not_repeated(stage: Stage, adapter: Adapter) -> None:
+    stage.relay.ends_after = b"COMMIT"
+    assert (outcome(adapter, lambda execute: (insert(execute), execute("COMMIT"))), stage.take_rows()) == ("unknown after 1", 1)
 
 
 @only("psycopg", "engine+psycopg", "engine+psycopg2", *DJANGO)

@@ -218,6 +218,8 @@ class DatabaseWrapper(base.DatabaseWrapper):
         attempt.after_commit()
 
     def _report_statement(self, execute: Callable[..., Any], sql: Any, parameters: Any, is_many: bool, context: Any) -> Any:
+        if self.guard:
+            self.guard._note_text(sql)
         result = execute(sql, parameters, is_many, context)
         if self.guard and not is_many:  # Without rows, psycopg2 sends nothing for `executemany`.
             self.guard._after_statement()
