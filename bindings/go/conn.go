@@ -28,6 +28,7 @@ type conn struct {
 	pgx       pgxConn     // nil for another driver.
 	isRetired atomic.Bool // Only this connection is stale.
 	hasTx     bool        // From BeginTx until Commit or Rollback.
+	ownCommit atomic.Bool // A statement of the last transaction was a COMMIT.
 
 	skipsPrepare func(query string) bool // See poolerMode.
 }
@@ -141,7 +142,7 @@ func (c *conn) mayCommit() bool {
 // refuse cuts the connection instead of sending a statement, and returns notSent. If a statement of the program has ended its sql.Tx, the outcome
 // is unknown instead: that may have been a commit, which a repetition would duplicate.
 func (c *conn) refuse(notSent error) error {
-	hasEndedItself := c.hasTx && transactionStatus(c.Conn, c.pgx) == transaction.StatusIdle
+	hasEndedItself := c.hasTx && (c.ownCommit.Load() || transactionStatus(c.Conn, c.pgx) == transaction.StatusIdle)
 	c.cut(CutError(c.selection)) // The server rolls back, and nothing waits for a hung host.
 	if hasEndedItself {
 		return context.Cause(c.life)
@@ -151,7 +152,7 @@ func (c *conn) refuse(notSent error) error {
 
 // beginStatement is begin for a statement that can write, and so can commit. lib/pq returns driver.ErrBadConn even after it has sent the
 // statement. database/sql would then run the statement a second time.
-func (c *conn) beginStatement(caller context.Context) (context.Context, func(error) error, error) {
+func (c *conn) beginStatement(caller context.Context, query string) (context.Context, func(error) error, error) {
 	if !c.selection.pool.isForWrites {
 		ctx, done := c.begin(caller)
 		return ctx, done, nil
@@ -159,6 +160,9 @@ func (c *conn) beginStatement(caller context.Context) (context.Context, func(err
 	if !c.mayCommit() {
 		message := "the statement was not sent, because " + c.selection.Member.Name + " may no longer be the primary"
 		return nil, nil, c.refuse(&Error{Kind: ErrReset, Message: message, Delivery: NotSent})
+	}
+	if c.hasTx && transaction.HasCommit(query) {
+		c.ownCommit.Store(true)
 	}
 	ctx, done := c.begin(caller)
 	return ctx, func(err error) error {
@@ -233,7 +237,7 @@ func (c *conn) ExecContext(ctx context.Context, query string, args []driver.Name
 	if !isExecer {
 		return nil, driver.ErrSkip
 	}
-	ctx, done, err := c.beginStatement(ctx)
+	ctx, done, err := c.beginStatement(ctx, query)
 	if err != nil {
 		return nil, err
 	}
@@ -246,7 +250,7 @@ func (c *conn) QueryContext(ctx context.Context, query string, args []driver.Nam
 	if !isQueryer {
 		return nil, driver.ErrSkip
 	}
-	ctx, done, err := c.beginStatement(ctx)
+	ctx, done, err := c.beginStatement(ctx, query)
 	if err != nil {
 		return nil, err
 	}
@@ -272,7 +276,7 @@ func (c *conn) PrepareContext(ctx context.Context, query string) (driver.Stmt, e
 	if err = done(err); err != nil {
 		return nil, err
 	}
-	return &stmt{prepared, c}, nil
+	return &stmt{prepared, c, query}, nil
 }
 
 func (c *conn) Begin() (driver.Tx, error) { return c.BeginTx(context.Background(), driver.TxOptions{}) }
@@ -297,6 +301,7 @@ func (c *conn) BeginTx(caller context.Context, options driver.TxOptions) (driver
 	}
 	c.guard.End() // An idle transaction does not wait for the server.
 	c.hasTx = true
+	c.ownCommit.Store(false)
 	return &tx{begun, c, caller, done}, nil
 }
 

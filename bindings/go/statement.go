@@ -11,7 +11,8 @@ import (
 // stmt is a prepared statement of a conn.
 type stmt struct {
 	driver.Stmt
-	conn *conn
+	conn  *conn
+	query string
 }
 
 func (s *stmt) CheckNamedValue(value *driver.NamedValue) error {
@@ -22,7 +23,7 @@ func (s *stmt) CheckNamedValue(value *driver.NamedValue) error {
 }
 
 func (s *stmt) ExecContext(ctx context.Context, args []driver.NamedValue) (driver.Result, error) {
-	ctx, done, err := s.conn.beginStatement(ctx)
+	ctx, done, err := s.conn.beginStatement(ctx, s.query)
 	if err != nil {
 		return nil, err
 	}
@@ -36,7 +37,7 @@ func (s *stmt) ExecContext(ctx context.Context, args []driver.NamedValue) (drive
 }
 
 func (s *stmt) QueryContext(ctx context.Context, args []driver.NamedValue) (driver.Rows, error) {
-	ctx, done, err := s.conn.beginStatement(ctx)
+	ctx, done, err := s.conn.beginStatement(ctx, s.query)
 	if err != nil {
 		return nil, err
 	}

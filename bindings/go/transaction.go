@@ -41,10 +41,15 @@ type sqlSession struct {
 	conn    *sql.Conn
 	options sql.TxOptions
 	tx      *sql.Tx
+	own     *conn // nil unless the pool has a Connector.
 	cancel  context.CancelFunc // Of the transaction.
 }
 
 func (s *sqlSession) Begin(ctx context.Context) (tx *sql.Tx, err error) {
+	_ = s.conn.Raw(func(raw any) error { // BeginTx returns the same error.
+		s.own, _ = raw.(*conn)
+		return nil
+	})
 	var life context.Context
 	life, s.cancel = context.WithCancel(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, s.cancel)
@@ -69,6 +74,8 @@ func (s *sqlSession) State() (status byte, isClosed bool) {
 	})
 	return status, isClosed || err != nil
 }
+
+func (s *sqlSession) HasOwnCommit() bool { return s.own != nil && s.own.ownCommit.Load() }
 
 func (s *sqlSession) Commit(ctx context.Context) error   { return s.end(ctx, s.tx.Commit) }
 func (s *sqlSession) Rollback(ctx context.Context) error { return s.end(ctx, s.tx.Rollback) }

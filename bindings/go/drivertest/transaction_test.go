@@ -172,6 +172,28 @@ func TestTransactionWithEachSQLState(t *testing.T) {
 	}
 }
 
+func TestAFunctionWithACommitStatementIsNotRepeated(t *testing.T) {
+	for name, open := range adapters {
+		for what, statements := range map[string][]string{"no response": {"COMMIT"}, "a new transaction": {"COMMIT", "BEGIN", "insert"}} {
+			primary := serve(t)
+			if len(statements) > 1 {
+				primary.fail("insert", 1, "40001", "ERROR")
+			}
+			runs := 0
+			err := open(t, watch(t, primary), simpleDSN).run(within(t, time.Minute), 0, func(tx tx) (err error) {
+				runs++
+				for _, statement := range statements {
+					err = tx.exec(t.Context(), statement)
+				}
+				return err
+			})
+			if got := fmt.Sprint(outcome(err), " after ", runs); got != "unknown after 1" {
+				t.Errorf("%s, %s: %s: %v", name, what, got, err)
+			}
+		}
+	}
+}
+
 func testTransactionHazards(t *testing.T, pool, observer adapter) {
 	const terminate = "SELECT pg_terminate_backend(pg_backend_pid())"
 	own := errors.New("out of stock")

@@ -36,12 +36,16 @@ type poolSession struct {
 	conn    *pgxpool.Conn
 	options pgx.TxOptions
 	tx      pgx.Tx
+
+	hasOwnCommit bool
 }
 
 func (s *poolSession) Begin(ctx context.Context) (tx pgx.Tx, err error) {
 	s.tx, err = s.conn.BeginTx(ctx, s.options)
-	return s.tx, err
+	return watchedTx{s.tx, s}, err
 }
+
+func (s *poolSession) HasOwnCommit() bool { return s.hasOwnCommit }
 
 func (s *poolSession) State() (status byte, isClosed bool) {
 	conn := s.conn.Conn().PgConn()

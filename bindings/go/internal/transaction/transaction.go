@@ -34,6 +34,8 @@ type Session[Tx any] interface {
 	Begin(context.Context) (Tx, error)
 	// State sends nothing. status is the last one that the server has reported, or 0 if the driver hides it.
 	State() (status byte, isClosed bool)
+	// HasOwnCommit is true after a statement for which HasCommit is. State does not show one without a response, or one that begins a transaction.
+	HasOwnCommit() bool
 	// Commit and Rollback return ErrEnded if the program has called one of them itself. Commit returns the result of Refused if it has rolled back instead.
 	Commit(context.Context) error
 	Rollback(context.Context) error
@@ -112,7 +114,7 @@ func (l Loop[Tx]) attempt(ctx context.Context, work func(Tx) error) *Error {
 	hasReturned = true
 
 	switch status, isClosed := session.State(); {
-	case status == StatusIdle:
+	case status == StatusIdle || session.HasOwnCommit():
 		_ = rollBack(ctx, session) // The driver may still have an open transaction.
 		return unknown(errors.Join(ErrEnded, err))
 	case err != nil:
