@@ -301,6 +301,10 @@ func (s *server) talk(session net.Conn) {
 		case "begin":
 			backend.Send(&pgproto3.CommandComplete{CommandTag: []byte("BEGIN")})
 			status = 'T'
+		case "skipping": // As a COMMIT after pg_cancel_backend.
+			backend.Send(&pgproto3.NoticeResponse{Severity: "WARNING", Code: "01000", Routine: "SyncRepWaitForLSN"})
+			backend.Send(&pgproto3.CommandComplete{CommandTag: []byte("COMMIT")})
+			status = 'I'
 		case "fail":
 			backend.Send(&pgproto3.ErrorResponse{Severity: "ERROR", SeverityUnlocalized: "ERROR", Code: state})
 		case "sleep":

@@ -194,6 +194,16 @@ func TestAFunctionWithACommitStatementIsNotRepeated(t *testing.T) {
 	}
 }
 
+func TestACommitThatHasStoppedWaitingForItsStandbyIsUnknown(t *testing.T) {
+	pool := openPgxpool(t, watch(t, serve(t)), simpleDSN, patroni.Primary)
+	for _, one := range [][2]string{{"skipping", "unknown"}, {"other", "committed"}} {
+		options := pgxhook.TransactionOptions{TxOptions: pgx.TxOptions{CommitQuery: one[0]}}
+		if err := pgxhook.RunTransaction(t.Context(), pool, options, func(pgx.Tx) error { return nil }); outcome(err) != one[1] {
+			t.Errorf("%s: %v", one[0], err)
+		}
+	}
+}
+
 func testTransactionHazards(t *testing.T, pool, observer adapter) {
 	const terminate = "SELECT pg_terminate_backend(pg_backend_pid())"
 	own := errors.New("out of stock")

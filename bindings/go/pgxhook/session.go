@@ -36,6 +36,8 @@ type session struct {
 	rejection   atomic.Pointer[error] // Why the connection was not confirmed.
 	link        *link                 // Set before isOpen. nil if the program's own hooks hide it.
 	conn        *pgconn.PgConn        // Set before isOpen.
+
+	hasSkippedStandby atomic.Bool // A commit has stopped waiting for its synchronous standby. PostgreSQL confirms it anyway.
 }
 
 func newSession(f *follower, selection patroni.Selection) *session {
@@ -88,7 +90,7 @@ func (s *session) cutError() error {
 
 // install sets the hooks in the config of this connection.
 func (s *session) install(config *pgconn.Config) {
-	dial, onError := config.DialFunc, config.OnPgError
+	dial, onError, onNotice := config.DialFunc, config.OnPgError, config.OnNotice
 	if ip := s.selection.IP; ip != "" {
 		config.LookupFunc = func(context.Context, string) ([]string, error) { return []string{ip}, nil }
 	}
@@ -101,6 +103,14 @@ func (s *session) install(config *pgconn.Config) {
 			return s.dialToCancel(ctx, connect)
 		}
 		return s.dial(ctx, connect)
+	}
+	config.OnNotice = func(conn *pgconn.PgConn, notice *pgconn.Notice) {
+		if notice.Routine == "SyncRepWaitForLSN" { // That warning has no SQLSTATE of its own, and its text can be translated.
+			s.hasSkippedStandby.Store(true)
+		}
+		if onNotice != nil {
+			onNotice(conn, notice)
+		}
 	}
 	config.OnPgError = func(conn *pgconn.PgConn, err *pgconn.PgError) bool {
 		if err.SeverityUnlocalized != "ERROR" {

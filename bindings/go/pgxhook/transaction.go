@@ -32,6 +32,8 @@ func RunTransaction(ctx context.Context, pool *pgxpool.Pool, options Transaction
 	return loop.Run(ctx, work)
 }
 
+var errSkippedStandby = errors.New("the commit was cancelled while it waited for a synchronous standby, so a failover can discard it")
+
 type poolSession struct {
 	conn    *pgxpool.Conn
 	options pgx.TxOptions
@@ -57,8 +59,15 @@ func (s *poolSession) State() (status byte, isClosed bool) {
 
 func (s *poolSession) Commit(ctx context.Context) error {
 	own := sessionOf(s.conn.Conn())
-	if own == nil || own.mayCommit() {
+	if own == nil {
 		return endError(s.tx.Commit(ctx))
+	}
+	if own.mayCommit() {
+		own.hasSkippedStandby.Store(false)
+		if err := s.tx.Commit(ctx); err != nil || !own.hasSkippedStandby.Load() {
+			return endError(err)
+		}
+		return errSkippedStandby
 	}
 	if err := s.Rollback(ctx); errors.Is(err, transaction.ErrEnded) {
 		return err

@@ -74,6 +74,11 @@ class Connection(asyncpg.Connection):
     fetchrow = _reporting(asyncpg.Connection.fetchrow)
     fetchval = _reporting(asyncpg.Connection.fetchval)
 
+    def _process_log_message(self, fields: dict[str, str], last_query: str) -> None:
+        if self.guard:
+            self.guard._on_notice(fields.get("R"))
+        super()._process_log_message(fields, last_query)
+
     def _get_unique_id(self, prefix: str) -> str:
         """`cursor` and `prepare` always name their statements. asyncpg counts in each process, so the names would meet behind a pooler."""
         if self.guard and self.guard.selection._is_behind_pooler:

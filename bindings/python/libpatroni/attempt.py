@@ -117,12 +117,15 @@ class Attempt:
             raise RollbackError._after_caught_error()
         if not self._is_nested:
             self._forbid_outer_repetition()
+        self._guard._has_skipped_standby = False
         self.stage = Stage.COMMITTING
 
     def after_commit(self) -> None:
         """Called when the transaction block of the driver has ended without an exception."""
         if self._error:  # psycopg suppresses its exception Rollback.
             raise self._error
+        if self._guard._has_skipped_standby:
+            raise PatroniError("the commit was cancelled while it waited for a synchronous standby, so a failover can discard it", "cancelled")
         self.stage = Stage.COMMITTED
 
     def __enter__(self) -> None:

@@ -51,6 +51,8 @@ class Guard:
         self._is_retired = False
         #: While the function of `run_transaction` is running.
         self._transaction: TransactionWatch | None = None
+        #: A commit has stopped waiting for its synchronous standby. PostgreSQL confirms it anyway.
+        self._has_skipped_standby = False
 
     @contextlib.contextmanager
     def connecting(self) -> Iterator[None]:
@@ -117,6 +119,17 @@ class Guard:
             self._transaction.observe()
         if not self._monitor._follower.has_permission(self.selection):
             self._confirm_permission()
+
+    def _watch_notices(self, connection: Any) -> None:
+        """psycopg2 shows only the text of a notice. The pool of asyncpg removes listeners, so its connections call `_on_notice` themselves."""
+        if hasattr(connection, "add_notice_handler"):
+            connection.add_notice_handler(lambda notice: self._on_notice(notice.source_function))
+        elif hasattr(connection, "add_log_listener") and not hasattr(connection, "guard"):
+            connection.add_log_listener(lambda _, notice: self._on_notice(notice.server_source_function))
+
+    def _on_notice(self, source_function: str | None) -> None:
+        if source_function == "SyncRepWaitForLSN":  # That warning has no SQLSTATE of its own, and its text can be translated.
+            self._has_skipped_standby = True
 
     def _note_text(self, statements: object) -> None:
         if self._transaction:

@@ -82,6 +82,7 @@ class PoolSelector:
                 with self._confirming():
                     if not self.monitor._follower.is_expected_server(guard.selection, identifier):
                         self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
+            guard._watch_notices(connection)
             on_error.pop_all()
 
     async def admit_async(self, guard: Guard, connection: Any, wait: float) -> None:
@@ -100,6 +101,7 @@ class PoolSelector:
                 with self._confirming():
                     if not self.monitor._follower.is_expected_server(guard.selection, identifier):
                         await self.monitor._wait(self.monitor._follower.identity_check(guard.selection, identifier), CHECK_LIMIT)
+            guard._watch_notices(connection)
             on_error.pop_all()
 
     def _reuse_answer(self) -> Selection | None:

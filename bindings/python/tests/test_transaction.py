@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from adapters import ASYNC, KINDS, SYNC, Adapter, sqlalchemy
-from conftest import REPOSITORY
+from conftest import REPOSITORY, wait_for
 from faulty_relay import FaultyRelay
 from test_identity import primary, psycopg  # noqa: F401  A fixture.
 
@@ -135,6 +135,28 @@ def test_a_lost_response_is_not_repeated(stage: Stage, adapter: Adapter) -> None
     """No new connection is possible either. That error must not hide the first one."""
     stage.relay.on_commit = stage.relay.close
     assert (outcome(adapter), stage.take_rows()) == ("unknown after 1", 1)
+
+
+@only(*(kind for kind in KINDS if not kind.endswith("psycopg2")))
+def test_a_commit_that_has_stopped_waiting_for_its_standby_is_unknown(stage: Stage, adapter: Adapter) -> None:
+    def configure(change: str) -> None:
+        stage.direct.execute(f"ALTER SYSTEM {change}")
+        stage.direct.execute("SELECT pg_reload_conf()")
+
+    def cancel() -> None:
+        while not is_over.wait(0.01):
+            stage.direct.execute("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+
+    is_over, canceller = threading.Event(), threading.Thread(target=cancel)
+    configure("SET synchronous_standby_names = absent")
+    canceller.start()
+    try:
+        wait_for(lambda: outcome(adapter) == "unknown after 1", 60)  # The setting takes effect a moment later.
+    finally:
+        is_over.set()
+        canceller.join()
+        configure("RESET synchronous_standby_names")
+    assert outcome(adapter) == "committed after 1"
 
 
 @pytest.mark.parametrize("statement", [CONFLICT, TERMINATE])
