@@ -62,11 +62,11 @@ class HttpServer(LabTestCase):
         self.assertEqual(self.order("figs"), EXISTS)
         self.assertEqual(self.order("slow"), UNKNOWN)
         wait_until("that commit was cancelled", lambda: self.sleeping() == "0", 30)
-        self.clients.submit(self.order, "slow")
+        running = self.clients.submit(self.order, "slow")
         wait_until("a commit is running", lambda: self.sleeping() == "1")
         self.server.terminate()
-        self.assertEqual(self.server.wait(60), 0)
-        wait_until("the end of the program has cancelled it", lambda: self.sleeping() == "0", 30)
+        self.assertEqual((running.result(), self.server.wait(60)), (UNKNOWN, 0))
+        wait_until("its timeout has cancelled it", lambda: self.sleeping() == "0", 30)
 
     def test_2_each_response_during_a_switchover_is_true(self) -> None:
         old, new = self.cluster.primary(), self.cluster.replicas()[0]
