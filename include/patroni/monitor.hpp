@@ -90,6 +90,7 @@ public:
     /// The latest view of a cluster. An empty `scope` means the only cluster, or the one that
     /// `select` has used without a scope. Without a `group`, a Citus cluster returns its
     /// coordinator. nullptr if nothing is known about the cluster yet, and in a child process.
+    /// Keep the result in a variable while you use a pointer or reference into it.
     ///
     /// Without a DCS, the replicas are queried only once the program has called this, selected a
     /// replica or started events. So the first result can have an old state of a replica.
