@@ -54,6 +54,8 @@ def is_retryable(error: BaseException, *, before_commit: bool = False, idempoten
     - `idempotent`: a second run does no harm, as with a read.
 
     The result concerns one transaction. Earlier commits remain, including those within a procedure or a string of several statements.
+
+    psycopg shows only the text of a failed login. So a full server and a wrong password can be confused unless `lc_messages` is English.
     """
     if isinstance(error, UnknownCommitError):
         return idempotent

@@ -27,7 +27,7 @@ namespace [[gnu::visibility("default")]] patroni {
 /// for a second attempt.
 ///
 /// Notices go to the log of the Monitor, and to a notice processor that you have set. Your own
-/// notice receiver replaces both.
+/// notice receiver replaces both. libpq prints those during a login to standard error.
 struct Libpq {
     using Connection = libpq_detail::Connection;  ///< A `std::unique_ptr` to a `PGconn`.
     using Rows = libpq_detail::Rows;              ///< A `std::unique_ptr` to a `PGresult`.
