@@ -41,7 +41,7 @@ type sqlSession struct {
 	conn    *sql.Conn
 	options sql.TxOptions
 	tx      *sql.Tx
-	own     *conn // nil unless the pool has a Connector.
+	own     *conn              // nil unless the pool has a Connector.
 	cancel  context.CancelFunc // Of the transaction.
 }
 

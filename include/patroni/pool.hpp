@@ -110,8 +110,9 @@ public:
     /// before the commit. So `work` must have no effect outside of the transaction.
     ///
     /// If the result of the commit is unknown, or `work` has committed by itself, it throws Failure
-    /// with the delivery `may_have_been_sent`. It also does so instead of a repetition if `work` has
-    /// run another transaction on a primary. After any other exception, this one was not committed:
+    /// with the delivery `may_have_been_sent`. It also does so instead of a repetition if `work`
+    /// has run another transaction on a primary. After any other exception, this one was not
+    /// committed:
     /// - Failure with the delivery `not_sent`, as for `acquire`, or after `max_attempts`;
     /// - the exception of the driver for an error of a statement, or that of `work`.
     template <std::invocable<Transaction&> Work>

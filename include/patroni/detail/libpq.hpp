@@ -19,8 +19,10 @@
 #include <utility>
 
 #if __has_include(<libpq-fe.h>) || !__has_include(<postgresql/libpq-fe.h>)
+#include <libpq-events.h>
 #include <libpq-fe.h>
 #else  // Debian, without the flags of pkg-config
+#include <postgresql/libpq-events.h>
 #include <postgresql/libpq-fe.h>
 #endif
 

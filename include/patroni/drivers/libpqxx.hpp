@@ -15,12 +15,6 @@
 #include <type_traits>
 #include <utility>
 
-#if __has_include(<libpq-fe.h>) || !__has_include(<postgresql/libpq-fe.h>)
-#include <libpq-events.h>
-#else  // Debian, without the flags of pkg-config
-#include <postgresql/libpq-events.h>
-#endif
-
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wcpp"  // libpqxx 6 includes <ciso646>.
 #include <pqxx/pqxx>

@@ -300,8 +300,9 @@ void RouteRules::decide(Time now) {
         hold(reason_against_leader(leader.absence));
     } else if (unseen_.holds_writes()) {  // R16
         close_sessions(leader);
-        hold("neither the API server nor a REST API responds, so a failover would go unnoticed, and "
-             "later commits would be lost. Allow connections to Patroni's REST API in each pod");
+        hold(
+            "neither the API server nor a REST API responds, so a failover would go unnoticed, and "
+            "later commits would be lost. Allow connections to Patroni's REST API in each pod");
     } else if (expiry_.holds_writes()) {  // R13
         close_sessions(leader);
         hold(reason_without_patroni());

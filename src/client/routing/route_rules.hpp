@@ -211,7 +211,7 @@ private:
     Source source_ = Source::store;
     std::optional<Lock> lock_;
     std::string last_leader_;
-    LockExpiry expiry_;                    ///< Of the last leader's lock, while no DCS responds.
+    LockExpiry expiry_;  ///< Of the last leader's lock, while no DCS responds.
     UnseenFailover unseen_;
     std::uint64_t acquired_revision_ = 0;  ///< Of the lock when its holder acquired it.
     std::uint64_t newest_revision_ = 0;
