@@ -298,7 +298,7 @@ struct RequestResult {
 };
 
 /// The result of one change. Check `succeeded`, and print it with `<<`.
-struct ChangeReport {
+struct [[nodiscard]] ChangeReport {
     /// It was observed in the cluster if `is_verified`, and otherwise reported by the members. For
     /// a refused plan it is the refusal. nullopt after a dry run, and with an `error`.
     std::optional<Outcome> outcome;
@@ -351,7 +351,7 @@ struct StepsReport {
 };
 
 /// The result of a RollingRestart.
-struct RollingRestartReport : StepsReport {
+struct [[nodiscard]] RollingRestartReport : StepsReport {
     std::string scope;
     /// The plan in one sentence, or why there is nothing to do.
     std::string summary;
@@ -387,7 +387,7 @@ struct DrainedMember {
 };
 
 /// The result of a Drain.
-struct DrainReport : StepsReport {
+struct [[nodiscard]] DrainReport : StepsReport {
     std::vector<DrainedMember> members;  ///< The members on the host.
     bool has_paused_cluster = false;     ///< True if a cluster with a member there is paused.
     /// True if a replaced leader can be switched back only once it is a synchronous standby.

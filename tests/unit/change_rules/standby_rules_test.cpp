@@ -35,7 +35,8 @@ protected:
     static Value mode(bool is_on) { return Value::object({{"synchronous_mode", is_on}}); }
 
     void apply(const Value& patch) const {
-        Maintenance(seeds_).run(ChangeConfig{.patch = patch}, {.waits = false});
+        const auto report = Maintenance(seeds_).run(ChangeConfig{.patch = patch}, {.waits = false});
+        EXPECT_TRUE(report.succeeded()) << report;
     }
     std::vector<std::string> warnings(const Value& patch) const {
         const ChangeConfig change{.patch = patch};

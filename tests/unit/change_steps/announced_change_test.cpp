@@ -96,7 +96,8 @@ TEST_F(LongNotice, DoesNotBeginWithAWarningThatIsNewSinceTheTaskWasPlanned) {
     const auto on_progress = [&](const Progress& now) {
         if (now.kind == Progress::Kind::step && now.member == "pg2") {
             const Restart later{.schedule = std::chrono::sys_days(std::chrono::year(2100) / 1 / 1)};
-            Maintenance(dcs()).run(RestartMembers{.which = {.names = {"pg1"}}, .how = later});
+            const RestartMembers restart{.which = {.names = {"pg1"}}, .how = later};
+            EXPECT_TRUE(Maintenance(dcs()).run(restart).succeeded());
         }
     };
     const auto report =

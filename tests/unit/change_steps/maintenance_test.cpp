@@ -152,7 +152,7 @@ TEST_F(MaintainedCluster, ShowsEachPlanAndChangesNothingWithoutAConfirmation) {
             return false;
         };
         EXPECT_TRUE(maintenance_.run(task, {.dry_run = true}, dialog).succeeded());
-        EXPECT_EQ(failure_of([&] { maintenance_.run(task, {}, dialog); }).kind,
+        EXPECT_EQ(failure_of([&] { std::ignore = maintenance_.run(task, {}, dialog); }).kind,
                   ErrorKind::cancelled);
         EXPECT_THAT(calls, ElementsAre("plan", "plan", "confirm"));
     };
@@ -220,8 +220,8 @@ TEST_F(MaintainedCluster, IsConfiguredThroughTheDcsWithoutMembers) {
 
 TEST_F(MaintainedCluster, IsNotAwaitedUnderAWrongName) {
     const auto give_up = [](const Progress& progress) { throw std::logic_error(progress.message); };
-    EXPECT_THROW(maintenance_.run(RollingRestart{}, {.scope = "dmeo", .on_progress = give_up}),
-                 Failure);
+    const RunOptions options{.scope = "dmeo", .on_progress = give_up};
+    EXPECT_THROW(std::ignore = maintenance_.run(RollingRestart{}, options), Failure);
 }
 
 TEST_F(MaintainedCluster, IsNotAwaitedInAMisspeltState) {
@@ -332,7 +332,7 @@ TEST_F(ClusterInRealTime, SwitchesOverAtAnAnnouncedTime) {
     const auto report = maintenance_.run(Switchover{.candidate = "pg3"}, {.announce = 3s});
     EXPECT_TRUE(report.succeeded()) << to_line(*report.outcome);
     EXPECT_EQ(report.outcome->new_leader, "pg3");
-    EXPECT_THROW(maintenance_.run(SetPause{}, {.announce = 3s}), Failure);
+    EXPECT_THROW(std::ignore = maintenance_.run(SetPause{}, {.announce = 3s}), Failure);
 }
 
 class StoppedAnnouncement : public ClusterInRealTime {
@@ -445,8 +445,8 @@ std::optional<ErrorKind> error_after_early_stop(const Seeds& seeds, const std::s
         }
     };
     try {
-        Maintenance(seeds, {.member = {.log = trace_log(trace)}})
-            .run(task, {.stop = stop.get_token()});
+        std::ignore = Maintenance(seeds, {.member = {.log = trace_log(trace)}})
+                          .run(task, {.stop = stop.get_token()});
     } catch (const Failure& failure) {
         return failure.error().kind;
     }
@@ -481,7 +481,7 @@ TEST_F(MaintainedCluster, BeginsNoStepAfterAStop) {
 TEST_F(MaintainedCluster, GetsNoChangeAfterAStop) {
     std::stop_source stop;
     stop.request_stop();
-    EXPECT_THROW(maintenance_.run(Switchover{}, {.stop = stop.get_token()}), Failure);
+    EXPECT_THROW(std::ignore = maintenance_.run(Switchover{}, {.stop = stop.get_token()}), Failure);
     EXPECT_EQ(sim_.leader(), "pg1");
 }
 

@@ -30,7 +30,8 @@ protected:
         const Value parameters = Value::object({{"synchronous_standby_names", names}});
         const Value patch =
             Value::object({{"postgresql", Value::object({{"parameters", parameters}})}});
-        Maintenance(seeds_).run(ChangeConfig{.patch = patch}, {.waits = false});
+        const auto report = Maintenance(seeds_).run(ChangeConfig{.patch = patch}, {.waits = false});
+        EXPECT_TRUE(report.succeeded()) << report;
     }
     ClusterStatus status() const { return Client(seeds_).status(30s).clusters.at(0); }
     /// Returns the warnings and refusals of a dry run.

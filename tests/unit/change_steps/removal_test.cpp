@@ -13,6 +13,7 @@
 #include <atomic>
 #include <chrono>
 #include <functional>
+#include <tuple>
 
 namespace patroni::testing {
 namespace {
@@ -52,8 +53,10 @@ TEST_F(Removal, QueriesAMemberOnceForEachLookAtTheKeys) {
     sim_.fault("pg3", Fault::reset_on_accept());
     seeds.addresses["pg3"].postgres = sim_.api("pg1");
     const std::size_t before = sim_.traffic("pg3").connections;
-    EXPECT_EQ(failure_of([&] { Maintenance(seeds).run(RemoveCluster{}, {.timeout = 10s}); }).kind,
-              ErrorKind::timeout);
+    const auto remove = [&] {
+        std::ignore = Maintenance(seeds).run(RemoveCluster{}, {.timeout = 10s});
+    };
+    EXPECT_EQ(failure_of(remove).kind, ErrorKind::timeout);
     EXPECT_LE(sim_.traffic("pg3").connections - before, 11U);
 }
 
@@ -84,7 +87,7 @@ TEST_F(Removal, RefusesUnreachableMembersThatRenewTheirKeys) {
 TEST_F(Removal, HasATimeoutIfTheKeysOutliveItsLimit) {
     stop_members();
     const Error error =
-        failure_of([&] { Maintenance(dcs()).run(RemoveCluster{}, {.timeout = 3s}); });
+        failure_of([&] { std::ignore = Maintenance(dcs()).run(RemoveCluster{}, {.timeout = 3s}); });
     EXPECT_EQ(error.kind, ErrorKind::timeout);
     EXPECT_THAT(error.message, HasSubstr("have not expired"));
     EXPECT_TRUE(has_keys());

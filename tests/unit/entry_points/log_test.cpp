@@ -92,7 +92,8 @@ TEST_F(Logging, OfAMonitorHasItsEvents) {
 }
 
 TEST_F(Logging, OfATaskCoversTheDcsAndTheMembers) {
-    Maintenance(seeds(), {.member = {.log = log(LogLevel::debug)}}).run(ReloadMembers{});
+    Maintenance maintenance(seeds(), {.member = {.log = log(LogLevel::debug)}});
+    EXPECT_TRUE(maintenance.run(ReloadMembers{}).succeeded());
     for (const char* path : {"/v3/kv/range", "/patroni", "/reload"}) {
         EXPECT_THAT(events_, Contains(Field(&LogEvent::message, HasSubstr(path))));
     }

@@ -177,7 +177,7 @@ TEST(AnnouncedSwitchover, HoldsTheWritesToAContainer) {
     sim.register_in_etcd("pg");
     const Seeds seeds = Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value();
     const WallTime at = std::max(sim.now(), wall_now()) + 30min;
-    Maintenance(seeds).run(Switchover{.at = at}, {.waits = false});
+    ASSERT_TRUE(Maintenance(seeds).run(Switchover{.at = at}, {.waits = false}).succeeded());
     Monitor monitor{seeds, {.planned_hold = 1h}};
     monitor.select({.target = Selector::Target::replica}, 30s);
     EXPECT_THAT([&] { monitor.select({}, 1s); },

@@ -284,7 +284,8 @@ TEST(PoolGuard, HasNoCurrentConnectionsBeforeAnAnnouncedSwitchover) {
     std::promise<PoolClear> cleared;
     guard.on_clear([&](const PoolClear& clear) { cleared.set_value(clear); });
     const WallTime at = wall_now() + seconds(2);
-    Maintenance(store_of(sim)).run(Switchover{.at = at}, {.scope = "batman", .waits = false});
+    const RunOptions unawaited{.scope = "batman", .waits = false};
+    ASSERT_TRUE(Maintenance(store_of(sim)).run(Switchover{.at = at}, unawaited).succeeded());
     events.wait(Kind::switchover_scheduled);
     const bool is_current = guard.is_current(primary, generation);
     EXPECT_TRUE(is_current || wall_now() >= at - milliseconds(700)) << "until the hold begins";
@@ -296,8 +297,7 @@ TEST(PoolGuard, HasNoCurrentConnectionsBeforeAnAnnouncedSwitchover) {
     EXPECT_EQ(monitor.topology()->writable, "pg1");
     EXPECT_THAT(failure_of([&] { monitor.select({}, milliseconds(10)); }).message,
                 HasSubstr("pg1 is about to stop: a switchover is announced for "));
-    Maintenance(store_of(sim))
-        .run(CancelScheduledSwitchover{}, {.scope = "batman", .waits = false});
+    ASSERT_TRUE(Maintenance(store_of(sim)).run(CancelScheduledSwitchover{}, unawaited).succeeded());
     const auto next = monitor.select({}, seconds(10));
     EXPECT_TRUE(guard.is_current(primary, guard.generation(next.postgres)));
 }

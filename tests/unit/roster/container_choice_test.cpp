@@ -99,7 +99,7 @@ TEST_F(ChoiceOfCluster, AChangeWithoutAScopeDoesNotGoToTheFasterCluster) {
         return Maintenance(seeds()).run(ReloadMembers{}, {.scope = cluster, .dry_run = true});
     };
     try {
-        reload("");
+        std::ignore = reload("");
         ADD_FAILURE() << "a cluster was chosen";
     } catch (const Failure& failure) {
         EXPECT_EQ(failure.error().kind, ErrorKind::config);

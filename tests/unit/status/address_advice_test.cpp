@@ -34,7 +34,8 @@ TEST_F(AddressAdvice, IsInTheResultOfAChange) {
     Maintenance maintenance(etcd());
     EXPECT_THAT(maintenance.run(ReloadMembers{}).outcome.value().message, HasSubstr("--address"));
     const ReloadMembers reload_one{.which = {.names = {"pg2"}}};
-    EXPECT_THAT(failure_of([&] { maintenance.run(reload_one); }).message, HasSubstr("--address"));
+    EXPECT_THAT(failure_of([&] { std::ignore = maintenance.run(reload_one); }).message,
+                HasSubstr("--address"));
 }
 
 TEST(AddressAdviceForADeadLeader, IsNotGiven) {
