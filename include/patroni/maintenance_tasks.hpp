@@ -54,8 +54,8 @@ struct AcceptedRisks {
 struct Switchover {
     using Report = ChangeReport;
 
-    std::optional<std::string> leader = std::nullopt;     ///< The expected leader; nullopt: any.
     std::optional<std::string> candidate = std::nullopt;  ///< nullopt: Patroni chooses.
+    std::optional<std::string> leader = std::nullopt;     ///< The expected leader; nullopt: any.
     std::optional<WallTime> at = std::nullopt;            ///< nullopt: now.
 };
 

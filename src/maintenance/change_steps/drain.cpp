@@ -76,7 +76,7 @@ void Drainer::replace(DrainedMember& old) {
     }
     report_.has_synchronous_cluster = report_.has_synchronous_cluster || now->sync.has_value();
     const ChangeReport& step = report_.steps.emplace_back(changer_.run_step(
-        old.scope, old.member, Switchover{.leader = old.member, .candidate = candidate->name}));
+        old.scope, old.member, Switchover{.candidate = candidate->name, .leader = old.member}));
     if (!step.succeeded()) {
         old.was_replaced =
             step.outcome && (step.outcome->as_asked() || step.outcome->reason == Reason::data_lost);

@@ -295,7 +295,7 @@ void Drainer::check_limits(DrainedMember& local, const ClusterStatus& now) {
 
 /// An approval does not fix the candidate, which is chosen again when the switchover begins.
 void Drainer::check_switchover(DrainedMember& local, const ClusterStatus& now) {
-    const Switchover switchover{.leader = local.member, .candidate = local.candidate};
+    const Switchover switchover{.candidate = local.candidate, .leader = local.member};
     OperationPlan plan = changer_.plan(local.scope, switchover).value();
     plan.status = now;
     // The quorum is no warning of a cluster, so the approval must name that risk itself.

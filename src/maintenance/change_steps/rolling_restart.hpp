@@ -64,7 +64,7 @@ private:
         return name == report_.old_leader && !report_.candidate.empty();
     }
     Switchover switchover_to(const std::string& candidate) const {
-        return {.leader = report_.old_leader, .candidate = candidate};
+        return {.candidate = candidate, .leader = report_.old_leader};
     }
     RestartMembers restart_of(const std::string& name) const {
         return {.which = {.names = {name}}, .how = task_.how};

@@ -53,6 +53,7 @@ TEST(PlanOfASwitchover, IsRefusedIfPatroniWouldRefuseIt) {
     const Cluster demo = demo_cluster();
     EXPECT_EQ(refusal(demo_cluster({{"leader", ""}}), Switchover{}), Reason::no_leader);
     EXPECT_EQ(refusal(demo, Switchover{.leader = "pg2"}), Reason::leader_mismatch);
+    EXPECT_FALSE(make_plan(demo, Switchover{"pg2"}).refusal) << "a lone name is the candidate";
     EXPECT_EQ(refusal(demo, Switchover{.candidate = "pg1"}), Reason::same_member);
     EXPECT_EQ(refusal(demo, Switchover{.candidate = "pg9"}), Reason::candidate_unknown);
     EXPECT_EQ(refusal(demo_cluster({{"members/pg2", ""}, {"members/pg3", ""}}), Switchover{}),
