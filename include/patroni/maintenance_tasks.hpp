@@ -160,7 +160,8 @@ struct StandbySource {
 };
 
 /// Turns a cluster into a standby cluster, which is read-only. It needs `AcceptedRisks::data_loss`
-/// if its new source is known to lack commits.
+/// if its new source is known to lack commits, or accepts writes too. In the second case, it also
+/// needs `AcceptedRisks::failed_checks` unless Patroni is known to rewind the cluster.
 struct DemoteCluster {
     using Report = ChangeReport;
 

@@ -289,23 +289,35 @@ private:
         }
     }
 
-    /// Patroni compares only the numbers of timelines. If two of them are equal, it does not
-    /// rewind, and PostgreSQL replays the WAL of another history.
     void check_second_primary(const Partner& next) {
-        warn(Finding::Kind::was_primary, name_of(next) +
-                                             " accepts writes too. Save the commits that only this "
-                                             "cluster has, because they are discarded");
-        const auto collides = has_colliding_timeline(next.status);
-        if (!collides) {
+        check_rewind(next.status);
+        refuse(Finding::Kind::was_primary, name_of(next) +
+                                               " accepts writes too. Save the commits that only "
+                                               "this cluster has, because they are discarded");
+    }
+
+    /// Patroni compares only the numbers of timelines. If two of them are equal, it does not
+    /// rewind, and PostgreSQL replays the WAL of another history. Each such demotion needs
+    /// `AcceptedRisks::data_loss`, so that field must not accept the damage too.
+    void check_rewind(const ClusterStatus& site) {
+        const auto collides = has_colliding_timeline(site);
+        if (collides == false) {
+            return;
+        }
+        if (collides) {
+            warn(Finding::Kind::newer_timeline,
+                 "both sites have a timeline " + std::to_string(*own_.leader()->timeline) +
+                     " of their own. Patroni would not rewind this cluster, and its data would "
+                     "be damaged. Switch over in it until its timeline is above " +
+                     std::to_string(*site.leader()->timeline) + ", or rebuild it");
+        } else {
             warn(Finding::Kind::not_checked,
                  "it is unknown whether Patroni will rewind this cluster, because a timeline or a "
-                 "history was not read. Compare the histories of both sites first");
-        } else if (*collides) {
-            refuse(Finding::Kind::newer_timeline,
-                   "both sites have a timeline " + std::to_string(*own_.leader()->timeline) +
-                       " of their own. Patroni would not rewind this cluster, and its data would "
-                       "be damaged. Switch over in it until its timeline is above " +
-                       std::to_string(*next.status.leader()->timeline) + ", or rebuild it");
+                 "history was not read. Without a rewind, its data would be damaged. Compare the "
+                 "histories of both sites, and then use --anyway (accept.failed_checks in C++)");
+        }
+        if (!plan_.accept.failed_checks) {
+            result_.findings.back().severity = Finding::Severity::refusal;
         }
     }
 

@@ -209,13 +209,14 @@ class TwoSites(SitesTestCase):
         self.promote_again(self.east, until=self.west.status()["timeline"])
         self.assert_refused(self.demote(self.east, self.west), "would not rewind")
         self.promote_again(self.west, until=self.east.status()["timeline"] + 1)
-        self.assert_refused(self.demote(self.east, self.west), "would not rewind")
+        self.assert_refused(self.demote(self.east, self.west, "--accept-data-loss"), "would not rewind")
 
     def test_9_with_a_higher_timeline_it_is_rewound(self):
         self.east.sql("INSERT INTO orders VALUES (3)")
         self.west.sql("INSERT INTO orders VALUES (4)")
         self.promote_again(self.east, until=self.west.status()["timeline"] + 1)
-        result = self.demote(self.east, self.west)
+        self.assert_refused(self.demote(self.east, self.west), "--accept-data-loss")
+        result = self.demote(self.east, self.west, "--accept-data-loss")
         self.assert_exit(result, 0)
         self.assertIn("accepts writes too", result.out)
         self.wait_for_stream(self.east)
