@@ -171,7 +171,19 @@ private:
             }
         }
         codec::check_unambiguous(std::move(names), query_.member).value();
+        if (const ChosenMember* named = find_chosen(members, query_.member);
+            named != nullptr && may_have_namesake(*named)) {
+            if (auto doubt = observe::doubt_of_change(report, named->scope)) {
+                throw Failure(*std::move(doubt));
+            }
+        }
         return members;
+    }
+
+    /// True for a change that has only the name in Patroni, which any other cluster can have too.
+    bool may_have_namesake(const ChosenMember& named) const {
+        return query_.is_for_change && query_.cluster.empty() && !query_.member.empty() &&
+               named.own_name == query_.member && named.name != query_.member;
     }
 
     /// `discover` adds the host to a name that is repeated in the directory. A status does so only
@@ -202,6 +214,9 @@ private:
         }
         ChosenMembers chosen{.of_cluster = {}, .named = chosen_container(*container)};
         for (const RosterEntry& other : index.containers()) {
+            if (!other.scope && may_have_namesake(*chosen.named)) {
+                return std::nullopt;
+            }
             if (other.api && other.scope == container->scope) {
                 chosen.of_cluster.push_back(chosen_container(other));
             }

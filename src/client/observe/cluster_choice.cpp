@@ -143,6 +143,18 @@ Result<const ClusterStatus*> find_cluster(const std::vector<ClusterStatus>& clus
     return selected.front();
 }
 
+Result<const ClusterStatus*> find_without_doubt(const std::vector<ClusterStatus>& clusters,
+                                                std::string_view name) {
+    auto found = find_cluster(clusters, name);
+    if (!found || !name.empty() || has_no_response(**found)) {
+        return found;
+    }
+    if (auto doubt = doubt_of_only_scope(**found)) {
+        return *std::move(doubt);
+    }
+    return found;
+}
+
 }  // namespace
 
 Result<std::string> only_scope(const std::set<std::string>& scopes) {
@@ -180,6 +192,17 @@ std::optional<Error> doubt_of_only_scope(const ClusterRef& cluster) {
     return std::nullopt;
 }
 
+std::optional<Error> doubt_of_change(const StatusReport& report, const std::string& scope) {
+    const auto has_unknown_container = [](const ClusterStatus& cluster) {
+        return std::ranges::any_of(cluster.members, may_be_in_other_cluster);
+    };
+    if (std::ranges::any_of(report.clusters, has_unknown_container) ||
+        std::ranges::contains(report.problems, "unplaced_container", &Problem::kind)) {
+        return hidden_cluster_error(ErrorKind::config, scope, "a container");
+    }
+    return std::nullopt;
+}
+
 bool has_no_response(const ClusterRef& cluster) {
     return std::ranges::none_of(
         cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
@@ -187,7 +210,7 @@ bool has_no_response(const ClusterRef& cluster) {
 
 Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
                                      const std::string& name) {
-    auto found = find_cluster(clusters, name);
+    auto found = find_without_doubt(clusters, name);
     if (!found) {
         return std::move(found).error();
     }
@@ -196,13 +219,15 @@ Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
 
 Result<ClusterStatus> select_cluster_to_change(const StatusReport& report,
                                                const std::string& name) {
-    auto cluster = select_cluster(report.clusters, name);
-    if (!cluster || !name.empty() || has_no_response(*cluster)) {
-        return cluster;
+    auto found = find_cluster(report.clusters, name);
+    if (!found) {
+        return std::move(found).error();
     }
-    if (std::ranges::any_of(cluster->members, may_be_in_other_cluster) ||
-        std::ranges::count(report.problems, "unplaced_container", &Problem::kind) > 0) {
-        return hidden_cluster_error(ErrorKind::config, cluster->scope, "a container");
+    const ClusterStatus& cluster = **found;
+    if (name.empty() && !has_no_response(cluster)) {
+        if (auto doubt = doubt_of_change(report, cluster.scope)) {
+            return *std::move(doubt);
+        }
     }
     return cluster;
 }
@@ -338,9 +363,9 @@ void ClusterChoice::note_members(const ObservedCluster& chosen, const Namesakes&
 }  // namespace patroni::observe
 
 const patroni::ClusterStatus* patroni::StatusReport::find(std::string_view scope) const& {
-    return observe::find_cluster(clusters, scope).value_or(nullptr);
+    return observe::find_without_doubt(clusters, scope).value_or(nullptr);
 }
 
 const patroni::ClusterStatus& patroni::StatusReport::cluster(std::string_view scope) const& {
-    return *observe::find_cluster(clusters, scope).value();
+    return *observe::find_without_doubt(clusters, scope).value();
 }

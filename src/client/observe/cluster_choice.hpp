@@ -37,13 +37,16 @@ bool is_leftover(const Cluster& cluster);
 /// a running container has not shown its cluster. An unreachable one is no reason to wait, because
 /// registrator keeps the keys of a dead host.
 std::optional<Error> doubt_of_only_scope(const ClusterRef& cluster);
+/// The same for a change that has found the cluster `scope`. An unreachable container counts too.
+std::optional<Error> doubt_of_change(const StatusReport& report, const std::string& scope);
 
 /// Returns the cluster that a user has named; see `selects_cluster`. The Error is `not_found`
-/// without such a cluster, and `config` with several.
+/// without such a cluster, and `config` with several. Without a name, it can also be the `timeout`
+/// of `doubt_of_only_scope`.
 Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
                                      const std::string& name);
 
-/// The same, but without a name it also fails while a silent container may be in a second cluster.
+/// The same with `doubt_of_change`.
 Result<ClusterStatus> select_cluster_to_change(const StatusReport& report, const std::string& name);
 
 /// Returns the cluster itself, or one of its Citus groups. Without keys in the DCS, it is empty.

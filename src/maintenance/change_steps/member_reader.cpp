@@ -97,9 +97,11 @@ private:
                            (report->problems.empty() ? std::string()
                                                      : ": " + report->problems.front().message)});
         }
-        const auto status = reads_.is_for_change
-                                ? observe::select_cluster_to_change(*report, scope_)
-                                : observe::select_cluster(report->clusters, scope_);
+        auto status = reads_.is_for_change ? observe::select_cluster_to_change(*report, scope_)
+                                           : observe::select_cluster(report->clusters, scope_);
+        if (!status && status.error().kind == ErrorKind::timeout) {
+            status.error().kind = ErrorKind::config;  // The caller can read again with a scope.
+        }
         auto clusters = change_rules::clusters_of_members(*report, status);
         if (!clusters || clusters->empty()) {
             return done_(std::move(clusters));

@@ -2,6 +2,8 @@
 #include "support/failure_of.hpp"
 #include "unit/patctl/command_line.hpp"
 
+#include <patroni/client.hpp>
+#include <patroni/maintenance.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/simulator.hpp>
 
@@ -23,26 +25,71 @@ protected:
         sim_.register_in_etcd("postgres", cluster.scope);
     }
 
-    Seeds registrator() const {
-        return Seeds::registrator("etcd://" + sim_.etcd().text() + "/postgres-8008").value();
+    void register_with_slow_neighbour() {
+        register_cluster({});
+        register_cluster({.scope = "robin", .members = {"r1"}});
+        sim_.silence("r1");
+    }
+
+    std::string url() const { return "etcd://" + sim_.etcd().text() + "/postgres-8008"; }
+    Seeds registrator() const { return Seeds::registrator(url()).value(); }
+    Printed run(std::vector<std::string> words) const {
+        words.insert(words.end(), {"--registrator", url(), "--timeout=10"});
+        return patctl(words);
     }
 
     Simulator sim_;
 };
 
 TEST_F(OnlyScope, IsNotTheFasterOfTwoClusters) {
-    register_cluster({});
-    register_cluster({.scope = "robin", .members = {"r1"}});
-    sim_.silence("r1");
+    register_with_slow_neighbour();
     Monitor monitor(registrator());
     EXPECT_THAT(failure_of([&] { monitor.select({}, 3s); }).message,
                 HasSubstr("may have another cluster than \"batman\". Give the scope"));
     EXPECT_EQ(monitor.select({.scope = "batman"}, 5s).member.api->address, sim_.api("pg1"));
 }
 
+TEST_F(OnlyScope, OfAReportIsNotTheFasterCluster) {
+    register_with_slow_neighbour();
+    const StatusReport report = Client(registrator()).status(10s);
+    EXPECT_EQ(report.find(""), nullptr);
+    EXPECT_THAT(failure_of([&] { report.cluster(""); }).message, HasSubstr("Give the scope"));
+    EXPECT_EQ(report.cluster("batman").primary, "pg1");
+}
+
+TEST_F(OnlyScope, OfACommandIsNotTheFasterCluster) {
+    register_with_slow_neighbour();
+    for (std::vector<std::string> command : {std::vector<std::string>{"explain"},
+                                             {"wait", "--for=primary"},
+                                             {"api", "GET", "/cluster"},
+                                             {"show-config"},
+                                             {"history"}}) {
+        const Printed unnamed = run(command);
+        EXPECT_NE(unnamed.code, 0) << command.front() << ": " << unnamed.out;
+        command.emplace_back("batman");
+        const Printed named = run(command);
+        EXPECT_EQ(named.code, 0) << command.front() << ": " << named.err;
+    }
+}
+
+TEST_F(OnlyScope, IsAwaitedUntilTheSilentContainerResponds) {
+    register_cluster({.patroni_version = "0.90"});
+    sim_.silence("pg3");
+    std::string reason;
+    const auto on_progress = [&](const Progress& progress) {
+        reason += progress.message;
+        sim_.silence("pg3", false);
+    };
+    Maintenance maintenance(registrator());
+    EXPECT_EQ(maintenance.run(WaitFor{}, {.timeout = 60s, .on_progress = on_progress}).scope,
+              "batman");
+    EXPECT_THAT(reason, HasSubstr("Give the scope"));
+}
+
 TEST_F(OnlyScope, NeedsNoResponseOfAListedMember) {
     register_cluster({});
     sim_.silence("pg3");
+    EXPECT_EQ(run({"explain"}).code, 0);
     EXPECT_EQ(Monitor(registrator()).select({}, 10s).member.api->address, sim_.api("pg1"));
 }
 

@@ -108,6 +108,19 @@ TEST_F(ChoiceOfCluster, AChangeWithoutAScopeDoesNotGoToTheFasterCluster) {
     EXPECT_FALSE(reload("a").plan.refusal);
 }
 
+TEST_F(ChoiceOfCluster, AWriteDoesNotGoToTheFasterMemberOfAName) {
+    twin_.add_cluster({.scope = "c", .members = {"b1"}});
+    put("twin1:patroni", twin_, "b1");
+    twin_.silence("b1");
+    for (const char* state : {"without a cache", "with a cache"}) {
+        const Printed printed = run({"api", "POST", "/reload", "--member", "b1"});
+        EXPECT_EQ(printed.code, 2) << state << ": " << printed.out;
+        EXPECT_THAT(printed.err, HasSubstr("Give the scope")) << state;
+    }
+    EXPECT_EQ(run({"api", "POST", "/reload", "--member", "b1", "b"}).code, 0);
+    EXPECT_EQ(run({"api", "POST", "/reload", "--member", sim_.api("b1").text()}).code, 0);
+}
+
 TEST_F(ChoiceOfCluster, AStaleKeyDoesNotHideTheOnlyClusterFromAChange) {
     twin_.add_cluster({.scope = "only"});
     twin_.register_in_etcd("pg");
