@@ -132,6 +132,11 @@ Result<std::vector<Cluster>> Requests::read_groups(const std::string& scope) {
 }
 
 Result<std::vector<Cluster>> Requests::read_from(Store& store, const std::string& scope) {
+    if (scope.empty()) {
+        return Error{
+            .kind = ErrorKind::config,
+            .message = "the task names no cluster. Give its scope (RunOptions::scope in C++)"};
+    }
     try {
         store.path(scope, std::nullopt);
     } catch (const Failure& failure) {  // The name is not valid.

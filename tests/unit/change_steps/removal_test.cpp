@@ -60,6 +60,12 @@ TEST_F(Removal, QueriesAMemberOnceForEachLookAtTheKeys) {
     EXPECT_LE(sim_.traffic("pg3").connections - before, 11U);
 }
 
+TEST_F(Removal, NamesTheOptionForAMissingScope) {
+    Maintenance maintenance(Seeds::etcd3(sim_.etcd().text()).value());
+    EXPECT_THAT(failure_of([&] { std::ignore = maintenance.run(RemoveCluster{}); }).message,
+                HasSubstr("RunOptions::scope"));
+}
+
 TEST_F(Removal, RefusesARunningClusterWithoutWaiting) {
     const auto report = Maintenance(dcs()).run(RemoveCluster{}, {.timeout = 5s});
     EXPECT_THAT(to_line(report), HasSubstr("the cluster is running"));

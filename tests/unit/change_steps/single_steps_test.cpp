@@ -181,7 +181,8 @@ TEST_F(FrozenCluster, NeedsAMemberWithoutAScope) {
         request.api.reset();
         const auto unsent = steps().change_leader(request);
         EXPECT_EQ(unsent.kind, OutcomeKind::rejected) << to_line(unsent);
-        EXPECT_THAT(unsent.message, HasSubstr("not a valid cluster name"));
+        EXPECT_THAT(unsent.message,
+                    HasSubstr(*scope == '\0' ? "RunOptions::scope" : "not a valid cluster name"));
     }
     request.api = Origin{false, sim.api("pg1")};
     // The simulated time is stopped, so the member accepts the request and does not respond.
