@@ -33,8 +33,9 @@ Html filters(const FleetView& fleet, const std::string& query) {
     add_filter(html, "All clusters", "", fleet.size(), "", query);
     add_filter(html, "Needs attention now", "now", fleet.count(Urgency::critical), "crit", query,
                fleet.knows_all_clusters());
+    // A cluster counts only after its alert delay, because it may be in a switchover.
     add_filter(html, "Writes are down", "nowrites", fleet.without_writes, "crit", query,
-               fleet.knows_all_clusters());
+               fleet.knows_all_clusters() && fleet.pending_critical == 0);
     html << (fleet.problems.empty() ? ""_html : "<h2>Problems</h2>"_html);
     for (const auto& [kind, count] : fleet.problems) {
         add_filter(html, problem_name(kind), "problem:" + kind, count,

@@ -450,6 +450,7 @@ TEST_F(ConsoleFleet, ReportsSinceWhenWritesAreDown) {
                                                  HasSubstr("No earlier outage was recorded")));
     EXPECT_THAT(get("/events?q=kind:outage"), HasSubstr("listed when writes have resumed"));
     EXPECT_EQ(FleetView(fleet_, "nowrites", 1).total, 0U) << "it may be a switchover";
+    EXPECT_THAT(page(), HasSubstr("Writes are down</span><b class=\"\">?<"));
     ASSERT_TRUE(run_until([&] { return FleetView(fleet_, "", 1).without_writes == 1; }));
     EXPECT_THAT(page("nowrites"), AllOf(HasSubstr("eu1/one"), Not(HasSubstr("eu1/two"))));
 }
