@@ -3,6 +3,7 @@
 #include "base/cluster_name.hpp"
 #include "base/wall_now.hpp"
 #include "client_config/cache_files.hpp"
+#include "client_config/forgotten_clusters.hpp"
 #include "codec/json.hpp"
 #include "codec/known_document.hpp"
 #include "codec/known_file.hpp"
@@ -45,10 +46,11 @@ Seeds source_of_file(Seeds source) {
 std::optional<RosterState> read_known(const std::filesystem::path& directory, const Seeds& source) {
     const std::string name = codec::source_name(source);
     auto known = codec::known_of_file(read_cache_text(directory / file_name_of(name)), name);
-    if (known) {
-        roster::add_keys(known->members, source.kind);
+    if (!known) {
+        return std::nullopt;
     }
-    return known;
+    roster::add_keys(known->members, source.kind);
+    return roster::without_forgotten(*std::move(known), load_forgotten_clusters(directory, source));
 }
 
 void write_known(const std::filesystem::path& directory, const Seeds& source, RosterState known) {
@@ -124,6 +126,7 @@ void save_known_members(const Seeds& source, const Known& known, const Environme
     if (!where || !is_kept(source) || !was_listed) {
         return;
     }
+    state = roster::without_forgotten(std::move(state), load_forgotten_clusters(*where, source));
     write_known(*where, source_of_file(source),
                 roster::merge(std::move(state), load(source, environment)));
 }
@@ -160,6 +163,7 @@ void remove_known_cluster(Seeds source, const std::string& scope, const Environm
     if (!where || !is_kept(source)) {
         return;
     }
+    save_forgotten_cluster(*where, source, scope);
     source.scope.clear();
     const std::string name_of_all = codec::source_name(source);
     if (auto known = read_known(*where, source)) {

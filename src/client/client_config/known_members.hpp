@@ -28,7 +28,8 @@ void save_known_members(const Seeds& source, const Known& known, const Environme
 void save_forgotten_members(const Seeds& source, const Known& known,
                             const Environment& environment);
 
-/// Removes a cluster from the files of this source, after `Monitor::forget_cluster`.
+/// Removes a cluster from the files of this source, after `Monitor::forget_cluster`. What another
+/// process has learned about it before does not come back.
 void remove_known_cluster(Seeds source, const std::string& scope, const Environment& environment);
 
 }  // namespace patroni::client_config

@@ -269,6 +269,13 @@ void merge_packed(RosterState& newer, RosterState& older) {
                   [&](const PackedCluster& cluster) { return unpacked.contains(cluster.scope); });
 }
 
+/// Registrator can keep the key of a container that has ended, so its response counts instead.
+WallTime last_sign_of_life(const RosterEntry& member, WallTime listed_at) {
+    const WallTime last_listed_at = member.seen_at.value_or(listed_at);
+    const WallTime responded_at = member.memory.responded_at.value_or(last_listed_at);
+    return member.is_container() ? responded_at : std::max(responded_at, last_listed_at);
+}
+
 }  // namespace
 
 Members match_members(Members& newer, Members older, WallTime listed_at, WallTime now,
@@ -331,6 +338,26 @@ RosterState without_cluster(RosterState known, std::string_view scope) {
     };
     std::erase_if(known.configs, is_of_cluster);
     std::erase_if(known.promotions_due, is_of_cluster);
+    return known;
+}
+
+RosterState without_forgotten(RosterState known, const ForgottenClusters& forgotten) {
+    if (forgotten.empty()) {
+        return known;
+    }
+    const auto is_outdated = [&](const std::string& cluster, WallTime known_at) {
+        const auto found = forgotten.find(ClusterName::parse(cluster).scope);
+        return found != forgotten.end() && known_at <= found->second;
+    };
+    std::erase_if(known.packed, [&](const auto& cluster) {
+        return is_outdated(cluster->scope, cluster->responded_at);
+    });
+    std::erase_if(known.members, [&](const RosterEntry& member) {
+        return member.scope &&
+               is_outdated(*member.scope, last_sign_of_life(member, known.found_at));
+    });
+    std::erase_if(known.promotions_due,
+                  [&](const auto& due) { return is_outdated(due.first, due.second); });
     return known;
 }
 

@@ -4,6 +4,8 @@
 #include "codec/roster_types.hpp"
 
 #include <functional>
+#include <map>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -26,6 +28,13 @@ RosterState merge(RosterState first, RosterState second);
 
 /// Removes all that is known about a cluster, with its groups of Citus. `scope` must not be empty.
 RosterState without_cluster(RosterState known, std::string_view scope);
+
+/// The time at which each scope was forgotten.
+using ForgottenClusters = std::map<std::string, WallTime>;
+
+/// Removes the members of these clusters, except those that have shown up since. They belong to a
+/// new cluster of the same scope, or the cluster was not removed after all.
+RosterState without_forgotten(RosterState known, const ForgottenClusters& forgotten);
 
 void mark_forgotten(RosterEntry& member, WallTime now);
 
