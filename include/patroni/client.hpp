@@ -116,7 +116,7 @@ public:
     StatusReport status(std::chrono::milliseconds timeout = default_timeout);
 
     /// Returns how long a program that repeats `status` should wait before the next call, so that
-    /// it stays within the request budget of docs/operations/load.md. It is thread-safe.
+    /// its requests do not harm the cluster (docs/operations/load.md). It is thread-safe.
     std::chrono::milliseconds status_delay() const;
 
     /// Returns what `status` has learned about the members. Save it with `known_to_json`. This and

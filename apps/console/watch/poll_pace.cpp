@@ -12,7 +12,7 @@ using std::chrono::milliseconds;
 namespace {
 
 constexpr std::chrono::seconds k_poll_interval{30};
-/// For each member, while the DCS does not respond: the request budget of docs/operations/load.md.
+/// For each member, while the DCS does not respond: the budget of docs/contributors/requests.md.
 constexpr milliseconds k_outage_poll_interval{2100};
 /// The precision of measured outages.
 constexpr milliseconds k_leader_change_poll_interval{200};

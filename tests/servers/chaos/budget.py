@@ -1,4 +1,4 @@
-"""Compares the requests in Patroni's logs with the budget of docs/operations/load.md."""
+"""Compares the requests in Patroni's logs with the budget of docs/contributors/requests.md."""
 
 import bisect
 import collections

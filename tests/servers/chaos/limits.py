@@ -4,7 +4,7 @@ from hosts.observer import INTERVAL, STALE
 
 TTL, LOOP_WAIT, RETRY_TIMEOUT = 20, 4, 8  # of the lab
 
-# ---- no harm: the budget of docs/operations/load.md
+# ---- no harm: the budget of docs/contributors/requests.md
 
 IDLE_RATE, WAITING_RATE = 0.5, 2  # requests in each second
 BURST, MEMBER_BURST = 6, 2  # requests: at least, and for each member
