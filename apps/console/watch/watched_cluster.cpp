@@ -225,8 +225,9 @@ bool WatchedCluster::on_evidence(const patroni::sql_check::Evidence& evidence) {
     }
     const bool is_late_commit =
         leadership_.on_test(evidence.member, writes_in(evidence), {evidence.began, evidence.ended});
-    const auto before = std::exchange(evidence_, evidence);
-    return is_late_commit || !before || differs_urgently(*before, evidence);
+    const auto next = evidence_ ? with_earlier_facts(evidence, *evidence_) : evidence;
+    const auto before = std::exchange(evidence_, next);
+    return is_late_commit || !before || differs_urgently(*before, next);
 }
 
 void WatchedCluster::add_write_sample(WallTime now) {

@@ -48,6 +48,14 @@ Writes write_sample(const ClusterStatus& status,
     return writes == Writes::refused && is_standby_cluster ? Writes::unknown : writes;
 }
 
+patroni::sql_check::Evidence with_earlier_facts(patroni::sql_check::Evidence now,
+                                                const patroni::sql_check::Evidence& before) {
+    if (now.login == patroni::sql_check::LoginResult::unknown && now.member == before.member) {
+        now.is_read_only = before.is_read_only;
+    }
+    return now;
+}
+
 bool is_untestable(const patroni::sql_check::Evidence& evidence) {
     const bool is_only_login = evidence.error.empty() && writes_in(evidence) == Writes::unknown;
     return evidence.is_role_unusable || is_only_login;

@@ -16,6 +16,9 @@ patroni::advice::Writes writes_in(const patroni::sql_check::Evidence& evidence);
 patroni::advice::Writes write_sample(const patroni::ClusterStatus& status,
                                      const std::optional<patroni::sql_check::Evidence>& evidence,
                                      bool is_standby_cluster);
+/// A failed login does not show that a read-only primary accepts writes again.
+patroni::sql_check::Evidence with_earlier_facts(patroni::sql_check::Evidence now,
+                                                const patroni::sql_check::Evidence& before);
 /// The role is unusable, or the options ask only for a login.
 bool is_untestable(const patroni::sql_check::Evidence& evidence);
 /// Compares the parts that can be critical.

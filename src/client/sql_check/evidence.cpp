@@ -154,6 +154,9 @@ void add_evidence(const Evidence& evidence, ClusterStatus& cluster) {
         return;
     }
     if (evidence.login == LoginResult::unknown || evidence.login == LoginResult::server_down) {
+        if (evidence.is_read_only == true) {  // An earlier login has shown that.
+            add_read_only(evidence, cluster);
+        }
         return add_problem(cluster, problem_kind::sql_unread,
                            "was not checked with SQL: " + evidence.error);
     }

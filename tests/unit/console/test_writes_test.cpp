@@ -210,6 +210,25 @@ TEST_F(CommitGaps, DoNotIncludeARefusedLoginOfTheTestRole) {
     EXPECT_THAT(changes(), testing::IsEmpty());
 }
 
+TEST_F(CommitGaps, OfAReadOnlyPrimaryDoNotEndWithARefusedLogin) {
+    for (int round = 0; round < 60; ++round) {
+        test({.member = "pg1",
+              .login = patroni::sql_check::LoginResult::accepted,
+              .is_read_only = true});
+    }
+    ASSERT_THAT(script.open(), ElementsAre("read_only"));
+    for (int round = 0; round < 60; ++round) {
+        test({.member = "pg1", .error = "wrong password", .is_role_unusable = true});
+    }
+    EXPECT_THAT(script.open(), testing::Contains("read_only"));
+    EXPECT_THAT(changes(), testing::IsEmpty());
+    for (int round = 0; round < 60; ++round) {
+        commit();
+    }
+    EXPECT_THAT(script.open(), testing::IsEmpty());
+    EXPECT_GE(only_outage().length, seconds(120));
+}
+
 TEST_F(CommitGaps, EndIfTheConsoleIsRestartedWithoutTestWrites) {
     time_out(2);
     restart_console(script);
