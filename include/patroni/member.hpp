@@ -44,7 +44,7 @@ struct CallOptions {
     int attempts = 1;
 };
 
-/// The REST API of one member, for Patroni 0.90 to 4.1. Its commands are unchecked: prefer
+/// The REST API of one member, for Patroni 0.90 to 5.0. Its commands are unchecked: prefer
 /// Maintenance for a change.
 ///
 ///     patroni::Member member{"http://10.0.0.1:8008", {.user = "admin", .password = secret}};

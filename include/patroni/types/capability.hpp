@@ -70,7 +70,7 @@ struct Capability {
     }
 };
 
-/// Every call of Patroni 0.90 to 4.1, sorted by path.
+/// The calls of Patroni 0.90 to 5.0, sorted by path. `POST /wakeup` is left out.
 std::span<const Capability> capabilities() noexcept;
 
 /// `path` is a path or an alias, without a query. Returns nullptr if no version has the call. HEAD

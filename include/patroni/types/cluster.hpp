@@ -40,6 +40,8 @@ struct ScheduledSwitchover {
     std::string at;                   ///< ISO 8601, as the requester wrote it.
     std::optional<std::string> from;  ///< The leader to switch over from.
     std::optional<std::string> to;    ///< The candidate.
+    /// The site from which Patroni chooses the candidate; empty: any. Patroni >= 5.0.0.
+    std::string site = {};
 
     friend bool operator==(const ScheduledSwitchover&, const ScheduledSwitchover&) = default;
 };
@@ -114,6 +116,7 @@ struct PublishedMember {
     /// Without a DCS: the name of its container, or its address. An action may use it instead of
     /// `name`. If both are the same, the name that Patroni uses is unknown.
     std::string alias = {};
+    std::string site = {};  ///< `site` in its configuration; empty: none. Patroni >= 5.0.0.
 };
 
 /// What still names a member that the source no longer lists.
@@ -211,6 +214,8 @@ struct Cluster {
     /// yet. `at` is empty.
     std::optional<ScheduledSwitchover> waiting_switchover = {};
     std::optional<Lsn> leader_lsn;  ///< The leader's last published position.
+    /// The site of the last leader, which a failover prefers; empty: none. Patroni >= 5.0.0.
+    std::string current_site = {};
     /// The confirmed position of each replication slot: permanent slots, and since Patroni 4.0 also
     /// the slots of members.
     std::map<std::string, Lsn> slots = {};

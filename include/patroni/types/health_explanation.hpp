@@ -60,9 +60,9 @@ struct HealthExplanation {
     std::optional<bool> expected() const;
 };
 
-/// Evaluates a health check like the member's version of Patroni, 0.90 to 4.1. It sends no
+/// Evaluates a health check like the member's version of Patroni, 0.90 to 5.0. It sends no
 /// requests. `target` is the path with its query: "/replica?lag=1MB", "/sync",
-/// "/readiness?mode=write". An unknown version is treated as 4.1. nullopt if the target is not a
+/// "/readiness?mode=write". An unknown version is treated as 5.0. nullopt if the target is not a
 /// health check, such as "/cluster".
 std::optional<HealthExplanation> explain_health_check(std::string_view target,
                                                       const HealthFacts& facts);

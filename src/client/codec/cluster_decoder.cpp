@@ -98,6 +98,7 @@ private:
         status_ = read(find("status") ? "status" : "optime/leader", &read_status);
         cluster_.leader_lsn = status_.leader_lsn;
         cluster_.slots = status_.slots;
+        cluster_.current_site = status_.current_site;
         report("config", cluster_settings::ignored_reason(cluster_.config));
         report("config", cluster_settings::loop_failure_reason(cluster_.config));
         if (!cluster_.config.is_null()) {
@@ -118,11 +119,11 @@ private:
                        : "the time " + in_quotes(*request.scheduled_at) +
                              " of the scheduled switchover is invalid. A leader that fails on it "
                              "steps down. Cancel it with `patctl flush CLUSTER switchover`");
-            cluster_.scheduled_switchover =
-                ScheduledSwitchover{*request.scheduled_at, request.leader, request.candidate};
+            cluster_.scheduled_switchover = ScheduledSwitchover{
+                *request.scheduled_at, request.leader, request.candidate, request.site};
         } else if (request.active()) {
             cluster_.waiting_switchover =
-                ScheduledSwitchover{"", request.leader, request.candidate};
+                ScheduledSwitchover{"", request.leader, request.candidate, request.site};
         }
     }
 

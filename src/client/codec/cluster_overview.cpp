@@ -1,3 +1,4 @@
+#include "cluster_settings/sites.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "codec/member_decoder.hpp"
@@ -25,6 +26,9 @@ PublishedMember decode_row(const Value& row) {
     member.state = text_field(row, "state");
     member.role_reported = text_field(row, "role");
     member.role = parse_role(member.role_reported);
+    if (member.role == Role::promoted) {
+        member.role = Role::primary;  // Since 5.0, for a leader whose promotion is in progress.
+    }
     member.timeline = timeline_field(row, "timeline");
     member.position = lsn_text_field(row, "lsn");
     member.receive_lsn = lsn_text_field(row, "receive_lsn");
@@ -38,16 +42,25 @@ PublishedMember decode_row(const Value& row) {
     member.pending_restart_reason = object_field(row, "pending_restart_reason");
     member.scheduled_restart = object_field(row, "scheduled_restart");
     member.tags = object_field(row, "tags");
+    member.site = cluster_settings::site_in(row);
     return member;
 }
 
-std::optional<ScheduledSwitchover> switchover_field(const Value& document) {
+/// `to` is the name of a member, or since Patroni 5.0 "site NAME".
+std::optional<ScheduledSwitchover> switchover_field(const Value& document,
+                                                    const ClusterOverview& overview) {
+    constexpr std::string_view k_site = "site ";
     const Value* field = document.find("scheduled_switchover");
     if (!field || !field->if_object()) {
         return std::nullopt;
     }
-    return ScheduledSwitchover{text_field(*field, "at"), string_field(*field, "from"),
-                               string_field(*field, "to")};
+    ScheduledSwitchover planned{text_field(*field, "at"), string_field(*field, "from"),
+                                string_field(*field, "to")};
+    if (planned.to && planned.to->starts_with(k_site) && overview.find(*planned.to) == nullptr) {
+        planned.site = planned.to->substr(k_site.size());
+        planned.to.reset();
+    }
+    return planned;
 }
 
 }  // namespace
@@ -93,7 +106,7 @@ Result<ClusterOverview> decode_cluster_overview(std::string_view body) {
     overview.members.erase(repeated.begin(), repeated.end());
     overview.scope = string_field(*document, "scope");
     overview.paused = flag_field(*document, "pause");
-    overview.scheduled_switchover = switchover_field(*document);
+    overview.scheduled_switchover = switchover_field(*document, overview);
     return overview;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "cluster_settings/sites.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 
@@ -191,6 +192,7 @@ Read<StatusKey> read_status(std::string_view text) {
     if (parsed->if_object()) {
         StatusKey status{
             known_lsn(parsed->find("optime")), text_list_field(*parsed, "retain_slots"), {}};
+        status.current_site = cluster_settings::site_in(*parsed, "current_site");
         const Value* slots = parsed->find("slots");
         if (slots != nullptr && slots->if_object() != nullptr) {
             for (const auto& [name, position] : *slots->if_object()) {
@@ -215,7 +217,7 @@ Read<FailoverRequest> read_failover(std::string_view text) {
     auto parsed = parse_json(text);
     if (parsed && parsed->if_object()) {
         return {{word_field(*parsed, "leader"), word_field(*parsed, "member"),
-                 word_field(*parsed, "scheduled_at")},
+                 word_field(*parsed, "scheduled_at"), cluster_settings::site_in(*parsed)},
                 ""};
     }
     const std::size_t colon = text.find(':');

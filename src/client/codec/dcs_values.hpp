@@ -48,6 +48,7 @@ struct StatusKey {
     std::vector<std::string> retain_slots;
     /// The position of each permanent slot, and since 4.0 of each member's slot.
     std::map<std::string, Lsn> slots;
+    std::string current_site = {};  ///< Patroni >= 5.0.0.
 };
 Read<StatusKey> read_status(std::string_view text);
 
@@ -57,8 +58,9 @@ struct FailoverRequest {
     std::optional<std::string> leader;
     std::optional<std::string> candidate;
     std::optional<std::string> scheduled_at;
+    std::string site = {};  ///< Instead of a candidate (Patroni >= 5.0.0).
 
-    bool active() const { return leader || candidate; }
+    bool active() const { return leader || candidate || !site.empty(); }
 };
 Read<FailoverRequest> read_failover(std::string_view text);
 

@@ -11,7 +11,7 @@
 
 namespace patroni::codec {
 
-/// Decodes `GET /patroni` and responses of health checks, of Patroni 0.90 to 4.1. Fields of a wrong
+/// Decodes `GET /patroni` and responses of health checks, of Patroni 0.90 to 5.0. Fields of a wrong
 /// type are ignored. Error `decode` if the response is not from Patroni.
 Result<MemberStatus> decode_member_status(std::string_view body);
 

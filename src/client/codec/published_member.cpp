@@ -1,6 +1,7 @@
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "cluster_settings/sites.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/fields.hpp"
 
@@ -84,6 +85,7 @@ void read_data(Read<PublishedMember>& decoded, const Value& data) {
     member.scheduled_restart = object_field(data, "scheduled_restart");
     member.paused = flag_field(data, "pause");
     member.tags = object_field(data, "tags");
+    member.site = cluster_settings::site_in(data);
     member.patroni_version = text_field(data, "version");
 }
 

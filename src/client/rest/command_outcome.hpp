@@ -21,7 +21,7 @@ Outcome outcome_of_unlisted(std::string_view method, const http_protocol::Respon
 /// For a request that was sent but got no response. `error.delivery` must not be `not_sent`.
 Outcome outcome_of(const Capability& row, Error error);
 
-/// The meaning of a message from Patroni 0.90 to 4.1.
+/// The meaning of a message from Patroni 0.90 to 5.0.
 struct ParsedMessage {
     OutcomeKind kind = OutcomeKind::rejected;
     Reason reason = Reason::none;

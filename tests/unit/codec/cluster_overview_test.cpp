@@ -35,6 +35,21 @@ std::string absent(const std::string& raw) {
     return raw == "\"unknown\"" ? raw : "-";
 }
 
+TEST(ClusterOverview, APromotedMemberHoldsTheLock) {
+    const auto overview =
+        decode_cluster_overview(R"({"members":[{"name":"pg2","role":"promoted"}]})").value();
+    ASSERT_NE(overview.leader(), nullptr);
+    EXPECT_EQ(overview.leader()->role_reported, "promoted");
+}
+
+TEST(ClusterOverview, ASiteIsNoCandidate) {
+    const auto overview = decode_cluster_overview(R"({"members":[{"name":"pg2","site":2}],
+        "scheduled_switchover":{"at":"soon","from":"pg1","to":"site 2"}})")
+                              .value();
+    EXPECT_EQ(overview.members.at(0).site, "2");
+    EXPECT_EQ(overview.scheduled_switchover, (ScheduledSwitchover{"soon", "pg1", {}, "2"}));
+}
+
 TEST(ClusterOverview, DecodesRecordingsCompletely) {
     const std::set<std::string> known{"name",
                                       "role",
