@@ -252,7 +252,7 @@ TEST(KubernetesWrite, AnObjectThatIsNotThereIsCreated) {
         StoreWrite::put("/default/probe/failover", R"({"leader":"probe-0","member":"probe-1"})"),
         access());
     EXPECT_EQ(patched(writing.start()),
-              R"({"leader":"probe-0","member":"probe-1","scheduled_at":null})");
+              R"({"leader":"probe-0","member":"probe-1","scheduled_at":null,"site":null})");
     const auto create =
         expect_step<Request>(writing.resume(store_sample("kubernetes-missing-object", 1)));
     EXPECT_EQ(create.method, "POST");
@@ -264,7 +264,8 @@ TEST(KubernetesWrite, AnObjectThatIsNotThereIsCreated) {
 
 TEST(KubernetesWrite, ARemovedRequestHasNoAnnotations) {
     WriteKey writing(StoreWrite::put_if("/default/probe/failover", "{}", 2894), access());
-    EXPECT_EQ(patched(writing.start()), R"({"leader":null,"member":null,"scheduled_at":null})");
+    EXPECT_EQ(patched(writing.start()),
+              R"({"leader":null,"member":null,"scheduled_at":null,"site":null})");
 }
 
 TEST(KubernetesWrite, ANewKeyIsNoOldOne) {

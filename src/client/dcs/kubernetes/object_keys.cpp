@@ -28,17 +28,18 @@ struct KeyPlace {
     std::string_view key;
     std::string_view object;  ///< The last part of its name.
     Form form;
-    std::array<std::string_view, 3> annotations;
+    std::array<std::string_view, 4> annotations;  ///< Unused ones are empty.
 };
 constexpr std::string_view k_leader = "leader";
 constexpr std::array k_places{
     KeyPlace{k_leader, k_leader, Form::text, {"leader"}},
-    KeyPlace{"status", k_leader, Form::numbers, {"optime", "slots", "retain_slots"}},
+    KeyPlace{
+        "status", k_leader, Form::numbers, {"optime", "slots", "retain_slots", "current_site"}},
     KeyPlace{"failsafe", k_leader, Form::text, {"failsafe"}},
     KeyPlace{"config", "config", Form::text, {"config"}},
     KeyPlace{"initialize", "config", Form::text, {"initialize"}},
     KeyPlace{"history", "config", Form::text, {"history"}},
-    KeyPlace{"failover", "failover", Form::texts, {"leader", "member", "scheduled_at"}},
+    KeyPlace{"failover", "failover", Form::texts, {"leader", "member", "scheduled_at", "site"}},
     KeyPlace{"sync", "sync", Form::numbers, {"leader", "sync_standby", "quorum"}},
 };
 constexpr std::string_view k_members = "members/";
@@ -71,8 +72,8 @@ std::optional<std::string> value_at(const KeyPlace& place, const Value& annotati
         if (text == nullptr) {
             continue;
         }
-        const bool is_json =
-            place.form == Form::numbers && name != "leader" && name != "sync_standby";
+        const bool is_json = place.form == Form::numbers && name != "leader" &&
+                             name != "sync_standby" && name != "current_site";
         auto parsed = is_json ? codec::parse_json(*text) : Result<Value>(*text);
         value.set(name, parsed ? *std::move(parsed) : Value(*text));
     }
@@ -224,6 +225,9 @@ std::optional<Value> annotations_of(const KeyPath& key, const std::optional<std:
         return std::nullopt;
     }
     for (const std::string_view name : place->annotations) {
+        if (name.empty()) {
+            continue;
+        }
         const Value* field = document->find(name);
         annotations.set(name, field == nullptr || field->is_null() ? Value()
                               : field->if_string() != nullptr      ? *field
