@@ -157,6 +157,8 @@ std::string to_line(const ClusterStatus& cluster) {
         line += "; switchover";
         if (planned->to) {
             line += " to " + escape_untrusted(*planned->to);
+        } else if (!planned->site.empty()) {
+            line += " to site " + escape_untrusted(planned->site);
         }
         line += " at " + escape_untrusted(planned->at);
     }

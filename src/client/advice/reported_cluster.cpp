@@ -25,6 +25,7 @@ PublishedMember published(const MemberHealth& row, bool is_paused) {
     member.replay_lag = row.replay_lag_bytes;
     member.pending_restart = row.pending_restart.value_or(false);
     member.tags = row.tags;
+    member.site = observe::notes_of(row).site;
     member.patroni_version = row.patroni_version;
     // Without a response, the published state can be old.
     member.state_reported = row.observed_at ? row.state : std::string();

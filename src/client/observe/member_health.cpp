@@ -1,6 +1,7 @@
 #include "observe/member_health.hpp"
 
 #include "base/host.hpp"
+#include "cluster_settings/sites.hpp"
 #include "codec/gone_members.hpp"
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
@@ -121,6 +122,7 @@ MemberHealth describe_member(const RosterEntry& member, const Observation& obser
     if (observation.answer) {
         notes.reports_failsafe = observation.answer->failsafe_mode_is_active;
         notes.clock_lag = observation.answer->clock_lag;
+        notes.site = cluster_settings::site_in(observation.answer->document);
         set_live_values(row, *observation.answer, observation, record);
         row.error = observation.mismatch;
         // To read the timeline of a standby, Patroni needs a replication login from its own host.
@@ -137,6 +139,7 @@ MemberHealth describe_member(const RosterEntry& member, const Observation& obser
         }
         if (record != nullptr) {
             set_published_values(row, *record, published.source());
+            notes.site = record->site;
         } else if (member.is_container() && member.seen_at) {
             row.role = Role::gone;
             row.named_by = codec::k_named_by_memory;

@@ -29,6 +29,7 @@ struct MemberNotes {
     bool reports_failsafe = false;
     std::chrono::seconds silent_for{0};  ///< Its REST API, over consecutive reports.
     std::optional<std::chrono::seconds> clock_lag = {};  ///< See `MemberStatus::clock_lag`.
+    std::string site = {};                               ///< See `PublishedMember::site`.
 
     // Of a missing member
     bool may_have_led = false;  ///< It was recently the leader, or the last leader is unknown.
