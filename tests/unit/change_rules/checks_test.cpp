@@ -79,10 +79,10 @@ TEST(RisksOfAChange, IncludeAPatroniThatTheChecksDoNotKnow) {
     const auto has_warning =
         ::testing::Contains(::testing::Field(&Finding::message, HasSubstr("is newer than")));
     ClusterStatus cluster = with_late_replay();
-    cluster.members[1].patroni_version = "4.1.99";
+    cluster.members[1].patroni_version = "5.0.99";
     EXPECT_THAT(change_rules::check_change(switchover_plan("pg3"), cluster, false),
                 ::testing::Not(has_warning));
-    cluster.members[1].patroni_version = "4.2.0";
+    cluster.members[1].patroni_version = "5.1.0";
     EXPECT_THAT(change_rules::check_change(switchover_plan("pg3"), cluster, false), has_warning);
     EXPECT_THAT(change_rules::maintenance_risks(cluster, true), has_warning);
 }

@@ -3,6 +3,7 @@
 #include "base/byte_size.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 
@@ -45,6 +46,19 @@ std::string own_obstacle(const MemberHealth& member) {
     return member.watchdog_failed ? "has no working watchdog" : "";
 }
 
+/// Only the DCS keeps it after the leader lock has expired.
+std::optional<std::string> current_site_of(const ClusterStatus& cluster, const Cluster* stored) {
+    if (stored != nullptr) {
+        return stored->current_site;
+    }
+    const MemberHealth* leader =
+        cluster.lock_holder ? cluster.find(*cluster.lock_holder) : cluster.leader();
+    if (leader == nullptr || leader->role == Role::gone) {
+        return std::nullopt;
+    }
+    return observe::notes_of(*leader).site;
+}
+
 }  // namespace
 
 PromotionRules::PromotionRules(const ClusterStatus& cluster,
@@ -55,7 +69,8 @@ PromotionRules::PromotionRules(const ClusterStatus& cluster,
       min_timeline_(stored_ != nullptr && !stored_->standby_cluster &&
                             cluster_settings::is_truthy(stored_->config.find("check_timeline"))
                         ? stored_->timeline
-                        : 0) {
+                        : 0),
+      current_site_(current_site_of(cluster, stored_)) {
     if (const auto& sync = cluster.sync) {
         // Only the `sync` key names the last leader. While it names none, every member may lead.
         is_synchronous_ = stored_ == nullptr || !sync->leader.value_or("").empty();
@@ -80,7 +95,8 @@ PromotionRules::PromotionRules(const ClusterStatus& cluster,
         if (is_competitor(member)) {
             competitors_.push_back({&member, position_of(member),
                                     cluster_settings::failover_priority(member.tags),
-                                    is_last_leader(member.name)});
+                                    is_last_leader(member.name), observe::notes_of(member).site});
+            has_sites_ = has_sites_ || !competitors_.back().site.empty();
         }
         if (second_primary_ == nullptr && is_second_primary(member)) {
             second_primary_ = &member;
@@ -201,7 +217,11 @@ bool PromotionRules::wins_request(const MemberHealth& member,
     if (request.to == member.name) {
         return true;
     }
-    if (request.to && lacks_synchronous_place(member)) {
+    const bool needs_synchronous_place =
+        cluster_settings::is_5_or_later(member.patroni_version)
+            ? is_synchronous_ && (request.to || !request.site.empty())
+            : request.to.has_value();
+    if (needs_synchronous_place && lacks_synchronous_place(member)) {
         return false;
     }
     const MemberHealth* candidate = cluster_.find(request.to.value_or(""));
@@ -217,25 +237,44 @@ bool PromotionRules::wins_request(const MemberHealth& member,
     return !is_on_old_timeline(member) && wins_race(member);
 }
 
-/// The member with the most WAL wins, and among several the one with the highest priority. The last
-/// leader may have more; the others do not wait for it.
+/// How much the Patroni of `judge` prefers a member in this site. A request for a site without an
+/// equal member prefers any other site to the current one.
+int PromotionRules::rank_of_site(const std::string& site, const MemberHealth& judge) const {
+    if (!has_sites_ || !cluster_settings::is_5_or_later(judge.patroni_version)) {
+        return 0;
+    }
+    // If it is unknown, the best member of each site can win.
+    const std::string& current = current_site_ ? *current_site_ : observe::notes_of(judge).site;
+    if (!request_ || request_->site.empty()) {
+        return !current.empty() && site == current ? 1 : 0;
+    }
+    if (site == request_->site) {
+        return 2;
+    }
+    return !current.empty() && site != current ? 1 : 0;
+}
+
+/// The member with the most WAL wins. Among several, the site decides, and then the priority. The
+/// last leader may have more WAL or a higher priority; the others do not wait for it.
 bool PromotionRules::wins_race(const MemberHealth& member) const {
     const std::uint64_t position = position_of(member);
     const std::int64_t priority = cluster_settings::failover_priority(member.tags);
+    const int rank = rank_of_site(observe::notes_of(member).site, member);
     std::int64_t votes = is_quorum_ && is_synchronous(member.name) ? 0 : -1;
     bool has_most_wal = true;
     for (const Competitor& other : competitors_) {
         const std::string& name = other.member->name;
-        const bool is_better =
-            other.position > position ||
-            (other.position == position && position > 0 && other.priority > priority);
-        if (!is_better && !is_quorum_) {
-            break;  // Without a quorum, votes do not matter.
+        const bool is_equal = other.position == position && position > 0;
+        const int other_rank = rank_of_site(other.site, member);
+        const bool is_better = other.position > position ||
+                               (is_equal && other_rank == rank && other.priority > priority);
+        if (!is_better && !is_quorum_ && !has_sites_) {
+            break;  // The remaining ones matter only for their votes or sites.
         }
         if (name == member.name || (request_ && (request_->from == name || other.was_leader))) {
             continue;
         }
-        if (is_better && !other.was_leader) {
+        if ((is_better && !other.was_leader) || (is_equal && other_rank > rank)) {
             return false;
         }
         if (other.position > position) {

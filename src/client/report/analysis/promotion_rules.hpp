@@ -38,6 +38,7 @@ private:
         std::uint64_t position;
         std::int64_t priority;
         bool was_leader;
+        std::string site;
     };
 
     bool is_synchronous(const std::string& member) const;
@@ -53,6 +54,7 @@ private:
     bool has_quorum(const MemberHealth& member) const;
     bool wins_request(const MemberHealth& member, const ScheduledSwitchover& request) const;
     bool wins_race(const MemberHealth& member) const;
+    int rank_of_site(const std::string& site, const MemberHealth& judge) const;
 
     std::uint64_t lag_of(const MemberHealth& member) const;
     bool is_lagging(const MemberHealth& member) const { return lag_of(member) > max_lag_; }
@@ -72,7 +74,9 @@ private:
     std::set<std::string> sync_names_;
     std::int64_t min_timeline_;
     std::optional<ScheduledSwitchover> request_;
-    std::vector<Competitor> competitors_;  ///< The best one first.
+    std::optional<std::string> current_site_;  ///< That of the last leader; nullopt: unknown.
+    std::vector<Competitor> competitors_;      ///< By position and priority, the best one first.
+    bool has_sites_ = false;                   ///< A competitor has one.
     const MemberHealth* second_primary_ = nullptr;
 };
 

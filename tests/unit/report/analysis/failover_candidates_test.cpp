@@ -1,6 +1,7 @@
 #include "report/analysis/failover_candidates.hpp"
 
 #include "codec/json.hpp"
+#include "observe/member_notes.hpp"
 #include "report/cluster_notes.hpp"
 #include "unit/report/picture.hpp"
 
@@ -164,6 +165,60 @@ TEST(FailoverCandidates, LeaderIsNoCandidate) {
     cluster.members = {standby("pg1")};
     report::check_candidates(cluster, {}, 1048576);
     EXPECT_FALSE(cluster.members[0].can_take_over);
+}
+
+/// pg2 is in the east. pg3 and pg4 are in the west, and pg4 has the highest priority.
+class FailoverWithSites : public ::testing::Test {
+protected:
+    FailoverWithSites() {
+        for (const auto& [name, site] :
+             {std::pair("pg2", "east"), {"pg3", "west"}, {"pg4", "west"}}) {
+            MemberHealth& member = cluster.members.emplace_back(standby(name));
+            member.patroni_version = "5.0.0";
+            observe::set_notes(member, {.site = site});
+        }
+        cluster.members[2].tags = Value::object({{"failover_priority", 2}});
+        stored.current_site = "east";
+    }
+    std::string next(const observe::PublishedView& published) {
+        report::check_candidates(cluster, published, 1048576);
+        return report::next_leader_names(cluster);
+    }
+    std::string next() { return next(observe::PublishedView(stored)); }
+
+    ClusterStatus cluster;
+    Cluster stored;
+};
+
+TEST_F(FailoverWithSites, PrefersWalThenTheCurrentSiteThenThePriority) {
+    EXPECT_EQ(next(), "pg2");
+    stored.current_site = "north";
+    EXPECT_EQ(next(), "pg4");
+    stored.current_site = "east";
+    cluster.members[1].received_lsn = Lsn(1001);
+    EXPECT_EQ(next(), "pg3");
+}
+
+TEST_F(FailoverWithSites, FollowsARequestForASite) {
+    stored.waiting_switchover = ScheduledSwitchover{"", "pg1", {}, "west"};
+    EXPECT_EQ(next(), "pg4");
+    stored.current_site = "west";
+    stored.waiting_switchover->site = "north";
+    EXPECT_EQ(next(), "pg2");
+}
+
+TEST_F(FailoverWithSites, NamesTheBestOfEachSiteWithoutTheDcsAndTheLeader) {
+    EXPECT_EQ(next({}), "pg2 or pg4");
+    cluster.lock_holder = "pg1";
+    observe::set_notes(cluster.members.emplace_back(), {.site = "east"});
+    cluster.members.back().name = "pg1";
+    EXPECT_EQ(next({}), "pg2");
+}
+
+TEST_F(FailoverWithSites, AnEarlierPatroniIgnoresThem) {
+    cluster.members[2].patroni_version = "4.1.6";
+    observe::set_notes(cluster.members[2], {});
+    EXPECT_EQ(next(), "pg2 or pg4");
 }
 
 class OverduePromotion : public ::testing::Test {
