@@ -27,6 +27,7 @@ constexpr std::array k_settings = {
     DynamicSetting{"master_start_timeout", Reading::parse_int, 300, 0, "s", false, k_ten_years},
     DynamicSetting{"primary_stop_timeout", Reading::parse_int, 0, 0, "s", false, k_ten_years},
     DynamicSetting{"master_stop_timeout", Reading::parse_int, 0, 0, "s", false, k_ten_years},
+    DynamicSetting{"primary_race_backoff", Reading::parse_int, 0, 0, "s", false, k_day},
     DynamicSetting{"max_timelines_history", Reading::parse_int},
     DynamicSetting{"member_slots_ttl", Reading::parse_int, 1800, 0, "s", true},
     DynamicSetting{"synchronous_mode", Reading::is_truthy},  // Or "quorum".
@@ -162,6 +163,15 @@ std::chrono::seconds primary_start_timeout(const Value& config) {
     const char* name = config.find("primary_start_timeout") != nullptr ? "primary_start_timeout"
                                                                        : "master_start_timeout";
     return std::chrono::seconds(std::clamp<std::int64_t>(number_in_effect(config, name), 0, k_max));
+}
+
+std::chrono::seconds race_backoff(const Value& config) {
+    const std::chrono::seconds backoff(std::min(number_in_effect(config, "primary_race_backoff"),
+                                                static_cast<std::int64_t>(k_ten_years)));
+    if (backoff.count() <= 0 || is_standby_cluster(config)) {
+        return {};
+    }
+    return std::max(backoff, loop_wait(config));  // They always wait for one HA loop.
 }
 
 std::chrono::milliseconds delay_of_all_replicas(const Value& config) {

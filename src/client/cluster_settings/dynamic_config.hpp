@@ -60,6 +60,9 @@ std::uint64_t maximum_lag_on_failover(const Value& config);
 /// How long Patroni waits for a starting primary before it fails over. 0: not at all.
 std::chrono::seconds primary_start_timeout(const Value& config);
 
+/// The longest time for which replicas leave a free leader lock alone (Patroni >= 5.0.0).
+std::chrono::seconds race_backoff(const Value& config);
+
 /// `recovery_min_apply_delay` in `postgresql.parameters` or `recovery_conf`; 0 without a valid one.
 std::chrono::milliseconds delay_of_all_replicas(const Value& config);
 

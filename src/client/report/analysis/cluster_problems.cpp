@@ -81,7 +81,9 @@ Problems find_schedule_problems(const ClusterStatus& cluster,
     if (stored != nullptr && stored->waiting_switchover) {
         const auto& waiting = *stored->waiting_switchover;
         const std::string what = "a " + std::string(waiting.from ? "switchover" : "failover") +
-                                 (waiting.to ? " to " + *waiting.to : "");
+                                 (waiting.to             ? " to " + *waiting.to
+                                  : waiting.site.empty() ? ""
+                                                         : " to site " + waiting.site);
         return {{problem_kind::switchover_waits, "",
                  what + " is pending; Patroni will run it as soon as it can"}};
     }

@@ -115,6 +115,7 @@ void check_candidates(ClusterStatus& cluster, const observe::PublishedView& publ
         }
     }
     cluster.takes_switchover = can_take_lock && rules.accepts_switchover();
+    note_race_backoff(cluster, cluster_settings::race_backoff(published.config()));
 }
 
 Problems find_candidate_problems(const ClusterStatus& cluster,
@@ -153,7 +154,8 @@ std::optional<ClusterProblem> overdue_promotion(const observe::PublishedView& pu
     // An HA loop can have begun just before, and each of them can repeat its requests to the DCS.
     const std::chrono::seconds retries(std::clamp<std::int64_t>(
         cluster_settings::number_in_effect(published.config(), "retry_timeout"), 0, 3600));
-    if (now - free_since <= 2 * cluster_settings::loop_wait(published.config()) + retries) {
+    if (now - free_since <= 2 * cluster_settings::loop_wait(published.config()) + retries +
+                                cluster_settings::race_backoff(published.config())) {
         return std::nullopt;
     }
     const bool has_pods = published.cluster() != nullptr && codec::has_pods(*published.cluster());
@@ -202,7 +204,9 @@ std::string next_leader_names(const ClusterStatus& cluster) {
                   " or ");
 }
 
-FailoverForecast forecast_failover(const ClusterStatus& cluster) {
+namespace {
+
+FailoverForecast forecast_without_backoff(const ClusterStatus& cluster) {
     if (cluster.has_problem(problem_kind::store_unwritable)) {
         return {"no failover until the DCS accepts writes again"};
     }
@@ -266,6 +270,18 @@ FailoverForecast forecast_failover(const ClusterStatus& cluster) {
                 (cluster.leader() == nullptr ? ". If that does not happen, patctl doctor shows why"
                                              : ""),
             std::chrono::seconds(0)};
+}
+
+}  // namespace
+
+FailoverForecast forecast_failover(const ClusterStatus& cluster) {
+    FailoverForecast forecast = forecast_without_backoff(cluster);
+    if (const auto backoff = noted_race_backoff(cluster); forecast.within && backoff.count() > 0) {
+        forecast.text += ". primary_race_backoff delays the promotion by up to " +
+                         std::to_string(backoff.count()) + " s";
+        *forecast.within += backoff;
+    }
+    return forecast;
 }
 
 }  // namespace patroni::report

@@ -256,6 +256,17 @@ TEST_F(OverduePromotion, NeedsTwoHaLoopsAndTheirRetries) {
     EXPECT_FALSE(is_overdue(600)) << "this is another outage";
 }
 
+TEST_F(OverduePromotion, AllowsForTheBackoffOfReplicas) {
+    stored.config = Value::object({{"primary_race_backoff", 60}});
+    EXPECT_FALSE(is_overdue(90));
+    EXPECT_TRUE(is_overdue(91));
+    cluster.lock_holder = "pg1";
+    report::check_candidates(cluster, observe::PublishedView(stored), 1048576);
+    const auto forecast = report::forecast_failover(cluster);
+    EXPECT_EQ(forecast.within, std::chrono::seconds(90));
+    EXPECT_TRUE(forecast.text.ends_with("delays the promotion by up to 60 s")) << forecast.text;
+}
+
 TEST_F(OverduePromotion, KubernetesShowsWhenTheLockHasExpired) {
     stored.lock_expired_at = ago(1200);
     EXPECT_TRUE(is_overdue());
