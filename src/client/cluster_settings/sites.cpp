@@ -10,13 +10,12 @@ std::string site_in(const Value& document, std::string_view key) {
     return site != nullptr && is_set(site) ? scalar_text(*site) : std::string();
 }
 
-bool allows_standby_site(const Value& config, std::string_view primary_site,
+bool allows_standby_site(const Value& cross_site, std::string_view primary_site,
                          std::string_view replica_site) {
-    const Value* setting = config.find("synchronous_cross_site");
-    if (setting == nullptr || primary_site.empty()) {
+    if (primary_site.empty()) {
         return true;
     }
-    const std::string mode = to_lower(scalar_text(*setting));
+    const std::string mode = to_lower(scalar_text(cross_site));
     if (mode == "local_only") {
         return replica_site == primary_site;
     }

@@ -16,8 +16,9 @@ inline constexpr auto k_cross_site_modes = std::to_array<std::string_view>(
 /// The site in a field of one of Patroni's documents, which can be a number. Empty: none.
 std::string site_in(const Value& document, std::string_view key = "site");
 
-/// False if `synchronous_cross_site` never lets such a replica be a synchronous standby.
-bool allows_standby_site(const Value& config, std::string_view primary_site,
+/// False if this value of `synchronous_cross_site` never lets such a replica be a synchronous
+/// standby.
+bool allows_standby_site(const Value& cross_site, std::string_view primary_site,
                          std::string_view replica_site);
 
 }  // namespace patroni::cluster_settings

@@ -6,6 +6,7 @@
 #include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "cluster_settings/sites.hpp"
 #include "observe/lag.hpp"
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
@@ -139,6 +140,7 @@ CommitPath::CommitPath(const ClusterStatus& cluster, const Value& config)
     }
     for (const MemberHealth& member : cluster.members) {
         Replica& replica = add_replica(member.name, observe::name_in_patroni(member), member.tags);
+        replica.site = observe::notes_of(member).site;
         if (leader == nullptr) {
             // No member can stream now. Those that are running will follow the next primary.
             replica.upstream.clear();
@@ -172,6 +174,7 @@ CommitPath::CommitPath(const Cluster& published, const Value& config)
     read_config(config, leader != nullptr ? leader->patroni_version : "");
     for (const PublishedMember& member : published.members) {
         Replica& replica = add_replica(member.name, member.name, member.tags);
+        replica.site = member.site;
         if (published.find(replica.upstream) == nullptr) {
             replica.upstream.clear();
         }
@@ -191,10 +194,13 @@ void CommitPath::read_config(const Value& config, std::string_view patroni_versi
         mode_ = required_.needed > 0 ? Mode::named : Mode::asynchronous;
     } else if (cluster_settings::is_truthy(config.find("synchronous_mode_strict")) &&
                cluster_settings::commits_wait_for_standby(config)) {
-        // Patroni sets this if it has no standby. It includes replicas with the `nosync` tag,
-        // but no longer in the development version that follows 4.1.
+        // Before 5.0, Patroni sets this if it has no standby, which includes replicas with the
+        // `nosync` tag. Since then, commits wait until it has chosen one.
         required_ = {.needed = 1, .names = {"*"}};
-        accepts_nosync_ = !cluster_settings::is_newer_than_known(patroni_version);
+        accepts_nosync_ = !cluster_settings::is_5_or_later(patroni_version);
+        if (const Value* cross_site = config.find("synchronous_cross_site")) {
+            cross_site_ = *cross_site;
+        }
         mode_ = Mode::strict;
     } else {
         mode_ = Mode::synchronous;
@@ -332,8 +338,11 @@ void CommitPath::settle() {
     observed_.reset();
     needed_ = needed_at_most_ = required_.needed;
     standbys_ = without_patroni_;
+    const auto primary = std::ranges::find(replicas_, primary_, &Replica::name);
+    const std::string primary_site = primary != replicas_.end() ? primary->site : "";
     for (const Replica& replica : replicas_) {
-        if (replica.is_accepted && replica.name != primary_) {
+        if (replica.is_accepted && replica.name != primary_ &&
+            cluster_settings::allows_standby_site(cross_site_, primary_site, replica.site)) {
             standbys_.push_back({replica.name, lasting_condition(replica)});
         }
     }

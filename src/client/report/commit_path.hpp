@@ -89,6 +89,7 @@ private:
         bool is_connected = false;                 ///< It streams from the present primary.
         bool is_delayed = false;
         std::string upstream = {};  ///< The existing member in its `replicatefrom` tag.
+        std::string site = {};
     };
 
     void read_config(const Value& config, std::string_view patroni_version);
@@ -104,6 +105,7 @@ private:
     Mode mode_ = Mode::asynchronous;
     cluster_settings::StandbyNames required_;  ///< What commits need whatever Patroni does.
     bool accepts_nosync_ = true;               ///< A replica with that tag can confirm commits.
+    Value cross_site_;  ///< In strict mode: `synchronous_cross_site`, or null.
     std::string present_primary_;
     std::string primary_;
     std::vector<Replica> replicas_;

@@ -1,6 +1,7 @@
 #include "report/commit_path.hpp"
 
 #include "codec/json.hpp"
+#include "observe/member_notes.hpp"
 
 #include <patroni/types/problem_kind.hpp>
 
@@ -35,12 +36,31 @@ bool blocks_without_pg2(const ClusterStatus& cluster, const char* level = "on") 
     return !strict_path(cluster, level).without(is_pg2).is_open();
 }
 
-TEST(CommitsInStrictMode, DoNotCountOnANosyncReplicaWithAnUnknownPatroni) {
+TEST(CommitsInStrictMode, DoNotCountOnANosyncReplicaSincePatroni5) {
     ClusterStatus cluster = strict_cluster(R"({"nosync": true})");
     cluster.members[0].patroni_version = "4.1.6";
     EXPECT_FALSE(blocks_without_pg2(cluster));
-    cluster.members[0].patroni_version = "4.2.0";
+    cluster.members[0].patroni_version = "5.0.0";
     EXPECT_TRUE(blocks_without_pg2(cluster));
+}
+
+TEST(CommitsInStrictMode, NeedAReplicaInASiteThatPatroniAccepts) {
+    ClusterStatus cluster = strict_cluster("{}");
+    observe::set_notes(cluster.members[0], {.site = "east"});
+    observe::set_notes(cluster.members[1], {.site = "west"});
+    const auto path = [&](const char* mode) {
+        return report::CommitPath(cluster, Value::object({{"synchronous_mode", true},
+                                                          {"synchronous_mode_strict", true},
+                                                          {"synchronous_cross_site", mode}}));
+    };
+    const auto is_pg2 = [](const std::string& name) { return name == "pg2"; };
+    EXPECT_TRUE(path("balanced").without(is_pg2).is_open());
+    EXPECT_TRUE(path("prefer_local").without(is_pg2).is_blocked()) << "pg3 has no site";
+    observe::set_notes(cluster.members[2], {.site = "east"});
+    EXPECT_TRUE(path("prefer_remote").without(is_pg2).is_open());
+    EXPECT_TRUE(path("Remote_Only").without(is_pg2).is_blocked());
+    EXPECT_TRUE(path("local_only").with_primary("pg3").is_open());
+    EXPECT_TRUE(path("local_only").with_primary("pg2").is_blocked());
 }
 
 TEST(CommitsInStrictMode, NeedAReplicaThatStreamsFromThePrimary) {
