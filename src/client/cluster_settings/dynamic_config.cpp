@@ -175,7 +175,8 @@ std::chrono::seconds race_backoff(const Value& config) {
 }
 
 std::chrono::milliseconds delay_of_all_replicas(const Value& config) {
-    for (const char* section_name : {"postgresql.parameters", "postgresql.recovery_conf"}) {
+    for (const char* section_name :
+         {"postgresql.parameters_replica", "postgresql.parameters", "postgresql.recovery_conf"}) {
         const Value* section = find_below(config, section_name);
         if (section == nullptr || section->if_object() == nullptr) {
             continue;

@@ -63,7 +63,8 @@ std::chrono::seconds primary_start_timeout(const Value& config);
 /// The longest time for which replicas leave a free leader lock alone (Patroni >= 5.0.0).
 std::chrono::seconds race_backoff(const Value& config);
 
-/// `recovery_min_apply_delay` in `postgresql.parameters` or `recovery_conf`; 0 without a valid one.
+/// `recovery_min_apply_delay` in the parameters of replicas or in `recovery_conf`; 0 without a
+/// valid one.
 std::chrono::milliseconds delay_of_all_replicas(const Value& config);
 
 /// True if `loop_wait + 2 * retry_timeout <= ttl`: Patroni can retry the DCS before the leader lock

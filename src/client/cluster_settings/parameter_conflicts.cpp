@@ -185,14 +185,21 @@ Parameters parameters_of(const Value& config, std::string_view section_name) {
     return parameters;
 }
 
-std::string parameter_of(const Value& config, std::string_view name) {
+std::string parameter_of(const Value& config, std::string_view name,
+                         std::string_view section_name) {
     std::string text;
-    for (const auto& [written, value] : fields_below_postgresql(config, "parameters")) {
+    for (const auto& [written, value] : fields_below_postgresql(config, section_name)) {
         if (is_scalar(value) && equals_ignoring_case(written, name)) {
             text = scalar_text(value);
         }
     }
     return text;
+}
+
+std::string parameter_of_primary(const Value& config, std::string_view name) {
+    constexpr std::string_view k_section = "parameters_primary";
+    return parameter_of(config, name,
+                        parameters_of(config, k_section).contains(name) ? k_section : "parameters");
 }
 
 std::vector<ParameterFault> parameter_conflicts(const Parameters& parameters,

@@ -18,7 +18,11 @@ using Parameters = std::map<std::string, std::string, std::less<>>;
 Parameters parameters_of(const Value& config, std::string_view section_name = "parameters");
 
 /// One value of `parameters_of(config)`; empty if it is missing.
-std::string parameter_of(const Value& config, std::string_view name);
+std::string parameter_of(const Value& config, std::string_view name,
+                         std::string_view section_name = "parameters");
+
+/// The same for a primary. Since Patroni 5.0, `parameters_primary` takes precedence there.
+std::string parameter_of_primary(const Value& config, std::string_view name);
 
 struct ParameterFault {
     std::string name;

@@ -150,16 +150,16 @@ bool is_standby_cluster(const Value& config) {
 }
 
 bool commits_wait_for_standby(const Value& config) {
-    const std::string level = parameter_of(config, "synchronous_commit");
+    const std::string level = parameter_of_primary(config, "synchronous_commit");
     return !equals_ignoring_case(level, "local") && parse_bool(level) != false;
 }
 
 bool commits_wait_for_replay(const Value& config) {
-    return equals_ignoring_case(parameter_of(config, "synchronous_commit"), "remote_apply");
+    return equals_ignoring_case(parameter_of_primary(config, "synchronous_commit"), "remote_apply");
 }
 
 bool is_read_only(const Value& config) {
-    return postgres_boolean(parameter_of(config, "default_transaction_read_only")) == true;
+    return postgres_boolean(parameter_of_primary(config, "default_transaction_read_only")) == true;
 }
 
 bool is_quorum_mode(const Value& config) {

@@ -1,6 +1,7 @@
 #include "cluster_settings/standby_names.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/setting_value.hpp"
 
@@ -131,8 +132,10 @@ StandbyNames awaited_standbys(const Value& config, std::string_view patroni_vers
         is_standby_cluster(config) || !commits_wait_for_standby(config)) {
         return {};
     }
-    return parse_standby_names(parameter_of(config, "synchronous_standby_names"), k_with_keywords)
-        .value_or(StandbyNames());
+    constexpr std::string_view k_name = "synchronous_standby_names";
+    const std::string names = *version >= k_patroni_5 ? parameter_of_primary(config, k_name)
+                                                      : parameter_of(config, k_name);
+    return parse_standby_names(names, k_with_keywords).value_or(StandbyNames());
 }
 
 bool starts_identifier(char c) {

@@ -81,7 +81,8 @@ Finding paused_replay(const ClusterFacts& cluster, const ServerFacts& server) {
 /// can be intended for the standby leader.
 std::string removal_of_delay(const ClusterFacts& cluster) {
     std::string arguments;
-    for (const std::string key : {"postgresql.parameters.recovery_min_apply_delay",
+    for (const std::string key : {"postgresql.parameters_replica.recovery_min_apply_delay",
+                                  "postgresql.parameters.recovery_min_apply_delay",
                                   "postgresql.recovery_conf.recovery_min_apply_delay"}) {
         if (cluster.dynamic_value(key) != nullptr) {
             arguments += key + "=null ";

@@ -1,4 +1,5 @@
 // Without synchronous mode, Patroni passes synchronous_standby_names on to PostgreSQL.
+#include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/standby_names.hpp"
 
 #include <patroni/maintenance.hpp>
@@ -72,7 +73,15 @@ TEST_F(StandbyNamesOfAnEdit, HaveAnEffectThatDependsOnTheVersionOfPatroni) {
     const auto for_primary = Value::parse(
         R"({"postgresql":{"parameters_primary":{"synchronous_standby_names":"pg4"}}})");
     EXPECT_EQ(cluster_settings::awaited_standbys(for_primary.value(), "4.1.6").needed, 0U);
-    EXPECT_EQ(cluster_settings::awaited_standbys(for_primary.value(), "4.2.0").needed, 0U);
+    EXPECT_EQ(cluster_settings::awaited_standbys(for_primary.value(), "5.0.0").needed, 1U);
+}
+
+TEST(ParametersOfThePrimary, TakePrecedence) {
+    const auto config = Value::parse(R"({"postgresql":{
+        "parameters":{"synchronous_commit":"on","default_transaction_read_only":"on"},
+        "parameters_primary":{"synchronous_commit":"local","default_transaction_read_only":"off"}}})");
+    EXPECT_FALSE(cluster_settings::commits_wait_for_standby(config.value()));
+    EXPECT_FALSE(cluster_settings::is_read_only(config.value()));
 }
 
 TEST_F(StandbyNamesOfAnEdit, DoNotCountACascadingReplica) {
