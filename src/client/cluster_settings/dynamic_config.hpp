@@ -13,7 +13,7 @@
 
 namespace patroni::cluster_settings {
 
-/// How Patroni 4.1 reads a setting, with the functions of setting_value.hpp.
+/// How Patroni reads a setting, with the functions of setting_value.hpp.
 enum class Reading {
     python_int,
     python_float,
@@ -27,6 +27,7 @@ enum class Reading {
     list,
     texts,
     map,
+    options,  ///< Of a program: a list or a map.
 };
 
 struct DynamicSetting {

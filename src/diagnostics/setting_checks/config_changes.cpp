@@ -23,7 +23,8 @@ void flatten(const Value& value, const std::string& name, std::vector<ConfigChan
     const Value::Object* fields = value.if_object();
     const cluster_settings::DynamicSetting* known = cluster_settings::find_dynamic_setting(name);
     if (fields == nullptr || (fields->empty() && !name.empty()) ||
-        (known != nullptr && known->reading != cluster_settings::Reading::map)) {
+        (known != nullptr && known->reading != cluster_settings::Reading::map &&
+         known->reading != cluster_settings::Reading::options)) {
         settings.push_back({name, {}, value});
         return;
     }

@@ -22,9 +22,9 @@
 namespace patroni::setting_checks {
 namespace {
 
-/// A Patroni after 4.1 has these sections also for one role, such as `parameters_replica`.
-constexpr std::array<std::string_view, 3> k_sections_with_roles{
-    "postgresql.parameters", "postgresql.pg_hba", "postgresql.pg_ident"};
+/// Patroni 5.0 has these sections also for one role, such as `parameters_replica`.
+constexpr std::array<std::string_view, 4> k_sections_with_roles{
+    "postgresql.parameters", "postgresql.pg_hba", "postgresql.pg_ident", "postgresql.pg_hosts"};
 constexpr std::array<std::string_view, 3> k_role_suffixes{"_primary", "_replica",
                                                           "_standby_leader"};
 
@@ -46,6 +46,11 @@ constexpr std::array k_since = {
     SettingOfVersion{"primary_stop_timeout", {3, 0, 0}, "master_stop_timeout"},
     SettingOfVersion{"postgresql.before_stop", {3, 0, 3}},
     SettingOfVersion{"member_slots_ttl", {4, 0, 0}},
+    SettingOfVersion{"primary_race_backoff", cluster_settings::k_patroni_5},
+    SettingOfVersion{"synchronous_cross_site", cluster_settings::k_patroni_5},
+    SettingOfVersion{"manage_synchronized_standby_slots", cluster_settings::k_patroni_5},
+    SettingOfVersion{"standby_cluster.application_name", cluster_settings::k_patroni_5},
+    SettingOfVersion{"postgresql.rewind", cluster_settings::k_patroni_5},
 };
 
 /// Patroni checks only a lower limit of the parameters that it passes on the command line.
@@ -121,10 +126,16 @@ std::optional<std::string> name_for_all_roles(std::string_view name) {
     return std::nullopt;
 }
 
+/// True for the parameters that Patroni passes on the command line. Paths are not among them.
+bool is_same_for_all_roles(std::string_view name) {
+    const auto* known = cluster_settings::find_dynamic_setting(name);
+    return name.starts_with(k_parameters) && known != nullptr &&
+           known->reading != cluster_settings::Reading::text;
+}
+
 ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions) {
     if (auto general = name_for_all_roles(setting.setting)) {
-        if (general->starts_with(k_parameters) &&
-            cluster_settings::find_dynamic_setting(*general)) {
+        if (is_same_for_all_roles(*general)) {
             return {{}, "has no effect, because all roles must have the same value", true};
         }
         return fault_of({*std::move(general), setting.before, setting.now}, versions);
@@ -270,6 +281,17 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
     return faults;
 }
 
+std::string problem_of_role_section(std::string_view name, const Version& patroni) {
+    if (patroni < cluster_settings::k_patroni_5) {
+        return "has no effect on Patroni " + to_string(patroni) +
+               ", which has no settings for one role";
+    }
+    return name.starts_with("postgresql.pg_hba")
+               ? "replaces all of postgresql.pg_hba, and is not checked for lockouts. Make sure "
+                 "that it admits the replicas and Patroni"
+               : "";
+}
+
 }  // namespace
 
 std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
@@ -293,15 +315,6 @@ std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
     return faults;
 }
 
-std::string problem_of_role_section(const Version& patroni) {
-    if (cluster_settings::is_newer_than_known(patroni)) {
-        return "may have no effect. Look up whether Patroni " + to_string(patroni) +
-               " has settings for one role";
-    }
-    return "has no effect on Patroni " + to_string(patroni) +
-           ", which has no settings for one role";
-}
-
 std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes,
                                         const PatroniVersions& versions) {
     constexpr Version k_quorum{4, 0, 0};
@@ -322,7 +335,10 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
             faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
         }
         if (!change.now.is_null() && name_for_all_roles(change.setting)) {
-            faults.push_back({change.setting, problem_of_role_section(*versions.begin()), true});
+            if (auto problem = problem_of_role_section(change.setting, *versions.begin());
+                !problem.empty()) {
+                faults.push_back({change.setting, std::move(problem), true});
+            }
         }
         const auto* known = std::ranges::find(k_since, change.setting, &SettingOfVersion::name);
         if (known != k_since.end() && !change.now.is_null() && *versions.begin() < known->since) {
@@ -341,7 +357,11 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
 std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& changes,
                                               const ServerVersions& versions) {
     std::vector<std::string> names;
-    for (const ConfigChange& change : changes) {
+    for (ConfigChange change : changes) {
+        if (auto general = name_for_all_roles(change.setting);
+            general && !is_same_for_all_roles(*general)) {
+            change.setting = *std::move(general);
+        }
         if (!change.setting.starts_with(k_parameters) || misplaced_in_dynamic(change.setting)) {
             continue;
         }
@@ -352,7 +372,8 @@ std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& c
                                    return cluster_settings::postgres_setting_rule(name, version) &&
                                           cluster_settings::needs_restart(name, version);
                                });
-        if (waits && !is_same_value(change)) {
+        if (waits && !is_same_value(change) &&
+            !std::ranges::contains(names, escape_untrusted(name))) {
             names.push_back(escape_untrusted(name));
         }
     }

@@ -24,6 +24,7 @@ struct Row {
 constexpr auto k_only_in_file = std::to_array<std::string_view>({"scope",
                                                                  "name",
                                                                  "namespace",
+                                                                 "site",
                                                                  "restapi",
                                                                  "ctl",
                                                                  "log",

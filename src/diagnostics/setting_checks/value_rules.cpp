@@ -5,6 +5,7 @@
 #include "cluster_settings/postgres_settings.hpp"
 #include "cluster_settings/quantity.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "cluster_settings/sites.hpp"
 #include "setting_checks/hba_lines.hpp"
 #include "setting_checks/parameter_values.hpp"
 
@@ -91,6 +92,13 @@ bool is_port(const Value& value) {
                                });
 }
 
+std::string cross_site_fault(const Value& value) {
+    const auto& modes = cluster_settings::k_cross_site_modes;
+    return std::ranges::contains(modes, to_lower(cluster_settings::scalar_text(value)))
+               ? std::string()
+               : expected("one of " + joined(modes), value);
+}
+
 bool is_list_of_texts(const Value& value) {
     const Value::Array* items = value.if_array();
     return items != nullptr && std::ranges::all_of(*items, [](const Value& item) {
@@ -143,6 +151,9 @@ std::string fault_in_all_versions(std::string_view name,
 
 std::string patroni_setting_fault(const cluster_settings::DynamicSetting& setting,
                                   const Value& value) {
+    if (setting.name == "synchronous_cross_site") {
+        return cross_site_fault(value);
+    }
     switch (setting.reading) {
         case cluster_settings::Reading::list:
             return value.if_array() != nullptr || !cluster_settings::is_set(&value)
@@ -156,6 +167,10 @@ std::string patroni_setting_fault(const cluster_settings::DynamicSetting& settin
             return value.if_object() != nullptr || !cluster_settings::is_set(&value)
                        ? std::string()
                        : expected("a map of settings", value);
+        case cluster_settings::Reading::options:
+            return value.is_container() || !cluster_settings::is_set(&value)
+                       ? std::string()
+                       : expected("a list or a map of options", value);
         case cluster_settings::Reading::text:
             return value.if_string() != nullptr ? std::string() : expected("a string", value);
         case cluster_settings::Reading::port:

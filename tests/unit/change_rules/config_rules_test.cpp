@@ -351,7 +351,29 @@ TEST(ConfigFaults, DependOnThePatroniVersions) {
     EXPECT_EQ(fault(R"({"failsafe_mode":true})", {}), "") << "no member says its version";
     const char* for_primary = R"({"postgresql":{"parameters_primary":{"work_mem":"8MB"}}})";
     EXPECT_THAT(fault(for_primary, {{4, 1, 6}}), ::testing::HasSubstr("has no effect"));
-    EXPECT_THAT(fault(for_primary, {{4, 2, 0}}), ::testing::HasSubstr("may have no effect"));
+    EXPECT_EQ(fault(for_primary, {{5, 0, 0}}), "");
+    EXPECT_THAT(fault(R"({"postgresql":{"pg_hba_replica":[]}})", {{5, 0, 0}}),
+                AllOf(StartsWith("harmless"), HasSubstr("not checked for lockouts")));
+    EXPECT_THAT(fault(R"({"primary_race_backoff":30})", {{4, 1, 6}}), HasSubstr("has no effect"));
+    EXPECT_EQ(fault(R"({"primary_race_backoff":30})", {{5, 0, 0}}), "");
+}
+
+TEST(ConfigFaults, KnowTheSettingsOfPatroni5) {
+    EXPECT_EQ(fault(R"({"primary_race_backoff":30,"synchronous_cross_site":"Prefer_Local",
+        "manage_synchronized_standby_slots":true,
+        "standby_cluster":{"host":"h","application_name":"west"},
+        "postgresql":{"rewind":["progress"],"basebackup":{"max-rate":"100M"},
+                      "pg_hosts_primary":[],"parameters_replica":{"ident_file":"/etc/ident"}}})"),
+              "");
+    EXPECT_THAT(fault(R"({"synchronous_cross_site":"remote"})"), HasSubstr("expected one of any"));
+    EXPECT_THAT(fault(R"({"primary_race_backoff":"30s"})"), HasSubstr("write 30"));
+    EXPECT_THAT(fault(R"({"postgresql":{"rewind":"progress"}})"), HasSubstr("a list or a map"));
+    EXPECT_THAT(fault(R"({"site":"west"})"), HasSubstr("in the file of each member"));
+    const Value for_roles = json(R"({"postgresql":{"parameters_primary":{"shared_buffers":"2GB"},
+        "parameters_replica":{"shared_buffers":"1GB","max_connections":50}}})");
+    EXPECT_THAT(setting_checks::settings_for_restart(
+                    setting_checks::config_changes(json("{}"), for_roles), {}),
+                ElementsAre("shared_buffers"));
 }
 
 /// Patroni 4.1.5 creates slots this way. tests/servers/predictions compares the results.
