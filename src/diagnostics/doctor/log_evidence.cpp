@@ -377,10 +377,14 @@ std::string program_evidence(std::string_view log, std::string_view file) {
     bool is_after_last_record = true;
     for (auto line = lines.rbegin(); line != end && !contains(*line, "no action."); ++line) {
         const std::size_t begin = std::min(line->find("pg_"), line->find("initdb"));
-        const std::string_view text = line->substr(std::min(begin, line->size()));
+        std::string_view text = line->substr(std::min(begin, line->size()));
+        // With --progress, Patroni 5.0 logs each line after the name of its program.
+        const std::string prefix = std::string(text.substr(0, text.find(':'))) + ": ";
+        const bool is_relayed = text.starts_with(prefix + prefix);
+        text.remove_prefix(is_relayed ? prefix.size() : 0);
         const std::string_view after_name = text.substr(std::min(text.find(':'), text.size()));
         const bool is_of_program =
-            (begin == 0 || contains(*line, "stderr=")) &&
+            (begin == 0 || is_relayed || contains(*line, "stderr=")) &&
             (after_name.starts_with(": error: ") || after_name.starts_with(": fatal: "));
         if (is_of_program || (is_after_last_record && is_exception(*line))) {
             return quoted(file, "", "", escaped(without_secrets(is_of_program ? text : *line)));

@@ -1,9 +1,11 @@
 // What a running server loses at its next start.
 #include "base/postgres_version.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/slot_owner.hpp"
+#include "observe/member_kind.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -28,13 +30,28 @@ std::set<HbaLine> hba_lines(std::string_view text) {
     return lines;
 }
 
+/// Since Patroni 5.0, a list for the member's role replaces the general one.
+std::string hba_setting_of(const ClusterFacts& cluster, const HostFacts& host,
+                           const std::string& name) {
+    const MemberHealth* member = cluster.status.find(name);
+    if (member != nullptr && cluster_settings::is_5_or_later(member->patroni_version)) {
+        const Role role = observe::is_leader(member->role) ? member->role : Role::replica;
+        std::string own = "postgresql.pg_hba_" + std::string(to_string(role));
+        if (host.configured(own) != nullptr || cluster.dynamic_value(own) != nullptr) {
+            return own;
+        }
+    }
+    return "postgresql.pg_hba";
+}
+
 /// Returns the lines that Patroni writes; none if it leaves the file alone.
-std::set<HbaLine> configured_hba_lines(const ClusterFacts& cluster, const HostFacts& host) {
+std::set<HbaLine> configured_hba_lines(const ClusterFacts& cluster, const HostFacts& host,
+                                       const std::string& setting) {
     const bool has_own_file = host.parameter("hba_file") != nullptr ||
                               cluster.dynamic_value("postgresql.parameters.hba_file") != nullptr;
-    const Value* list = host.configured("postgresql.pg_hba");
+    const Value* list = host.configured(setting);
     if (list == nullptr) {
-        list = cluster.dynamic_value("postgresql.pg_hba");
+        list = cluster.dynamic_value(setting);
     }
     if (has_own_file || list == nullptr || list->if_array() == nullptr) {
         return {};
@@ -53,7 +70,8 @@ std::string without_options(HbaLine line) {
 void add_edited_hba(const ClusterFacts& cluster, const ServerFacts& server,
                     std::vector<Finding>& findings) {
     const HostFacts& host = cluster.host(server.member);
-    const std::set<HbaLine> configured = configured_hba_lines(cluster, host);
+    const std::string setting = hba_setting_of(cluster, host, server.member);
+    const std::set<HbaLine> configured = configured_hba_lines(cluster, host, setting);
     const std::set<HbaLine> present = hba_lines(server.hba_text);
     const bool knows_file = host.config.whole() != nullptr;
     std::vector<HbaLine> added;
@@ -68,15 +86,15 @@ void add_edited_hba(const ClusterFacts& cluster, const ServerFacts& server,
                     .member = server.member,
                     .evidence = without_options(added.front()),
                     .effect = "The next restart or reload removes it",
-                    .remedy = "Add it to postgresql.pg_hba with patctl edit-config"};
+                    .remedy = "Add it to " + setting + " with patctl edit-config"};
     if (added.size() > 1) {
         finding.evidence += ", and " + std::to_string(added.size() - 1) + " more";
     }
     if (!knows_file) {
         finding.effect += ", unless its patroni.yml has a list with that line";
     }
-    if (host.configured("postgresql.pg_hba") != nullptr) {
-        finding.remedy = "Add it to postgresql.pg_hba in " + host.config_file();
+    if (host.configured(setting) != nullptr) {
+        finding.remedy = "Add it to " + setting + " in " + host.config_file();
     }
     findings.push_back(as_risk(std::move(finding)));
 }

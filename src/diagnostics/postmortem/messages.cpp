@@ -32,6 +32,7 @@ constexpr auto k_messages = std::to_array<Message>({
     {"master_timeline=", k_info, Kind::leader_timeline},
 
     {"following new leader after trying", k_info, Kind::lock_free},
+    {"wal position moved since last heart beat", k_info, Kind::lock_free},
     {"following a different leader because", k_info, Kind::declines},
     {"My wal position exceeds maximum", k_info, Kind::lags},
     {"PAUSE: removed leader lock", k_info, Kind::paused},
@@ -84,6 +85,7 @@ constexpr auto k_messages = std::to_array<Message>({
     {"No PostgreSQL configuration items changed", k_info, Kind::config_loaded},
     {"Reloading PostgreSQL configuration", k_info, Kind::reloads},
     {"Assigning synchronous standby status", k_info, Kind::uses_synchronous_mode},
+    {"Assigning synchronous_standby_names", k_info, Kind::uses_synchronous_mode},
     {"Setting synchronous replication to", k_info, Kind::uses_synchronous_mode},
     {"second timeout, timing slack", k_info, Kind::uses_watchdog},
     {"Postgresql is not stopped due paused", k_info, Kind::leaves_postgres},

@@ -1,4 +1,4 @@
-// The messages of Patroni 1.6 to 4.1, PostgreSQL 10 to 18, and systemd that matter in an incident.
+// The messages of Patroni 1.6 to 5.0, PostgreSQL 10 to 18, and systemd that matter in an incident.
 #pragma once
 
 #include "postmortem/event.hpp"

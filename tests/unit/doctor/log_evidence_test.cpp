@@ -44,6 +44,12 @@ TEST(LogEvidence, TheErrorOfAProgramHasNoPassword) {
     EXPECT_EQ(program_evidence(log + k_heartbeat, "journal"), "");
 }
 
+TEST(ProgramEvidence, IsFoundInTheLinesThatPatroniRelays) {
+    EXPECT_THAT(doctor::program_evidence(
+                    "2027-01-08 10:00:00,000 INFO: pg_rewind: pg_rewind: error: no WAL\n", "log"),
+                HasSubstr("pg_rewind: error: no WAL"));
+}
+
 TEST(LogEvidence, OnlyTheInnermostExceptionIsShown) {
     const auto shown = [](const std::string& exception) {
         return patroni_evidence("2026-12-23 05:08:01,123 ERROR: Failed: " + exception + "\n",

@@ -41,6 +41,16 @@ TEST_F(RestartRisks, NeedTheFileOfAMemberWithOtherHbaLines) {
     EXPECT_THAT(risks(), IsEmpty());
 }
 
+TEST_F(RestartRisks, UseTheHbaLinesForTheRoleSincePatroni5) {
+    primary().hba_text = "local all all trust\n";
+    cluster.hosts = {
+        {.member = "pg1",
+         .config = config_with(R"({"postgresql": {"pg_hba_primary": ["local all all trust"]}})")}};
+    EXPECT_EQ(risks().at(0).kind, "pg_hba_edited");
+    status.members[0].patroni_version = "5.0.0";
+    EXPECT_THAT(risks(), IsEmpty());
+}
+
 TEST_F(RestartRisks, IncludeASlotThatPatroniDoesNotKnow) {
     primary().slots = std::vector<Slot>{{.name = "pg2", .is_active = true},
                                         {.name = "removed"},

@@ -104,6 +104,14 @@ TEST_F(ProofOfData, MentionsSynchronousModeOnlyIfItIsUsed) {
     EXPECT_THAT(only_incident().data, ::testing::HasSubstr("uses synchronous_mode"));
 }
 
+TEST_F(ProofOfData, RecognizesSynchronousModeOfPatroni5) {
+    postgres("a", 25, k_shutdown);
+    patroni("a", 70, "running pg_rewind from b");
+    patroni("a", 71, "pg_rewind exit code=0");
+    patroni("b", 305, "Assigning synchronous_standby_names to a");
+    EXPECT_THAT(only_incident().data, ::testing::HasSubstr("uses synchronous_mode"));
+}
+
 TEST_F(ProofOfData, IsNotARewindThatWasNeedless) {
     postgres("a", 25, k_shutdown);
     patroni("a", 70, "running pg_rewind from b");
