@@ -16,6 +16,12 @@ constexpr Version k_first{0, 90, 0};
 constexpr std::array k_health = {
     Parameter{"lag", true, false, {2, 0, 0}, "integer", "maximum lag of a replica in bytes"},
     Parameter{"tag_NAME", true, false, {2, 1, 0}, "string", "required value of the NAME tag"},
+    Parameter{"replication_state",
+              true,
+              false,
+              {5, 0, 0},
+              "string",
+              "required state of a replica, such as streaming"},
 };
 constexpr std::array k_readiness = {
     Parameter{"lag", true, false, {4, 1, 0}, "integer", "maximum lag of a replica in bytes"},
@@ -42,6 +48,8 @@ constexpr std::array k_switchover = {
     Parameter{"leader", false, true, k_first, "string", "current leader"},
     Parameter{"candidate", false, false, k_first, "string",
               "member to promote; default: the best one"},
+    Parameter{
+        "site", false, false, {5, 0, 0}, "string", "without a candidate: site to choose from"},
     Parameter{"scheduled_at", false, false, k_first, "date-time",
               "time with time zone; default: now"},
 };

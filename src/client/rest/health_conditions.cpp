@@ -190,6 +190,11 @@ HealthCondition HealthConditions::streams() const {
             state ? "its replication_state is " + *state : "it reports no replication_state"};
 }
 
+HealthCondition HealthConditions::has_replication_state(const std::string& wanted) const {
+    return {"its replication_state is " + wanted, facts_.status.replication_state == wanted,
+            streams().evidence};
+}
+
 /// Before Patroni 4.1, `GET /cluster` has only lags, so the position is the member's own plus its
 /// lag.
 std::optional<Lsn> HealthConditions::leader_position() const {

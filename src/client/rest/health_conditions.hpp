@@ -29,6 +29,7 @@ public:
     /// For `/async`.
     HealthCondition is_asynchronous() const;
     HealthCondition streams() const;
+    HealthCondition has_replication_state(const std::string& wanted) const;
     /// `by_received`: use the receive lag instead of the replay lag.
     HealthCondition is_within_lag(std::int64_t limit, bool by_received) const;
     /// Required by `/readiness` since 4.1.0.

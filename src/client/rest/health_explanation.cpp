@@ -14,7 +14,7 @@ namespace {
 using rest::HealthConditions;
 using rest::HealthRoute;
 
-constexpr Version k_newest{4, 1, 0};
+constexpr Version k_newest{5, 0, 0};
 
 /// A check passes if all conditions of one alternative (`any_of`) and all common ones (`all_of`)
 /// are true.
@@ -169,6 +169,10 @@ private:
         if (limit_) {
             conditions.push_back(conditions_.is_within_lag(*limit_, false));
         }
+        const std::string state = find_parameter(query_, "replication_state").value_or("");
+        if (!state.empty() && since({5, 0, 0})) {
+            conditions.push_back(conditions_.has_replication_state(state));
+        }
         return conditions;
     }
 
@@ -239,8 +243,14 @@ private:
                 } else {
                     result_.all_of.push_back(conditions_.has_tag(name.substr(4), value));
                 }
+            } else if (name == "replication_state") {
+                if (!since({5, 0, 0})) {
+                    remark(name + " is ignored before Patroni 5.0");
+                } else if (of_leaders || check_.route == HealthRoute::health) {
+                    remark(name + " is ignored by this check");
+                }
             } else if (name != "lag") {
-                remark(name + " is not a health check parameter in any release up to 4.1");
+                remark(name + " is not a health check parameter in any release up to 5.0");
             }
         }
         if (limit_ && (of_leaders || check_.route == HealthRoute::health)) {
@@ -265,7 +275,7 @@ std::optional<HealthExplanation> explain_health_check(std::string_view target,
     }
     auto explanation = Explainer(facts, version, target).explain();
     if (!facts.status.version) {
-        explanation.remarks.push_back("the member does not report its version: 4.1 is assumed");
+        explanation.remarks.push_back("the member does not report its version: 5.0 is assumed");
     }
     return explanation;
 }

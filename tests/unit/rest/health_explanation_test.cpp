@@ -185,6 +185,18 @@ std::vector<std::string> remarks(std::string_view target, const HealthFacts& fac
     return explain_health_check(target, facts)->remarks;
 }
 
+TEST(HealthExplanation, ChecksTheReplicationStateSincePatroni5) {
+    constexpr std::string_view k_target = "/replica?replication_state=streaming";
+    auto facts = member("5.0.0", Role::replica, "running", false);
+    facts.status.replication_state = "in archive recovery";
+    EXPECT_THAT(text_of(explain_health_check(k_target, facts).value()),
+                HasSubstr("- its replication_state is streaming"));
+    facts.status.replication_state = "streaming";
+    EXPECT_THAT(text_of(explain_health_check(k_target, facts).value()),
+                HasSubstr("+ its replication_state is streaming"));
+    EXPECT_THAT(remarks(k_target, facts), IsEmpty());
+}
+
 TEST(HealthExplanation, RemarksOnMisleadingParameters) {
     const auto facts = member("4.1.4", Role::replica, "running", false);
     EXPECT_THAT(remarks("/replica", facts), IsEmpty());
@@ -192,6 +204,8 @@ TEST(HealthExplanation, RemarksOnMisleadingParameters) {
     EXPECT_THAT(remarks("/primary?tag_a=b", facts),
                 Contains(HasSubstr("ignored by leader checks")));
     EXPECT_THAT(remarks("/replica?replication_state=streaming", facts),
+                Contains(HasSubstr("ignored before Patroni 5.0")));
+    EXPECT_THAT(remarks("/replica?state=streaming", facts),
                 Contains(HasSubstr("not a health check parameter")));
     EXPECT_THAT(remarks("/sync/", facts), Contains(HasSubstr("does not know this check")));
     EXPECT_THAT(remarks("/replica?lag=1", member("1.6.5", Role::replica, "running", false)),
