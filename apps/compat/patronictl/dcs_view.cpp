@@ -2,6 +2,7 @@
 
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
@@ -99,6 +100,10 @@ bool DcsMember::has(std::string_view field) const {
 bool DcsMember::nofailover() const {
     const Value* tags = data.find("tags");
     return tags != nullptr && !patroni::cluster_settings::allows_promotion(*tags);
+}
+
+bool DcsMember::is_being_promoted() const {
+    return text("role") == "promoted" && patroni::cluster_settings::is_5_or_later(text("version"));
 }
 
 const DcsMember* DcsCluster::find(std::string_view name) const {

@@ -31,6 +31,8 @@ struct DcsMember {
     /// True if the field exists and is truthy in Python.
     bool has(std::string_view field) const;
     bool nofailover() const;
+    /// False before Patroni 5.0, whose `patronictl` does not distinguish that state.
+    bool is_being_promoted() const;
 };
 
 /// Where PostgreSQL listens. A missing part is nullopt.

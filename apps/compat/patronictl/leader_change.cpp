@@ -212,9 +212,11 @@ private:
             cluster_ = session_.read_cluster(wanted_.cluster_name, wanted_.group);
             show_members();
         } else {
+            // Only Patroni 5.0 and later respond with that text.
+            const bool is_unknown = patroni::contains(result.body, "status unknown after");
             session_.echo((is_switchover() ? "Switchover" : "Failover") +
-                          std::string(" failed, details: ") + std::to_string(result.http_status) +
-                          ", " + result.body);
+                          std::string(is_unknown ? " result unknown" : " failed") +
+                          ", details: " + std::to_string(result.http_status) + ", " + result.body);
         }
         return 0;
     }

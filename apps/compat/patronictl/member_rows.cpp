@@ -58,8 +58,10 @@ void set_position(MemberRow& row, const std::string& kind, const Value* lsn,
 /// date.
 std::string role_of(const DcsCluster& cluster, const DcsMember& member) {
     if (cluster.leader && member.name == cluster.leader->name) {
-        return patroni::cluster_settings::is_standby_cluster(cluster.config) ? "Standby Leader"
-                                                                             : "Leader";
+        if (patroni::cluster_settings::is_standby_cluster(cluster.config)) {
+            return "Standby Leader";
+        }
+        return member.is_being_promoted() ? "Promoted" : "Leader";
     }
     if (patroni::cluster_settings::is_synchronous(cluster.config) && cluster.sync &&
         cluster.sync->contains(member.name)) {
@@ -72,7 +74,7 @@ std::string role_of(const DcsCluster& cluster, const DcsMember& member) {
 /// For a standby, the replication state ("streaming") is more specific than "running".
 Value state_of(const DcsMember& member, const std::string& role) {
     const Value* replication = member.data.find("replication_state");
-    if (role != "Leader" && patroni::cluster_settings::is_set(replication)) {
+    if (role != "Leader" && role != "Promoted" && patroni::cluster_settings::is_set(replication)) {
         return *replication;
     }
     const Value* state = member.data.find("state");
@@ -102,8 +104,8 @@ MemberRow row_of(const DcsCluster& cluster, const DcsMember& member) {
     set(row, "role", role);
     set(row, "state", state_of(member, role));
     set_address(row, member);
-    for (const auto* field :
-         {"timeline", "pending_restart", "pending_restart_reason", "scheduled_restart", "tags"}) {
+    for (const auto* field : {"timeline", "pending_restart", "pending_restart_reason",
+                              "scheduled_restart", "tags", "site"}) {
         if (const Value* value = member.data.find(field)) {
             set(row, field, *value);
         }
@@ -116,9 +118,9 @@ MemberRow row_of(const DcsCluster& cluster, const DcsMember& member) {
     return row;
 }
 
-/// True for "Leader" and "Standby Leader".
 bool leads(const MemberRow& row) {
-    return python::str(*row.find("role")).ends_with("Leader");
+    const std::string role = python::str(*row.find("role"));
+    return role.ends_with("Leader") || role == "Promoted";
 }
 
 /// Python's recursion limit. Without a limit, the indentation of the names could take gigabytes.

@@ -199,6 +199,21 @@ std::optional<patroni::Version> newest_version(const Groups& groups) {
     return newest;
 }
 
+/// The different sites of the members with an address. null stands for those without a site.
+std::vector<Value> sites_of(const RowsOfGroup& rows) {
+    std::vector<Value> sites;
+    for (const auto& [group, members] : rows) {
+        for (const auto& row : members) {
+            const Value* field = row.find("site");
+            const Value site = field != nullptr ? *field : Value();
+            if (row.find("host") != nullptr && !std::ranges::contains(sites, site)) {
+                sites.push_back(site);
+            }
+        }
+    }
+    return sites;
+}
+
 /// The last columns appear only if a member has a value for them, or with `--extended`.
 std::vector<std::string> columns_of(const RowsOfGroup& rows, bool citus, bool extended,
                                     const std::optional<patroni::Version>& version) {
@@ -211,6 +226,9 @@ std::vector<std::string> columns_of(const RowsOfGroup& rows, bool citus, bool ex
     }
     if (citus) {
         columns.insert(columns.begin() + 1, "Group");
+    }
+    if (sites_of(rows).size() > 1) {
+        columns.insert(columns.begin() + 1, "Site");
     }
     for (const auto column : k_optional) {
         bool shown = extended && !(column == "Pending restart reason" && is_before({3, 3, 0}));
@@ -273,6 +291,8 @@ std::string footer_of(const DcsCluster& cluster) {
         }
         if (planned.candidate) {
             text += "                      to: " + *planned.candidate + "\n";
+        } else if (!planned.site.empty()) {
+            text += "                      to: site " + planned.site + "\n";
         }
     }
     return text;
@@ -337,7 +357,11 @@ void print_members(const Session& session, const DcsCluster& cluster, std::strin
     const auto version = session.is_patctl() ? std::nullopt : newest_version(groups);
     Shape shape{name, how.format, columns_of(rows, session.is_citus(), how.extended, version),
                 ports_matter(rows)};
-    print_output(session, draw(shape, rows, title_of(session, cluster, name, how)));
+    std::string title = title_of(session, cluster, name, how);
+    if (const auto sites = sites_of(rows); sites.size() == 1 && !sites.front().is_null()) {
+        title.insert(0, " Site: " + python::str(sites.front()) + ",");
+    }
+    print_output(session, draw(shape, rows, std::move(title)));
     if (is_drawn(how.format)) {
         print_footers(session, groups, how);
     }

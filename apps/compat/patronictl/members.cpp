@@ -31,9 +31,9 @@ bool leader_matches(const DcsMember& leader, RoleFilter role) {
     const std::string own = leader.text("role");
     switch (role) {
         case RoleFilter::primary:
-            return own != "standby_leader";
+            return own != "standby_leader" && !leader.is_being_promoted();
         case RoleFilter::standby_leader:
-            return own != "primary" && own != "master";
+            return own != "primary" && own != "master" && !leader.is_being_promoted();
         default:
             return true;
     }

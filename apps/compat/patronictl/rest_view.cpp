@@ -37,6 +37,7 @@ DcsMember dcs_member(const patroni::PublishedMember& member) {
          {"pending_restart_reason", member.pending_restart_reason},
          {"scheduled_restart", member.scheduled_restart},
          {"tags", member.tags},
+         {"site", member.site.empty() ? Value() : member.site},
          {"version", member.patroni_version.empty() ? Value() : member.patroni_version}});
     std::erase_if(*data.if_object(), [](const auto& field) { return field.second.is_null(); });
     return {member.name, 0, std::move(data)};
@@ -63,7 +64,7 @@ DcsCluster dcs_cluster(const patroni::Cluster& seen, bool needs_config) {
         cluster.leader_lsn = member != nullptr ? member->position : std::nullopt;
     }
     if (const auto& planned = seen.scheduled_switchover) {
-        cluster.failover = {planned->from, planned->to, iso_of_stored(planned->at)};
+        cluster.failover = {planned->from, planned->to, iso_of_stored(planned->at), planned->site};
     }
     if (seen.sync && !seen.sync->leader.empty()) {
         cluster.sync = seen.sync;
