@@ -119,7 +119,8 @@ bool is_for_later(const Action& action) {
 /// Returns the response of the member in "Switchover failed, details: 503, TEXT", or in
 /// "Failed: restart for member pg1, status code=503, (TEXT)".
 std::optional<http_protocol::Response> quoted_response(std::string_view output) {
-    for (const std::string_view lead : {" failed, details: ", "status code=", "status_code="}) {
+    for (const std::string_view lead :
+         {" failed, details: ", " result unknown, details: ", "status code=", "status_code="}) {
         const auto at = output.find(lead);
         const std::string_view rest =
             at == std::string_view::npos ? "" : output.substr(at + lead.size());

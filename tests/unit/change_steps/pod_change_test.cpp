@@ -77,6 +77,12 @@ TEST_F(PodChange, TheOutputHasTheResult) {
     EXPECT_EQ(kind("Switchover failed, details: 412, no candidate\n"), OutcomeKind::rejected);
     EXPECT_EQ(kind("Switchover failed, details: 503, Switchover status unknown\n"),
               OutcomeKind::unknown);
+    EXPECT_EQ(
+        change_steps::patronictl_outcome(
+            plan,
+            "Switchover result unknown, details: 503, Switchover status unknown after 20 seconds")
+            ->reason,
+        Reason::status_unknown);
     EXPECT_EQ(kind("Error: Member pg1 is not the leader\ncommand terminated with exit code 1"),
               OutcomeKind::rejected);
     EXPECT_EQ(kind("error: connection lost"), OutcomeKind::unknown)
