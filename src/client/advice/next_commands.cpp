@@ -5,6 +5,7 @@
 #include "advice/state_text.hpp"
 #include "advice/survivors.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "report/commit_path.hpp"
 #include "report/problem_kinds.hpp"
@@ -190,11 +191,15 @@ Advice change_to(const ClusterStatus& cluster, const MemberHealth& next) {
 
 }  // namespace
 
-/// In quorum mode, Patroni keeps `ANY 1 (*)` until a member streams, even without strict mode.
+/// In quorum mode, Patroni before 5.0 keeps `ANY 1 (*)` until a member streams, even without strict
+/// mode.
 std::string settings_without_strict_mode(const ClusterStatus& cluster) {
-    const bool is_quorum_mode = cluster.sync && cluster.sync->quorum_mode;
-    return is_quorum_mode ? "synchronous_mode=true synchronous_mode_strict=false"
-                          : "synchronous_mode_strict=false";
+    const MemberHealth* leader = cluster.leader();
+    const bool keeps_waiting =
+        cluster.sync && cluster.sync->quorum_mode &&
+        (leader == nullptr || !cluster_settings::is_5_or_later(leader->patroni_version));
+    return keeps_waiting ? "synchronous_mode=true synchronous_mode_strict=false"
+                         : "synchronous_mode_strict=false";
 }
 
 NextCommand find_cause() {

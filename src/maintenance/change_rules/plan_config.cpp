@@ -3,6 +3,7 @@
 #include "change_rules/plan_parts.hpp"
 #include "change_rules/standby_rules.hpp"
 #include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/upstream.hpp"
 #include "codec/dcs_values.hpp"
@@ -139,6 +140,15 @@ std::string fault_text(const setting_checks::ConfigFault& fault, const ChangeCon
            escape_untrusted(fault.setting, 128) + ": " + fault.problem;
 }
 
+bool loses_standbys_by_site(const Cluster& seen, const Value& before, const Value& config) {
+    const auto is_blocked = [&](const Value& settings) {
+        const report::CommitPath commits(seen, settings);
+        return commits.with_primary(seen.leader.value_or("")).is_blocked();
+    };
+    return config.find("synchronous_cross_site") != nullptr &&
+           cluster_settings::is_synchronous(config) && is_blocked(config) && !is_blocked(before);
+}
+
 /// A finding with the name of the leader announces that its commits can stay blocked.
 void warn_of_blocked_commits(PlanDraft& plan, const ChangeConfig& action, const Value& before,
                              const Value& config) {
@@ -159,6 +169,11 @@ void warn_of_blocked_commits(PlanDraft& plan, const ChangeConfig& action, const 
                            .member = leader,
                            .message = "synchronous_mode_strict blocks commits while there is no "
                                       "synchronous standby"});
+    } else if (loses_standbys_by_site(plan.seen, before, config)) {
+        warn(plan, Finding{.kind = Finding::Kind::no_standby,
+                           .member = leader,
+                           .message = "synchronous_cross_site would accept no replica, so "
+                                      "synchronous_mode_strict would block all commits"});
     }
     if (cluster_settings::is_read_only(config) && !cluster_settings::is_read_only(before) &&
         !cluster_settings::is_standby_cluster(config)) {
@@ -218,11 +233,15 @@ std::string summary_of(const std::vector<setting_checks::ConfigChange>& changes)
     return "change " + joined(texts);
 }
 
-/// Without a synchronous standby, strict mode sets `ANY 1 (*)`. In quorum mode, Patroni changes
-/// that only when a member streams, and its REST API does not show it.
+/// Without a synchronous standby, strict mode sets `ANY 1 (*)`. In quorum mode, Patroni before 5.0
+/// changes that only when a member streams, and its REST API does not show it.
 bool ends_strict_mode_in_vain(const Cluster& seen, const Value& before, const Value& config) {
     using Mode = report::CommitPath::Mode;
     const report::CommitPath now(seen, before);
+    const PublishedMember* leader = seen.find(seen.leader.value_or(""));
+    if (leader != nullptr && cluster_settings::is_5_or_later(leader->patroni_version)) {
+        return false;
+    }
     return seen.leader && now.mode() == Mode::strict && now.standbys().empty() &&
            report::CommitPath(seen, config).mode() == Mode::synchronous &&
            cluster_settings::is_quorum_mode(config);
