@@ -56,7 +56,10 @@ private:
         // In Python, `True` is an integer, so Patroni uses group 1.
         const bool good_group =
             group != nullptr && (group->if_int() != nullptr || group->if_bool() != nullptr);
-        const bool good_database = database != nullptr && database->if_string() != nullptr;
+        const Value* databases = citus->find("databases");  // Since Patroni 5.0.
+        const bool good_database = database != nullptr ? database->if_string() != nullptr
+                                                       : cluster_settings::is_set(databases) &&
+                                                             databases->if_array() != nullptr;
         if (good_group && good_database) {
             return {};
         }

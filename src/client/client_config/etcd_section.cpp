@@ -9,10 +9,12 @@ namespace patroni::client_config {
 namespace {
 
 /// The keys that are read below. Others cause a warning.
-constexpr std::array<std::string_view, 18> k_etcd_keys = {
-    "ca_cert",       "host",       "hosts",      "port",     "url",      "proxy",
-    "use_proxies",   "protocol",   "srv",        "username", "password", "cacert",
-    "discovery_srv", "srv_domain", "srv_suffix", "cert",     "key",      "verify"};
+constexpr std::array<std::string_view, 20> k_etcd_keys = {
+    "ca_cert",       "host",       "hosts",           "port",
+    "url",           "proxy",      "use_proxies",     "protocol",
+    "srv",           "username",   "password",        "cacert",
+    "discovery_srv", "srv_domain", "srv_suffix",      "cert",
+    "key",           "verify",     "verify_hostname", "hostname_checks_common_name"};
 constexpr std::uint16_t k_port = 2379;
 
 bool is_url(std::string_view host) {
@@ -123,7 +125,8 @@ void read_srv(Section& section, Seeds& seeds) {
     }
 }
 
-/// Uses `cacert` or the CAs of the system, as Patroni does. `verify` exists only in patctl.
+/// Uses `cacert` or the CAs of the system, as Patroni does. The drop-in ignores `verify`, as
+/// Patroni before 5.0 does. OpenSSL accepts a common name without `hostname_checks_common_name`.
 ///
 /// With SRV records, Patroni takes the protocol from the record's name, so DNS could switch
 /// encryption off. Here, `https`, a CA or a client certificate requires TLS (`found_with_tls`).
@@ -141,6 +144,7 @@ void read_trust(Section& section, StoreSettings& settings) {
         protocol_of(section) == "https" || has_ca || !tls.certificate_file.empty();
     const auto verify = section.boolean("verify");
     tls.verify = section.dialect() == Dialect::patronictl || verify.value_or(true);
+    tls.verify_name = section.boolean("verify_hostname").value_or(true);
     if (tls.verify && !has_ca && !verify) {
         settings.tls_advice =
             section.place("") + ": " + section.name() +

@@ -20,10 +20,11 @@
 namespace patroni::client_config {
 namespace {
 
-constexpr std::array<std::string_view, 21> k_first_level = {
-    "scope", "namespace", "name",       "citus",     "consul", "etcd",      "etcd3",
-    "raft",  "exhibitor", "kubernetes", "zookeeper", "ctl",    "restapi",   "postgresql",
-    "log",   "bootstrap", "watchdog",   "tags",      "ttl",    "loop_wait", "retry_timeout"};
+constexpr std::array<std::string_view, 22> k_first_level = {
+    "scope",   "namespace",  "name",          "citus",      "consul",    "etcd",
+    "etcd3",   "raft",       "exhibitor",     "kubernetes", "zookeeper", "ctl",
+    "restapi", "postgresql", "log",           "bootstrap",  "watchdog",  "tags",
+    "ttl",     "loop_wait",  "retry_timeout", "site"};
 constexpr std::string_view k_restapi[] = {
     "listen", "connect_address", "authentication", "auth", "certfile", "keyfile",
     "keyfile_password", "cafile",

@@ -38,6 +38,8 @@ constexpr std::array k_store_variables = {
     Variable{"CERT"},
     Variable{"KEY"},
     Variable{"VERIFY", Kind::boolean},
+    Variable{"VERIFY_HOSTNAME", Kind::boolean},
+    Variable{"HOSTNAME_CHECKS_COMMON_NAME", Kind::boolean},
     Variable{"TOKEN"},
     Variable{"CHECKS", Kind::list},
     Variable{"DC"},
@@ -66,7 +68,8 @@ constexpr std::array k_store_variables = {
     Variable{"AUTH_DATA", Kind::map},
     Variable{"BOOTSTRAP_LABELS", Kind::map},
 };
-constexpr std::array k_citus_variables = {Variable{"GROUP", Kind::integer}, Variable{"DATABASE"}};
+constexpr std::array k_citus_variables = {Variable{"GROUP", Kind::integer}, Variable{"DATABASE"},
+                                          Variable{"DATABASES", Kind::list}};
 constexpr std::array k_ctl_variables = {Variable{"INSECURE", Kind::boolean}, Variable{"CACERT"},
                                         Variable{"CERTFILE"}, Variable{"KEYFILE"},
                                         Variable{"KEYFILE_PASSWORD"}};
@@ -261,7 +264,7 @@ private:
 };
 
 std::vector<std::string> names_of_variables() {
-    std::vector<std::string> names = {"NAME", "NAMESPACE", "SCOPE", "CONFIGURATION"};
+    std::vector<std::string> names = {"NAME", "NAMESPACE", "SCOPE", "SITE", "CONFIGURATION"};
     const auto add = [&](std::string_view section, std::span<const Variable> variables) {
         for (const Variable& variable : variables) {
             names.push_back(upper(section) + "_" + std::string(variable.suffix));

@@ -343,6 +343,21 @@ TEST(Settings, UserOfMembersComesFromCtlThenRestapi) {
     EXPECT_FALSE(members("restapi: {listen: '*:8008'}\n").auth);
 }
 
+TEST(Settings, OfPatroni5) {
+    const std::string text =
+        "site: west\ncitus: {group: 1, databases: [a, b]}\n"
+        "etcd3: {host: h, verify_hostname: false, hostname_checks_common_name: true}\n";
+    for (const auto dialect : {Dialect::patctl, Dialect::patronictl}) {
+        const auto read = client_config::load_text(text, "/etc/patroni.yml", dialect);
+        ASSERT_TRUE(read);
+        EXPECT_NE(read->configuration.find("citus.group"), nullptr);
+        const auto dcs = store(text, dialect);
+        EXPECT_THAT(dcs.warnings, IsEmpty());
+        EXPECT_TRUE(dcs.seeds.tls.verify);
+        EXPECT_FALSE(dcs.seeds.tls.verify_name);
+    }
+}
+
 TEST(Settings, Citus) {
     const auto citus = [](const std::string& text, Dialect dialect) {
         return client_config::load_text("etcd3: {host: h}\n" + text, "/etc/patroni.yml", dialect);
