@@ -2,7 +2,8 @@
 
 from jobs import Job, Load
 
-# Labs need these versions beside the usual ones, which are Patroni 4.1.6 and 0.90, the system's PostgreSQL, and 9.6.
+NEWEST_PATRONI = "5.0.0"
+# Labs need these versions beside the usual ones, which are Patroni 5.0.0, 4.1.6 and 0.90, the system's PostgreSQL, and 9.6.
 OLDER_PATRONI = "3.3.11"
 POSTGRES_VERSIONS = ("13", "14", "15", "16", "17", "18")
 
@@ -34,7 +35,7 @@ RELEASE = build("release")
 # It computes ten times faster than in the build dev, but takes six processor minutes to compile.
 SIMULATION = build("simulation", targets="simulation")
 
-SERVERS = lab("servers", "--only 4.1 --patroni 0.90")
+SERVERS = lab("servers", f"--only 4.1 --patroni 0.90 --patroni {NEWEST_PATRONI}")
 FURTHER_DCS = lab("further DCS", "--only 4.1 --consul --etcd --kubernetes")
 HOSTS = lab("further servers", f"--pager --ssh --consul --patroni {OLDER_PATRONI} " + " ".join(f"--postgres {one}" for one in POSTGRES_VERSIONS))
 LINTERS = python_tools("linters", "build/python-tools", "scripts/lib/linters.txt")

@@ -11,7 +11,8 @@ from jobs import Job, Load, Step
 from options import LAB_FILES, OFFLINE, Options
 
 MODERN_PATRONI, OLD_PATRONI = "4.1.6", "0.90"
-FURTHER_PATRONIS = ("1.0", "1.1", "1.2.5", "1.4.6", "1.5.6", "1.6.5", "2.0.2", "2.1.7", "3.0.4", "3.1.2", "3.2.2", "3.3.11", "4.0.11")
+FURTHER_PATRONIS = ("1.0", "1.1", "1.2.5", "1.4.6", "1.5.6", "1.6.5", "2.0.2", "2.1.7", "3.0.4", "3.1.2", "3.2.2", "3.3.11", "4.0.11",
+                    needs.NEWEST_PATRONI)
 TOURS = "build/test-results/tours"
 PYTEST = needs.python_tools("pytest for servers", "build/server-tests", "tests/servers/requirements.txt")
 INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/servers/hosts/*", "tests/servers/one_host/*.py")
@@ -108,10 +109,11 @@ def patronis(options: Options) -> list[Step]:
 
 
 def predictions(options: Options) -> list[Step]:
-    """predictions of patctl, judged by the code of Patroni 4.1; with --full also by that of 3.3"""
+    """predictions of patctl, judged by the code of Patroni 5.0 and 4.1; with --full also by that of 3.3"""
     files = (*LAB_FILES, "tests/servers/predictions/*")
     command = pytest(options.preset, "predictions", "--cases=100")
-    steps = [Step(f"predictions/{MODERN_PATRONI}", f"{OFFLINE} {command}", options.load, (options.short_build, needs.SERVERS, PYTEST), files)]
+    steps = [Step(f"predictions/{version}", f"{OFFLINE} {command} --patroni={version}", options.load, (options.short_build, needs.SERVERS, PYTEST), files)
+             for version in (needs.NEWEST_PATRONI, MODERN_PATRONI)]
     if options.is_full:
         command = pytest("dev", "predictions", f"--patroni={needs.OLDER_PATRONI}")
         steps.append(Step(f"predictions/{needs.OLDER_PATRONI}", f"{OFFLINE} {command}", Load.WAITS, (needs.PROGRAMS, needs.HOSTS, PYTEST), files))

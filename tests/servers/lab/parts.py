@@ -11,7 +11,8 @@ import subprocess
 import sys
 import sysconfig
 
-MODERN = "4.1.6"
+NEWEST = "5.0.0"
+MODERN = "4.1.6"  # the default
 OLD = "0.90"
 ETCD_OF_KUBERNETES = "3.6.16"
 REPOSITORY = pathlib.Path(__file__).resolve().parents[3]

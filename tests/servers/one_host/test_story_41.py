@@ -19,11 +19,12 @@ from lab.watcher import Watcher
 
 
 class Story41(LabTestCase):
+    version = parts.MODERN
 
     @classmethod
     def prepare(cls):
         cls.etcd = cls.started(Etcd(cls.workspace))
-        cls.cluster = cls.started_cluster(cluster.modern_cluster(cls.workspace, cls.etcd))
+        cls.cluster = cls.started_cluster(cluster.modern_cluster(cls.workspace, cls.etcd, version=cls.version))
         cls.source = ["--etcd3", cls.etcd.address, "demo"]
 
     def sources(self):
@@ -87,7 +88,7 @@ class Story41(LabTestCase):
                     self.assertEqual(row["role_reported"], "primary" if member is leader else "replica")
                     self.assertEqual(row["state"], "running")
                     self.assertEqual(row["replication_state"], None if member is leader else "streaming")
-                    self.assertEqual(row["patroni_version"], parts.MODERN)
+                    self.assertEqual(row["patroni_version"], self.version)
                     self.assertEqual(row["server_version"], version)
                     self.assertEqual(row["timeline"], leader.status()["timeline"])
                     self.assertIsNone(row["registrator"])

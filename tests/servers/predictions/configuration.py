@@ -37,6 +37,8 @@ NUMBERS = {
 }
 if not hasattr(global_config, "member_slots_ttl"):
     del NUMBERS["member_slots_ttl"]
+if hasattr(global_config, "primary_race_backoff"):  # since 5.0
+    NUMBERS["primary_race_backoff"] = "s"
 UNITS = {"s": {"s": 1, "min": 60, "h": 3600, "d": 86400}, "B": {"B": 1, "kB": 1 << 10, "MB": 1 << 20, "GB": 1 << 30},
          "MB": {"MB": 1, "GB": 1 << 10}}
 # The default values.

@@ -11,6 +11,7 @@ from patroni import ctl
 from patroni.dcs import Cluster, ClusterConfig, Leader, Member, Status, SyncState
 
 from .shared import DCS, VERSION
+from .takeover import HAS_SITES
 
 POSITION = 900 << 20
 
@@ -26,6 +27,11 @@ def make_member(rng, number):
 def check(rng):
     """Returns the wrong result of the drop-in, or an empty text."""
     members = {f"pg{number}": make_member(rng, number) for number in range(1, rng.randint(2, 5))}
+    if HAS_SITES:
+        sites = rng.choice([[None], ["east"], ["east", "west"], ["east", None]])
+        for data in members.values():
+            data |= {"site": site} if (site := rng.choice(sites)) else {}
+    members["pg1"]["role"] = rng.choice(["primary", "primary", "promoted"])
     form, is_extended = rng.choice(["pretty", "json", "tsv", "yaml"]), rng.random() < 0.3
     keys = {"initialize": "7", "leader": "pg1", "config": "{}", "status": json.dumps({"optime": POSITION})}
     keys |= {f"members/{name}": json.dumps(data) for name, data in members.items()}

@@ -17,20 +17,21 @@ from patroni.dcs import (
     Failover,
     Leader,
     Member,
+    Status,
     SyncState,
     TimelineHistory,
 )
 from patroni.ha import Ha
 
 from .shared import VERSION, patctl
-from .takeover import END, MEMBERS, NAMES, STATUS, make_config, make_member, statuses
+from .takeover import END, HAS_SITES, MEMBERS, NAMES, make_config, make_member, statuses
 
 
 def rejection(names, config, responses, keys, sync, candidate, timeline):
     """Returns the reason why Patroni rejects the switchover, or None."""
     members = [Member.from_node(5, name, "x", json.dumps(keys[name])) for name in names]
     cluster = Cluster(
-        "7", ClusterConfig(5, config, 5), Leader(5, "x", members[0]), STATUS, members,
+        "7", ClusterConfig(5, config, 5), Leader(5, "x", members[0]), Status.from_node(json.dumps({"optime": END})), members,
         Failover.from_node(5, json.dumps({"leader": names[0]} | ({"member": candidate} if candidate else {}))),
         SyncState.from_node(5, json.dumps(sync) if sync else None),
         TimelineHistory.from_node(5, json.dumps([[line, 1000, "x"] for line in range(1, timeline)])), None)
@@ -45,7 +46,8 @@ def rejection(names, config, responses, keys, sync, candidate, timeline):
         return "a paused cluster needs a candidate"
     api = RestApiHandler.__new__(RestApiHandler)
     api.server = SimpleNamespace(patroni=SimpleNamespace(ha=ha))
-    return api.is_failover_possible(cluster, names[0], candidate, "switchover") or (None if ha.is_failover_possible() else "no healthy members found")
+    site = [None] * HAS_SITES
+    return api.is_failover_possible(cluster, names[0], candidate, *site, "switchover") or (None if ha.is_failover_possible() else "no healthy members found")
 
 
 def check(rng):

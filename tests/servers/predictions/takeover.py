@@ -30,7 +30,7 @@ from .shared import VERSION, patctl
 logging.disable(logging.CRITICAL)
 
 END = 1_000_000_000  # the last WAL position of the previous leader
-STATUS = Status(*(END, {}, [])[: len(Status._fields)])  # `retain_slots` exists since 4.0.
+HAS_SITES = "current_site" in Status._fields  # since 5.0
 MODES = [None, None, True, "quorum" if "quorum" in SyncState._fields else True]  # quorum mode exists since 4.0
 NAMES = ["pg1", "pg2", "pg3", "pg4"]
 
@@ -84,6 +84,11 @@ def sometimes(rng, probability, values):
     return rng.choice(values) if rng.random() < probability else None
 
 
+def make_site(rng):
+    """Returns a site, or None."""
+    return rng.choice(["east", "east", "west", "west", "north", None]) if HAS_SITES else None
+
+
 def make_config(rng):
     mode = rng.choice(MODES)
     settings = {
@@ -112,6 +117,8 @@ def make_member(rng, name, timeline):
         response["watchdog_failed"] = True
     key = {"conn_url": "postgres://127.0.0.1:1/postgres", "api_url": f"http://127.0.0.1:{MEMBERS[name].port}/patroni", "state": "running",
            "role": "replica", "version": VERSION, "xlog_location": received, "timeline": own_timeline} | ({"tags": tags} if tags else {})
+    if site := make_site(rng):
+        response["site"] = key["site"] = site
     return None if rng.random() < 0.12 else response, key
 
 
@@ -120,10 +127,10 @@ def statuses(responses, members):
     return [_MemberStatus.unknown(one) if responses.get(one.name) is None else _MemberStatus.from_api_response(one, responses[one.name]) for one in members]
 
 
-def promotable(names, config, responses, keys, sync, failsafe, failover, timeline):
+def promotable(names, config, responses, keys, sync, failsafe, failover, timeline, status):
     """Returns the members that can acquire the leader lock, from Patroni's own check on each member."""
     cluster = Cluster(
-        "7", ClusterConfig(5, config, 5), None, STATUS, [Member.from_node(5, name, "x", json.dumps(keys[name])) for name in names],
+        "7", ClusterConfig(5, config, 5), None, Status.from_node(json.dumps(status)), [Member.from_node(5, name, "x", json.dumps(keys[name])) for name in names],
         Failover.from_node(5, json.dumps(failover)) if failover else None, SyncState.from_node(5, json.dumps(sync) if sync else None),
         TimelineHistory.from_node(5, json.dumps([[line, 1000, "x"] for line in range(1, timeline)])), failsafe)
     global_config.update(cluster)
@@ -136,8 +143,9 @@ def promotable(names, config, responses, keys, sync, failsafe, failover, timelin
         position = max(response["xlog"]["received_location"], response["xlog"]["replayed_location"])
         ha = Ha.__new__(Ha)
         ha.patroni = LocalTags(response.get("tags", {}))
+        ha.patroni.site = response.get("site")
         ha.cluster = ha.old_cluster = cluster
-        ha._released_leader_key_timestamp = 0
+        ha._released_leader_key_timestamp = float("-inf")
         ha._last_timeline = None
         ha.dcs = SimpleNamespace(ttl=30, failsafe=failsafe, manual_failover=lambda *_, **__: True)
         ha.watchdog = SimpleNamespace(is_healthy=not response.get("watchdog_failed"))
@@ -166,14 +174,16 @@ def check(rng):
                 "quorum": rng.choice([0, 0, 1]) if mode == "quorum" else 0}
     if config.get("failsafe_mode"):
         failsafe = {name: keys[name]["api_url"] for name in names if rng.random() < 0.9}
-    if rng.random() < 0.1:
-        failover = {"leader": sometimes(rng, 0.7, ["pg9", names[0]]), "member": sometimes(rng, 0.7, names)}
+    if rng.random() < (0.3 if HAS_SITES else 0.1):
+        failover = {"leader": sometimes(rng, 0.7, ["pg9", names[0]]), "member": sometimes(rng, 0.4 if HAS_SITES else 0.7, names)}
+        failover["site"] = None if failover["member"] else make_site(rng)
         failover = {field: value for field, value in failover.items() if value} or None
         if failover and len(failover) == 2 and "quorum" not in MODES:
             del failover["leader"]  # With both fields, Patroni before 4.0 also promotes the old leader if the candidate is not eligible.
 
-    expected = promotable(names, config, responses, keys, sync, failsafe, failover, timeline)
-    stored = {"initialize": "7", "config": config, "status": {"optime": END}, "history": [[line, 1000, "x"] for line in range(1, timeline)],
+    status = {"optime": END} | ({"current_site": site} if (site := make_site(rng)) else {})
+    expected = promotable(names, config, responses, keys, sync, failsafe, failover, timeline, status)
+    stored = {"initialize": "7", "config": config, "status": status, "history": [[line, 1000, "x"] for line in range(1, timeline)],
               **{f"members/{name}": keys[name] for name in names}}
     stored |= {name: value for name, value in (("sync", sync), ("failsafe", failsafe), ("failover", failover)) if value}
     cluster = json.loads(patctl(stored, "status", "-f", "json").stdout)["clusters"][0]
@@ -185,7 +195,8 @@ def check(rng):
     is_uncertain = not any(responses.values()) or (config.get("pause") and None in responses.values())
     if reported == expected and (listed == expected or is_uncertain):
         return ""
-    lags = {name: response and (END - response["xlog"]["received_location"], response["timeline"], response.get("tags"), response.get("watchdog_failed"))
+    lags = {name: response and (END - response["xlog"]["received_location"], response["timeline"], response.get("tags"), response.get("watchdog_failed"),
+                                response.get("site"))
             for name, response in responses.items()}
     return f"Patroni: {sorted(expected)}, status: {sorted(reported)}, message: {messages}\n     {config} sync {sync} failsafe {failsafe and list(failsafe)} " \
-           f"failover {failover} timeline {timeline}\n     {lags}"
+           f"failover {failover} timeline {timeline} status {status}\n     {lags}"

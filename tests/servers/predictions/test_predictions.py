@@ -14,7 +14,7 @@ from lab import parts
 def pytest_generate_tests(metafunc):
     options = metafunc.config.option
     questions = ["configuration", "places", "member_list", "switchover", "takeover"]
-    if options.patroni in (None, parts.MODERN):  # Versions read the file differently, and patctl follows the newest one.
+    if options.patroni in (None, parts.MODERN, parts.NEWEST):  # Older versions read the file differently.
         questions.append("store")
     metafunc.parametrize("question", questions, indirect=True, scope="module")
     metafunc.parametrize("number", range(options.cases))
