@@ -171,7 +171,8 @@ CommitPath::CommitPath(const ClusterStatus& cluster, const Value& config)
 CommitPath::CommitPath(const Cluster& published, const Value& config)
     : present_primary_(published.leader.value_or("")), primary_(present_primary_) {
     const PublishedMember* leader = published.find(primary_);
-    read_config(config, leader != nullptr ? leader->patroni_version : "");
+    const std::string version = leader != nullptr ? leader->patroni_version : "";
+    read_config(config, version);
     for (const PublishedMember& member : published.members) {
         Replica& replica = add_replica(member.name, member.name, member.tags);
         replica.site = member.site;
@@ -183,7 +184,13 @@ CommitPath::CommitPath(const Cluster& published, const Value& config)
         return;
     }
     for (const std::string& name : published.sync.value_or(SyncState()).standbys) {
-        standbys_.push_back({.name = name, .condition = Condition::working, .is_chosen = true});
+        // Since 5.0, strict mode leaves a lost standby in the key.
+        const PublishedMember* member = published.find(name);
+        const bool is_lost = mode_ == Mode::strict && cluster_settings::is_5_or_later(version) &&
+                             (member == nullptr || member->state != "streaming");
+        standbys_.push_back({.name = name,
+                             .condition = is_lost ? Condition::absent : Condition::working,
+                             .is_chosen = true});
     }
     needed_at_most_ = required_.needed;
 }

@@ -63,6 +63,20 @@ TEST(CommitsInStrictMode, NeedAReplicaInASiteThatPatroniAccepts) {
     EXPECT_TRUE(path("local_only").with_primary("pg2").is_blocked());
 }
 
+TEST(CommitsInStrictMode, AreNotOpenBecauseTheSyncKeyNamesALostStandby) {
+    Cluster published;
+    published.leader = "pg1";
+    published.sync = SyncState{"pg1", {"pg2"}, {}};
+    published.members.emplace_back().name = "pg1";
+    published.members[0].patroni_version = "5.0.0";
+    const auto config =
+        Value::object({{"synchronous_mode", true}, {"synchronous_mode_strict", true}});
+    EXPECT_FALSE(report::CommitPath(published, config).is_open());
+    published.members.emplace_back().name = "pg2";
+    published.members[1].state = "streaming";
+    EXPECT_TRUE(report::CommitPath(published, config).is_open());
+}
+
 TEST(CommitsInStrictMode, NeedAReplicaThatStreamsFromThePrimary) {
     for (const char* tags : {"{}", R"({"nosync": true})", R"({"nofailover": true})",
                              R"({"replicatefrom": "pg1"})", R"({"replicatefrom": "removed"})"}) {

@@ -89,7 +89,12 @@ bool is_hidden_by_tls(const MemberHealth& member) {
 
 /// True if the DCS or a port shows a danger that only the members can rule out.
 bool may_have_other_problem(const ClusterStatus& cluster) {
-    return (cluster.sync && cluster.sync->strict && cluster.sync->standbys.empty()) ||
+    // Since Patroni 5.0, strict mode leaves a lost standby in the `sync` key.
+    const auto may_confirm = [](const MemberHealth& member) {
+        return observe::is_sync(member.role) && member.postgres_listens != false;
+    };
+    return (cluster.sync && cluster.sync->strict &&
+            std::ranges::none_of(cluster.members, may_confirm)) ||
            std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
                return member.holds_lock != true && member.postgres_listens == true &&
                       !has_responded(member) &&
