@@ -7,6 +7,7 @@
 #include "setting_checks/config_rules.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace patroni::change_rules {
 namespace {
@@ -97,6 +98,12 @@ void ConfigEvidence::on_statuses(const Statuses& statuses, Time now) {
     }
 }
 
+void ConfigEvidence::on_own_read(const std::string& member) {
+    if (const auto found = members_.find(member); found != members_.end()) {
+        found->second.has_served_read = true;
+    }
+}
+
 /// Patroni before 2.1.2 does not report when it has read the DCS.
 void ConfigEvidence::advance(const std::string& name, Member& member, const MemberStatus& status,
                              Time now) {
@@ -105,7 +112,11 @@ void ConfigEvidence::advance(const std::string& name, Member& member, const Memb
         return;
     }
     const auto& contact = status.dcs_last_seen;
-    if (member.stage == Stage::unseen) {
+    const bool has_served_read = std::exchange(member.has_served_read, false);
+    if (has_served_read && contact && member.stage != Stage::applying) {
+        member.first_contact = contact;
+        member.stage = Stage::outdated;
+    } else if (member.stage == Stage::unseen) {
         member.first_contact = contact;
         member.stage = !contact || was_woken(name, *contact) ? Stage::applying : Stage::outdated;
         member.read_at = now;
@@ -193,9 +204,11 @@ ConfigEvidence::Names ConfigEvidence::unresponsive() const {
 }
 
 milliseconds delay_before_write(const OperationPlan& plan, const StatusesBefore& before) {
+    if (replaces_config(plan)) {
+        return {};  // It would overwrite a change that is made in the meantime.
+    }
     const bool hides_read = std::ranges::any_of(before.statuses, [&](const auto& entry) {
-        const bool gets_patch =
-            !replaces_config(plan) && entry.first == plan.requests.front().member;
+        const bool gets_patch = entry.first == plan.requests.front().member;
         return !gets_patch && has_read_in_second_of(before.at, entry.second);
     });
     const auto next_second = std::chrono::floor<seconds>(before.at) + seconds(1);

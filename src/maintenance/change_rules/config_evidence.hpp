@@ -35,6 +35,9 @@ public:
     /// `statuses` has the responses of all members that `needs_poll`.
     void on_statuses(const Statuses& statuses, Time now);
 
+    /// `GET /cluster` has made this member read the DCS, which its next status shows like a loop.
+    void on_own_read(const std::string& member);
+
     bool needs_poll(const std::string& member) const;
     /// True if no member that has responded needs another poll.
     bool is_complete() const;
@@ -52,6 +55,7 @@ private:
         Stage stage = Stage::unseen;
         bool has_responded = true;
         std::optional<std::int64_t> first_contact = {};  ///< In the first status after the write.
+        bool has_served_read = false;                    ///< Since its last status.
         Time read_at = {};                               ///< When it began `applying`.
     };
 

@@ -65,12 +65,18 @@ private:
 
     /// What is known about the skipped containers can be out of date, but only at the start.
     void on_round(const Result<StatusReport>& report) {
+        reads_.overview_senders.clear();
+        for (const auto& [key, schedule] : memory_->schedules) {
+            if (const auto& read = schedule.last()) {
+                reads_.overview_senders.insert(read->member);
+            }
+        }
         if (!report || !has_containers()) {
             return on_report(report);
         }
         reads_.needs_listing = memory_->poll.needs_listing;
         if (memory_->was_outdated()) {
-            return start();
+            return repeat();
         }
         TaskContainers& containers = *reads_.containers;
         containers.known = to_known(request_.roster->known());
@@ -82,6 +88,10 @@ private:
             return on_report(report);
         }
         memory_->poll.skips_other_clusters = false;
+        repeat();
+    }
+
+    void repeat() {
         request_.deadline = steady_now() + round_time_;
         start();
     }

@@ -14,6 +14,7 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -34,7 +35,8 @@ struct MemberReads {
     std::shared_ptr<TaskContainers> containers = std::make_shared<TaskContainers>();
     bool is_for_change = false;  ///< See `select_cluster_to_change`.
     bool has_queried_all_containers = false;
-    bool needs_listing = false;  ///< See PollMemory.
+    std::set<Origin> overview_senders = {};  ///< Of the last read. They have read the DCS for it.
+    bool needs_listing = false;              ///< See PollMemory.
 };
 
 /// Reads a cluster and its dynamic configuration from the members, for a source without a DCS.

@@ -65,6 +65,8 @@ public:
     Result<std::vector<Cluster>> read_groups(const std::string& scope);
     /// Reads a cluster, or one of its Citus groups. It is empty if it does not exist.
     Result<Cluster> read(const std::string& scope, std::optional<int> group);
+    /// The members that have read their DCS for the last `read`. Empty with a DCS.
+    const std::set<Origin>& overview_senders() const { return member_reads_.overview_senders; }
     /// Why the DCS rejects writes. Also `none` if that is unknown.
     StoreAlarm read_alarm();
     Result<StoreOutcome> write(StoreWrite write);

@@ -179,6 +179,7 @@ private:
             return;
         }
         seen_at_ = steady_clock::now();
+        note_own_read();
         if (!now) {
             read_schedule_.on_read(false, seen_at_);
             read_error_ = std::move(now).error();
@@ -190,6 +191,23 @@ private:
         read_schedule_.on_read(has_config, seen_at_);
         read_error_.reset();
         last_read_ = std::make_shared<const Cluster>(*std::move(now));
+    }
+
+    /// A seed can be a second address of any member.
+    void note_own_read() {
+        const std::set<Origin>& senders = requests_.overview_senders();
+        if (!config_ || senders.empty()) {
+            return;
+        }
+        const auto is_sender = [&](const PublishedMember& member) {
+            return member.api && senders.contains(*member.api);
+        };
+        const bool is_known = std::ranges::any_of(plan_.seen.members, is_sender);
+        for (const PublishedMember& member : plan_.seen.members) {
+            if (!is_known || is_sender(member)) {
+                config_->on_own_read(member.name);
+            }
+        }
     }
 
     /// False as long as members have to follow the visible result.

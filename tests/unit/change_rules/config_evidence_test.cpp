@@ -69,6 +69,21 @@ TEST_F(NewConfig, NeedsNoFurtherLoopOfMembersThatItHasWoken) {
     EXPECT_LT(evidence.applied_at() + evidence.first_delay(), k_now + 2s);
 }
 
+TEST_F(NewConfig, IsNotProvedByAReadThatWeHaveCaused) {
+    ConfigEvidence evidence(reload_, result_, false);
+    evidence.on_statuses(contacts(1005, 1000), k_now);
+    evidence.on_own_read("pg2");
+    evidence.on_statuses(contacts(1005, 1006), k_now + 1s);
+    EXPECT_THAT(evidence.outdated(), ElementsAre("pg2"));
+    evidence.on_statuses(contacts(1005, 1010), k_now + 5s);
+    EXPECT_TRUE(evidence.is_complete());
+}
+
+TEST_F(NewConfig, ThatReplacesAllIsWrittenWithoutADelay) {
+    result_.before.statuses = contacts(1005, 1005);
+    EXPECT_EQ(delay_before_write(plan_of(R"("work_mem": "8MB")", true), result_.before), 0ms);
+}
+
 TEST_F(NewConfig, WaitsForMembersThatHaveNotReadIt) {
     ConfigEvidence evidence(reload_, result_, true);
     evidence.on_statuses(contacts(1005, 1000), k_now);
