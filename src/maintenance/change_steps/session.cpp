@@ -79,7 +79,9 @@ void share_containers(const std::shared_ptr<TaskContainers>& containers, const S
     };
     reading.save_known = [containers, save = std::move(reading.save_known)](const Seeds& seeds,
                                                                             const Known& known) {
-        *containers = {.known = known};
+        // `known` lacks the missing containers of the task's other clusters.
+        *containers = {.known = to_known(roster::merge(to_roster_state(known),
+                                                       to_roster_state(containers->known)))};
         if (save) {
             save(seeds, known);
         }
