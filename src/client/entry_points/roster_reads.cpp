@@ -1,8 +1,9 @@
 #include "entry_points/roster_reads.hpp"
 
-#include "base/clock.hpp"
 #include "base/deadline_after.hpp"
 #include "codec/member_decoder.hpp"
+#include "entry_points/make_member_access.hpp"
+#include "requests/dispatcher.hpp"
 #include "rest/address_map.hpp"
 
 #include <algorithm>
@@ -23,7 +24,7 @@ bool is_status_of(const RosterEntry& member, const MemberStatus& status) {
 
 RosterReads::RosterReads(Runtime& runtime, Seeds source,
                          std::shared_ptr<const roster::Roster> roster, MemberOptions options)
-    : runtime_(runtime),
+    : loop_(&runtime, {.log = options.log}),
       source_(std::move(source)),
       roster_(std::move(roster)),
       options_(std::move(options)) {}
@@ -61,7 +62,7 @@ void RosterReads::start(const Read& read, Callback<void(Answer)> done) {
         return done(std::nullopt);
     }
     const auto call =
-        calls_.emplace(calls_.end(), *member, Member(runtime_, *member->api, options_),
+        calls_.emplace(calls_.end(), *member, Member(loop_.runtime(), *member->api, options_),
                        deadline_after(read.timeout), std::move(done));
     call->member.start(RawRequest{.target = read.target}, {.timeout = read.timeout},
                        [this, call](Result<Reply<RawRequest::Data>> reply) {
@@ -70,22 +71,31 @@ void RosterReads::start(const Read& read, Callback<void(Answer)> done) {
                        });
 }
 
-/// `GET /patroni` and the health checks name their sender. Other responses need a second request.
+/// `GET /patroni` and the health checks name their sender. Other responses need a second request,
+/// except with a DCS, whose watch keeps the addresses current.
 void RosterReads::on_reply(Running call, Reply<RawRequest::Data> reply) {
-    const auto judge = [this, call](const MemberStatus& sender, Reply<RawRequest::Data> own) {
-        finish(call, is_status_of(call->expected, sender) ? Answer(std::move(own)) : std::nullopt);
-    };
     if (const auto status = codec::decode_member_status(reply.body);
         status && !status->scope.empty()) {
-        return judge(*status, std::move(reply));
+        return judge(call, *status, std::move(reply));
     }
-    const auto left = std::chrono::ceil<std::chrono::milliseconds>(call->deadline - steady_now());
-    call->member.start(
-        GetStatus{}, {.timeout = std::max(left, std::chrono::milliseconds(1))},
-        [this, call, judge, reply = std::move(reply)](Result<Reply<MemberStatus>> status) mutable {
-            // The listing is the only evidence for a member whose PostgreSQL is hung.
-            status ? judge(status->data, std::move(reply)) : finish(call, std::nullopt);
+    if (is_store(source_.kind)) {
+        return finish(call, std::move(reply));
+    }
+    const RosterEntry& expected = call->expected;
+    loop_.dispatcher().observe(
+        expected.api, expected.postgres,
+        make_member_access({}, options_).to(call->member.origin(), call->deadline),
+        {.for_hang = true, .after_failure = false, .hang_time = requests::k_hang_check_timeout},
+        [this, call, reply = std::move(reply)](observe::Observation&& seen) mutable {
+            // A member whose PostgreSQL is hung cannot name itself, and is still worth its
+            // response.
+            seen.answer ? judge(call, *seen.answer, std::move(reply))
+                        : finish(call, std::move(reply));
         });
+}
+
+void RosterReads::judge(Running call, const MemberStatus& sender, Reply<RawRequest::Data> reply) {
+    finish(call, is_status_of(call->expected, sender) ? Answer(std::move(reply)) : std::nullopt);
 }
 
 /// The member may have moved. But a second request would block another thread of a slow Patroni.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "entry_points/call_loop.hpp"
 #include "roster/container_index.hpp"
 #include "roster/roster.hpp"
 
@@ -29,7 +30,7 @@ public:
     using Answer = std::optional<Result<Reply<RawRequest::Data>>>;
 
     /// Use it only on the thread of `runtime`. Give it another Runtime than the Monitor, whose own
-    /// requests to a member would wait for a slow read.
+    /// requests to a member would wait for a slow read. Throws Failure (limit).
     RosterReads(Runtime& runtime, Seeds source, std::shared_ptr<const roster::Roster> roster,
                 MemberOptions options);
 
@@ -51,10 +52,11 @@ private:
     const roster::ContainerIndex& index();
     std::optional<RosterEntry> find(const Read& read);
     void on_reply(Running call, Reply<RawRequest::Data> reply);
+    void judge(Running call, const MemberStatus& sender, Reply<RawRequest::Data> reply);
     void fail(Running call, Error error);
     void finish(Running call, Answer answer);
 
-    Runtime& runtime_;
+    CallLoop loop_;
     Seeds source_;
     std::shared_ptr<const roster::Roster> roster_;
     MemberOptions options_;
