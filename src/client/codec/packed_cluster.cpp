@@ -28,8 +28,10 @@ PackedCluster packed_cluster(const std::string& scope, const Siblings& container
     PackedCluster cluster{.scope = scope,
                           .system_identifier = containers.front()->memory.system_identifier};
     for (const RosterEntry* container : containers) {
-        cluster.containers.push_back(
-            fingerprint(container->registrator_id, container->api.value_or(Origin()).address));
+        const bool is_listed = container->memory.postgres_source == FactSource::none;
+        cluster.containers.push_back(fingerprint(container->registrator_id,
+                                                 container->api.value_or(Origin()).address,
+                                                 is_listed ? container->postgres : std::nullopt));
         cluster.responded_at =
             std::max(cluster.responded_at, container->memory.responded_at.value_or(WallTime()));
         cluster.rows += cluster.rows.empty() ? "" : ",";
@@ -51,9 +53,13 @@ std::map<std::string, Siblings> containers_by_scope(const RosterState& known) {
 
 }  // namespace
 
-std::int64_t fingerprint(std::string_view registrator_id, const HostPort& api) {
+std::int64_t fingerprint(std::string_view registrator_id, const HostPort& api,
+                         const std::optional<HostPort>& listed_postgres) {
     constexpr std::uint64_t k_exact_in_json = (std::uint64_t{1} << 53) - 1;
-    const std::uint64_t hash = stable_hash(api.host, stable_hash(registrator_id) + api.port);
+    std::uint64_t hash = stable_hash(api.host, stable_hash(registrator_id) + api.port);
+    if (listed_postgres) {
+        hash = stable_hash(listed_postgres->host, hash + listed_postgres->port);
+    }
     return static_cast<std::int64_t>(hash & k_exact_in_json);
 }
 

@@ -6,13 +6,15 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 
 namespace patroni::codec {
 
 /// The same for a listed container and its entry, in every process and every release.
-std::int64_t fingerprint(std::string_view registrator_id, const HostPort& api);
+std::int64_t fingerprint(std::string_view registrator_id, const HostPort& api,
+                         const std::optional<HostPort>& listed_postgres);
 
 /// Takes a scope and a system identifier.
 using SelectsCluster = std::function<bool(const std::string&, const std::string&)>;

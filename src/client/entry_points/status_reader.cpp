@@ -140,14 +140,16 @@ void StatusReader::on_round(std::shared_ptr<Status> status, Result<StatusReport>
         roster_->remember_cluster(seeds_.scope, status->request.roster->known());
         roster_->on_report(*report, seeds_.scope);
     }
+    const auto now = steady_now();
+    // Without the time for another round, the next status does what this one needs.
+    const bool can_repeat = status->request.deadline - now > now - status->started_at;
     if (memory_->was_outdated()) {
-        return start_round(status);
-    }
-    if (must_query_all_containers(*report)) {
+        if (can_repeat) {
+            return start_round(status);
+        }
+    } else if (must_query_all_containers(*report)) {
         memory_->poll.skips_other_clusters = false;
-        const auto now = steady_now();
-        if (status->request.deadline - now >
-            now - status->started_at) {  // Or the next status does.
+        if (can_repeat) {
             queries_all_containers_from_ = now + k_all_containers_interval;
             return start_round(status);
         }

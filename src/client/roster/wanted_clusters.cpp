@@ -65,10 +65,10 @@ std::vector<const PackedCluster*> packed_clusters_of(const std::vector<Discovere
     std::vector<const PackedCluster*> clusters(listed.size());
     for (std::size_t index = 0; index < listed.size(); ++index) {
         const DiscoveredMember& member = listed[index];
-        const auto found =
-            member.api
-                ? by_container.find(codec::fingerprint(member.registrator_id, member.api->address))
-                : by_container.end();
+        const auto found = member.api
+                               ? by_container.find(codec::fingerprint(
+                                     member.registrator_id, member.api->address, member.postgres))
+                               : by_container.end();
         clusters[index] = found != by_container.end() ? found->second : nullptr;
     }
     return clusters;

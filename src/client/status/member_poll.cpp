@@ -29,6 +29,8 @@ using std::chrono::steady_clock;
 constexpr int k_source_percent = 60;
 constexpr int k_members_percent = 80;
 constexpr int k_spare_seeds_percent = 50;
+/// A member of an excerpt that needs longer may be hung, and must not take the time of the listing.
+constexpr int k_excerpt_percent = 10;
 /// A slow DCS gets this part, and leaves at least this time for the members that are new.
 constexpr int k_slow_source_percent = 80;
 constexpr std::chrono::milliseconds k_time_after_slow_source{500};
@@ -113,7 +115,20 @@ void MemberPoll::poll_excerpt(RosterState excerpt) {
     note_silent_members(excerpt);
     discovery_ = roster::census_of_excerpt(std::move(excerpt), wall_now());
     rest::map_addresses(request_.seeds, discovery_);
+    source_ = Source::skipped;
+    const auto patience = part_of(request_.deadline, k_excerpt_percent) - steady_now();
+    source_timer_ =
+        dispatcher_.http().wait(std::chrono::ceil<std::chrono::milliseconds>(patience),
+                                [this, owner = owner_.lock()] { read_source_beside_excerpt(); });
     query_members();
+}
+
+void MemberPoll::read_source_beside_excerpt() {
+    if (source_ == Source::skipped && !is_cancelled_) {
+        source_ = Source::late;
+        source_timer_.cancel();
+        read_source();
+    }
 }
 
 bool MemberPoll::has_only_expected_responses() const {
@@ -429,9 +444,12 @@ void MemberPoll::on_observation(std::size_t index, observe::Observation&& seen) 
 }
 
 void MemberPoll::on_all_observed() {
-    if (discovery_.is_excerpt && !is_cancelled_ && !has_only_expected_responses()) {
-        source_ = Source::awaited_after_members;
-        return read_source();
+    if (source_ == Source::skipped && has_only_expected_responses()) {
+        source_ = Source::read;
+        source_timer_.cancel();
+    } else if (discovery_.is_excerpt) {
+        read_source_beside_excerpt();
+        return end(std::nullopt);
     }
     if (request_.seeds.kind == Seeds::Kind::api) {
         memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);

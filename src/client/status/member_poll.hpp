@@ -98,6 +98,7 @@ public:
 private:
     enum class Source {
         awaited,
+        skipped,                ///< An excerpt is being queried instead.
         late,                   ///< The known members are being queried while it is awaited.
         awaited_after_members,  ///< They have all responded or failed.
         read,
@@ -108,6 +109,7 @@ private:
     void on_discovery(Result<Discovery> result);
     void poll(Result<Discovery> listed);
     void poll_excerpt(RosterState excerpt);
+    void read_source_beside_excerpt();
     bool has_only_expected_responses() const;
     Error source_too_slow(std::chrono::steady_clock::duration elapsed) const;
     Result<Census> fall_back_to(const RosterState& known, Error error);

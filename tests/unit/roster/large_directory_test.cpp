@@ -109,6 +109,24 @@ TEST_F(RecentListing, ServesEachClusterOfAClientOfAll) {
     EXPECT_EQ(dcs_requests(), before);
 }
 
+TEST_F(RecentListing, HasTheNewPortOfPostgresInAnotherCluster) {
+    sim_.put(SimulatedStore::etcd2, "/pg-5432/b2:patroni:5432", "127.0.0.1:1");
+    time_.wall += 10s;
+    status();
+    const StatusReport report = Client(seeds("b"), {.known = client_.known()}).status(k_limit);
+    EXPECT_EQ(report.clusters.at(0).find("b2")->postgres->port, 1);
+}
+
+TEST_F(LargeDirectory, AHungMemberLeavesTheListingItsTime) {
+    Client client(seeds("a"));
+    client.status(k_limit);
+    sim_.fault("a3", Fault::silent());
+    sim_.fault_etcd(Fault::slow(1000, 200ms));  // Each directory needs about 3 s.
+    const StatusReport report = client.status(15s);
+    EXPECT_FALSE(report.is_remembered);
+    EXPECT_TRUE(report.clusters.at(0).primary);
+}
+
 TEST_F(LargeDirectory, AClientOfOneClusterPacksTheOthers) {
     const RosterState known = known_after_status("a");
     EXPECT_EQ(known.members.size(), 3U);
@@ -243,6 +261,13 @@ TEST_F(ReadsOfContainers, FindsAMemberOfADcsByItsScope) {
     EXPECT_FALSE(answers.at("a"));
     EXPECT_THAT(answers.at("b").value()->body, HasSubstr("\"b2\""));
     EXPECT_EQ(sim_.etcd_traffic().requests, of_dcs);
+}
+
+TEST_F(ReadsOfContainers, BlocksNoThreadOfAMemberWhosePostgresIsHung) {
+    sim_.hang_postgres("b2");
+    const std::size_t of_member = sim_.traffic("b2").requests;
+    EXPECT_EQ(get("b2", "/liveness").value()->status, 200);
+    EXPECT_EQ(sim_.traffic("b2").requests, of_member + 1);
 }
 
 TEST_F(ReadsOfContainers, LeavesTheOtherCasesToASearch) {
