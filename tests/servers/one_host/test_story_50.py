@@ -47,6 +47,9 @@ class Sites(LabTestCase):
         for source in self.sources:
             status_until(self.patctl, source, is_next, f"only {name} takes over", 30)
 
+    def wait_for_standbys(self, *names):
+        status_until(self.patctl, self.source, lambda one: sorted((one.cluster()["sync"] or {}).get("standbys", [])) == list(names), f"standbys {names}")
+
     def test_1_a_switchover_stays_in_the_site(self):
         self.wait_for_next("node2")
         result = self.change("switchover", "--yes")
@@ -73,11 +76,20 @@ class Sites(LabTestCase):
         self.assert_exit(self.change("flush", "switchover", "--yes"), 0)
         self.assertEqual(json.loads(self.etcd.get("/service/demo/failover") or "{}"), {})
 
-    def test_3_strict_mode_needs_a_standby_in_an_accepted_site(self):
-        self.edit("synchronous_mode=quorum", "synchronous_cross_site=local_only")
-        status_until(self.patctl, self.source, lambda one: (one.cluster()["sync"] or {}).get("standbys") == ["node1"], "node1 is synchronous")
+    def test_3_an_edit_can_exclude_every_standby(self):
+        self.assert_exit(self.change("switchover", "--candidate", "node3", "--yes"), 0)
+        self.edit("synchronous_mode=quorum")
+        self.wait_for_standbys("node1", "node2")
         self.edit("synchronous_mode_strict=true")
-        result = self.change("switchover", "--candidate", "node3", "--dry-run")
+        for mode, blocks in (("local_only", True), ("prefer_local", False)):
+            result = self.change("edit-config", f"synchronous_cross_site={mode}", "--dry-run")
+            self.assertEqual("would block all commits" in result.out + result.err, blocks, mode)
+        self.assert_exit(self.change("switchover", "--candidate", "node2", "--yes"), 0)
+
+    def test_4_strict_mode_needs_a_standby_in_an_accepted_site(self):
+        self.edit("synchronous_cross_site=local_only")
+        self.wait_for_standbys("node1")
+        result = self.change("restart", "node1", "--dry-run")
         self.assertIn("blocks all commits", result.out + result.err)
 
         self.cluster["node1"].kill()
