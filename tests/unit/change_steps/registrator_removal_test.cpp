@@ -83,10 +83,11 @@ TEST_F(RemovalWithRegistrator, KeepsTheKeysOfANamesake) {
 TEST_F(RemovalWithRegistrator, DoesNotGuessWhereTheKeysAre) {
     leave_keys(SimulatedStore::etcd2);
     leave_keys(SimulatedStore::etcd3);
-    EXPECT_THAT([&] { remove("old"); }, ::testing::ThrowsMessage<Failure>(HasSubstr("both APIs")));
-    EXPECT_THROW(remove(""), Failure);
+    EXPECT_THAT([&] { std::ignore = remove("old"); },
+                ::testing::ThrowsMessage<Failure>(HasSubstr("both APIs")));
+    EXPECT_THROW(std::ignore = remove(""), Failure);
     sim_.fault_etcd(Fault::reset_after_request().on("/v3/kv"));
-    EXPECT_THROW(remove("unknown"), Failure);
+    EXPECT_THROW(std::ignore = remove("unknown"), Failure);
 }
 
 }  // namespace
