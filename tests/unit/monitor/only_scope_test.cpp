@@ -54,7 +54,7 @@ TEST_F(OnlyScope, OfAReportIsNotTheFasterCluster) {
     const StatusReport report = Client(registrator()).status(10s);
     EXPECT_EQ(report.find(""), nullptr);
     EXPECT_THAT(failure_of([&] { report.cluster(""); }).message, HasSubstr("Give the scope"));
-    EXPECT_EQ(report.cluster("batman").primary, "pg1");
+    EXPECT_EQ(report.cluster("batman").primary, "container-pg1");
 }
 
 TEST_F(OnlyScope, OfACommandIsNotTheFasterCluster) {

@@ -1,5 +1,6 @@
 // One process forgets a cluster, while another one with the same cache still remembers it.
 #include "client_config/known_members.hpp"
+#include "codec/packed_cluster.hpp"
 #include "codec/roster_types.hpp"
 #include "unit/roster/directory_fixture.hpp"
 
@@ -32,11 +33,14 @@ protected:
         sim_.kill("b2");
     }
     void forget_b() const { client_config::remove_known_cluster(seeds(), "b", cache_); }
+    std::vector<RosterEntry> cached_members(const Seeds& source) const {
+        RosterState known = to_roster_state(client_config::load_known_members(source, cache_));
+        codec::unpack_all(known);
+        return known.members;
+    }
     std::set<std::string> cached_scopes(const Seeds& source) const {
         std::set<std::string> scopes;
-        const RosterState known =
-            to_roster_state(client_config::load_known_members(source, cache_));
-        for (const RosterEntry& member : known.members) {
+        for (const RosterEntry& member : cached_members(source)) {
             scopes.insert(member.scope.value_or(""));
         }
         return scopes;
@@ -75,9 +79,7 @@ TEST_F(SharedCache, KeepsOnlyTheNewClusterOfAForgottenScope) {
     put("host1:new1", twin_, "n1");
     poll_and_save(other, seeds());
     std::vector<std::string> of_b;
-    const RosterState known =
-        to_roster_state(client_config::load_known_members(seeds("b"), cache_));
-    for (const RosterEntry& member : known.members) {
+    for (const RosterEntry& member : cached_members(seeds("b"))) {
         if (member.scope == "b") {
             of_b.push_back(member.memory.patroni_name);
         }
