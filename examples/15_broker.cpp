@@ -1,5 +1,5 @@
-// A service broker: waits for the cluster "shop", switches it over, sets a parameter, and removes
-// the stopped cluster "old".
+// A service broker: lists the clusters, waits for the cluster "shop", switches it over, sets a
+// parameter, and removes the stopped cluster "old".
 //     15_broker SOURCE [USER PASSWORD]
 #include <patroni/maintenance.hpp>
 #include <patroni/monitor.hpp>
@@ -20,7 +20,9 @@ int main(int argc, char** argv) try {
     patroni::Monitor monitor{argv[1]};
     patroni::Maintenance maintenance{monitor, {.member = login}};
 
-    std::cout << to_json(monitor.status()) << '\n';  // The schema of patctl status.
+    for (const auto& cluster : monitor.status().clusters) {
+        std::cout << "found " << cluster.scope << ": " << cluster.verdict << '\n';
+    }
 
     const auto shop =
         maintenance.run(patroni::WaitFor{.members = 2}, {.scope = "shop", .timeout = 60s});
@@ -30,11 +32,13 @@ int main(int argc, char** argv) try {
 
     const auto change = maintenance.run(patroni::Switchover{.candidate = "pg2"}, {.scope = "shop"});
     std::cout << change << '\n';
-    if (change.succeeded() && monitor.status("shop").cluster("shop").is_led_by("pg2")) {
-        // Patroni 0.90 has no dynamic configuration, and the result says so.
-        const patroni::ChangeConfig config{.parameters = {{"work_mem", "8MB"}}};
-        std::cout << maintenance.run(config, {.scope = "shop"}) << '\n';
+    if (!change.succeeded()) {
+        return 1;
     }
+
+    // Patroni 0.90 has no dynamic configuration, and the result says so.
+    const patroni::ChangeConfig config{.parameters = {{"work_mem", "8MB"}}};
+    std::cout << maintenance.run(config, {.scope = "shop"}) << '\n';
 
     // Waits until the keys of the stopped members have expired, removes the others, and forgets the
     // cluster.

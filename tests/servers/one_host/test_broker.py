@@ -1,7 +1,7 @@
 """Real clusters come and go, and new members get the ports of stopped ones, as containers do."""
 
-import json
 import os
+import re
 import subprocess
 
 from lab import cluster, http_client, parts, processes, psql, registrator
@@ -122,9 +122,8 @@ class Example:
         source = f"http://{self.etcd.address}/v2/keys/{registrator.SERVICE}-8008"
         result = subprocess.run([parts.built("15_broker"), source, "admin", "s3cret"], capture_output=True, text=True, timeout=300, check=False)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-        status, *members, switchover, setting, removal = result.stdout.splitlines()
-        self.assertIn("shop", [one["scope"] for one in json.loads(status)["clusters"]])
-        self.assertEqual(len(members), 2, result.stdout)
+        *found, _, _, switchover, setting, removal = result.stdout.splitlines()
+        self.assertIn("shop", [re.fullmatch(r"found (\w+): \w+", line)[1] for line in found])
         self.assertRegex(switchover, "^shop: switch over .*: done")
         self.assertIs(shop.primary(), second)
         self.assertRegex(setting, self.result_of_setting)
