@@ -90,11 +90,13 @@ bool is_hidden_by_tls(const MemberHealth& member) {
 /// True if the DCS or a port shows a danger that only the members can rule out.
 bool may_have_other_problem(const ClusterStatus& cluster) {
     // Since Patroni 5.0, strict mode leaves a lost standby in the `sync` key.
-    const auto may_confirm = [](const MemberHealth& member) {
-        return observe::is_sync(member.role) && member.postgres_listens != false;
+    const auto may_confirm = [&](const std::string& name) {
+        const MemberHealth* standby = cluster.find(name);
+        return standby == nullptr ||
+               (standby->role != Role::gone && standby->postgres_listens != false);
     };
     return (cluster.sync && cluster.sync->strict &&
-            std::ranges::none_of(cluster.members, may_confirm)) ||
+            std::ranges::none_of(cluster.sync->standbys, may_confirm)) ||
            std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
                return member.holds_lock != true && member.postgres_listens == true &&
                       !has_responded(member) &&
