@@ -107,7 +107,7 @@ def true_metrics(test, step):
     test.assertEqual(data["replica"], in_recovery(step.member))
     test.assertEqual(data["server_version"], int(truth["patroni_postgres_server_version"]))
     test.assertEqual(data["postgres_running"], truth["patroni_postgres_running"] == "1")
-    test.assertEqual(data["version"], step.tour.version)
+    test.assertEqual(data["version"], step.tour.version.removesuffix(".0"))  # Metrics have only numbers, and 5.0.0 is written as 5.0.
 
 
 @contextlib.contextmanager
