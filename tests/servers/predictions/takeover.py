@@ -170,7 +170,8 @@ def check(rng):
         MEMBERS[name].document, MEMBERS[name].progress = responses[name], {}
     mode, sync, failsafe, failover = config.get("synchronous_mode"), None, None, None
     if mode and rng.random() < 0.9:
-        sync = {"leader": rng.choice(["pg9", "pg9", names[0]]), "sync_standby": ",".join(name for name in names if rng.random() < 0.6) or None,
+        leader = rng.choice(["pg9", "pg9", names[0]])
+        sync = {"leader": leader, "sync_standby": ",".join(name for name in names if rng.random() < 0.6 and name != leader) or None,
                 "quorum": rng.choice([0, 0, 1]) if mode == "quorum" else 0}
     if config.get("failsafe_mode"):
         failsafe = {name: keys[name]["api_url"] for name in names if rng.random() < 0.9}

@@ -259,6 +259,9 @@ int PromotionRules::rank_of_site(const std::string& site, const MemberHealth& ju
 bool PromotionRules::wins_race(const MemberHealth& member) const {
     const std::uint64_t position = position_of(member);
     const std::int64_t priority = cluster_settings::failover_priority(member.tags);
+    // A member on an old timeline with at least as much WAL has diverged.
+    const bool ignores_diverged =
+        min_timeline_ > 0 && Version::parse(member.patroni_version) >= Version{4, 1, 6};
     const int rank = rank_of_site(observe::notes_of(member).site, member);
     std::int64_t votes = is_quorum_ && is_synchronous(member.name) ? 0 : -1;
     bool has_most_wal = true;
@@ -272,6 +275,10 @@ bool PromotionRules::wins_race(const MemberHealth& member) const {
             break;  // The remaining ones matter only for their votes or sites.
         }
         if (name == member.name || (request_ && (request_->from == name || other.was_leader))) {
+            continue;
+        }
+        if (ignores_diverged && is_on_old_timeline(*other.member)) {
+            votes += other.position > 0 ? 1 : 0;
             continue;
         }
         if ((is_better && !other.was_leader) || (is_equal && other_rank > rank)) {

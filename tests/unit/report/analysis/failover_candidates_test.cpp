@@ -215,6 +215,14 @@ TEST_F(FailoverWithSites, NamesTheBestOfEachSiteWithoutTheDcsAndTheLeader) {
     EXPECT_EQ(next({}), "pg2");
 }
 
+TEST_F(FailoverWithSites, DoesNotWaitForADivergedMember) {
+    stored.config = Value::object({{"check_timeline", true}});
+    stored.timeline = 3;
+    cluster.members[0].timeline = 2;
+    cluster.members[1].timeline = cluster.members[2].timeline = 3;
+    EXPECT_EQ(next(), "pg4");
+}
+
 TEST_F(FailoverWithSites, AnEarlierPatroniIgnoresThem) {
     cluster.members[2].patroni_version = "4.1.6";
     observe::set_notes(cluster.members[2], {});
