@@ -349,13 +349,16 @@ RosterState without_forgotten(RosterState known, const ForgottenClusters& forgot
         const auto found = forgotten.find(ClusterName::parse(cluster).scope);
         return found != forgotten.end() && known_at <= found->second;
     };
-    std::erase_if(known.packed, [&](const auto& cluster) {
+    std::size_t removed = std::erase_if(known.packed, [&](const auto& cluster) {
         return is_outdated(cluster->scope, cluster->responded_at);
     });
-    std::erase_if(known.members, [&](const RosterEntry& member) {
+    removed += std::erase_if(known.members, [&](const RosterEntry& member) {
         return member.scope &&
                is_outdated(*member.scope, last_sign_of_life(member, known.found_at));
     });
+    if (removed > 0) {
+        known.listing.reset();  // The entries no longer show all that it has listed.
+    }
     std::erase_if(known.promotions_due,
                   [&](const auto& due) { return is_outdated(due.first, due.second); });
     return known;
