@@ -89,6 +89,13 @@ protected:
         EXPECT_THAT(times[Kind::cut], IsEmpty());
     }
 
+    /// Without the API server and a REST API, it would not see a failover (R16).
+    void expect_held_writes_from(Duration time) {
+        EXPECT_THAT(times[Kind::lock_lost], IsEmpty());
+        EXPECT_THAT(times[Kind::not_writable], ElementsAre(soon_after(time)));
+        EXPECT_THAT(times[Kind::cut], ElementsAre(soon_after(time)));
+    }
+
     VirtualWorld world;
     VirtualApiServer server{world};
     std::set<std::string> killed;
@@ -190,7 +197,8 @@ TEST_F(KubernetesLease, ItDoesNotExpireForADisconnectedClient) {
     server.start();
     world.run_for(1min);
     EXPECT_FALSE(demo.store_lost);
-    expect_undisturbed_writes();
+    expect_held_writes_from(35s);
+    EXPECT_EQ(demo.writable, "demo-0");
 }
 
 TEST_F(KubernetesLease, AClientWhoseProbesHangHasLostItsDcs) {
@@ -200,7 +208,7 @@ TEST_F(KubernetesLease, AClientWhoseProbesHangHasLostItsDcs) {
     world.run_for(2min);
     EXPECT_THAT(times[Kind::store_lost], ElementsAre(Le(Duration(30s))));
     EXPECT_TRUE(demo.store_lost);
-    expect_undisturbed_writes();
+    expect_held_writes_from(45s);
 }
 
 TEST_F(KubernetesLease, AnEarlierProbeDoesNotConfirmTheEndOfALease) {
@@ -266,7 +274,8 @@ TEST_F(KubernetesLease, OneOfTwoApiServersIsFrozen) {
         world.run_for(1s);
         lost_seconds += demo.store_lost ? 1 : 0;
     }
-    expect_undisturbed_writes();
+    EXPECT_THAT(times[Kind::lock_lost], IsEmpty());
+    EXPECT_THAT(times[Kind::cut], SizeIs(Le(1U))) << "only 20 s of failed probes hold the writes";
     EXPECT_LT(lost_seconds, 3 * 60) << "a probe is repeated on a new connection";
 }
 
