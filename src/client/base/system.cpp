@@ -112,11 +112,6 @@ void enable_keepalive(int socket, const Keepalive& times) {
     set(IPPROTO_TCP, TCP_USER_TIMEOUT, times.unacknowledged.count());
 }
 
-void delay_acknowledgements(int socket) {
-    constexpr int k_off = 0;
-    static_cast<void>(::setsockopt(socket, IPPROTO_TCP, TCP_QUICKACK, &k_off, sizeof k_off));
-}
-
 void acknowledge_at_once(int socket) {
     constexpr int k_on = 1;
     static_cast<void>(::setsockopt(socket, IPPROTO_TCP, TCP_QUICKACK, &k_on, sizeof k_on));

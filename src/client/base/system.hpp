@@ -46,9 +46,6 @@ void enable_keepalive(int socket, const Keepalive& times);
 /// Acknowledges the next received data without a delay.
 void acknowledge_at_once(int socket);
 
-/// Sends each acknowledgement with the next data if possible, which saves a packet.
-void delay_acknowledgements(int socket);
-
 /// Returns how much a TCP connection has received, or nullopt if that is unknown.
 std::optional<std::uint64_t> received_bytes(int socket);
 

@@ -100,11 +100,9 @@ void Connector::connect_next() {
         address_failed(connect_error(ec, address_text()));
         return;
     }
-    if (sends_one_segment) {
-        delay_acknowledgements(socket_->native_handle());  // The request completes the handshake.
-    } else {
-        // Otherwise a request in two segments, and resuming a TLS 1.2 session, would wait 40 ms
-        // for a delayed ACK.
+    // Otherwise a request in two segments, and resuming a TLS 1.2 session, would wait 40 ms for a
+    // delayed ACK.
+    if (!sends_one_segment) {
         socket_->set_option(boost::asio::ip::tcp::no_delay(true), ec);
     }
     // The callback of an attempt that timed out still comes.

@@ -44,7 +44,7 @@ public:
     std::function<void()> on_reached;        ///< Called when TCP is connected. May be empty.
     std::chrono::milliseconds tcp_limit{0};  ///< See `Deadlines::tcp`.
     std::chrono::milliseconds name_limit{0};
-    bool sends_one_segment = false;  ///< And the server closes after its response.
+    bool sends_one_segment = false;  ///< Over the whole life of the connection.
 
 private:
     using Socket = boost::asio::ip::tcp::socket;
