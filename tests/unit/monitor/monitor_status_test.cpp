@@ -1,3 +1,4 @@
+#include "codec/packed_cluster.hpp"
 #include "codec/roster_types.hpp"
 
 #include <patroni/client.hpp>
@@ -64,7 +65,9 @@ TEST_F(TwoTenants, AStatusOfOneScopeQueriesTheOthersOnlyOnce) {
     client.status(30s);
     client_of("crm", client.known()).status(30s);
     EXPECT_EQ(sim.traffic("shop1").requests, 1U);
-    EXPECT_EQ(to_roster_state(client.known()).members.size(), 4U);
+    RosterState known = to_roster_state(client.known());
+    codec::unpack_all(known);
+    EXPECT_EQ(known.members.size(), 4U);
 }
 
 TEST_F(TwoTenants, AMissingLeaderIsSoughtOnceAmongTheOthers) {
