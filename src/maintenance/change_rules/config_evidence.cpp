@@ -203,10 +203,14 @@ ConfigEvidence::Names ConfigEvidence::unresponsive() const {
     return names;
 }
 
+bool may_delay_write(const OperationPlan& plan) {
+    const auto is_list = [](const ConfigChange& change) {
+        return change.now.if_array() != nullptr;
+    };
+    return !replaces_config(plan) && std::ranges::none_of(changes_of(plan), is_list);
+}
+
 milliseconds delay_before_write(const OperationPlan& plan, const StatusesBefore& before) {
-    if (replaces_config(plan)) {
-        return {};  // It would overwrite a change that is made in the meantime.
-    }
     const bool hides_read = std::ranges::any_of(before.statuses, [&](const auto& entry) {
         const bool gets_patch = entry.first == plan.requests.front().member;
         return !gets_patch && has_read_in_second_of(before.at, entry.second);

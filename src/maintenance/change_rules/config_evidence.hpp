@@ -73,6 +73,10 @@ private:
     Time applied_at_{};
 };
 
+/// False if a ChangeConfig replaces a list or the whole configuration. It must follow its last
+/// check immediately, because it would overwrite a change that is made in the meantime.
+bool may_delay_write(const OperationPlan& plan);
+
 /// Returns how long the write of a ChangeConfig should wait: `dcs_last_seen` cannot show a second
 /// read of the DCS within the same second.
 std::chrono::milliseconds delay_before_write(const OperationPlan& plan,

@@ -120,7 +120,7 @@ private:
     /// from before the write shows that. With a short timeout, the change itself needs the time.
     void record_statuses() {
         StepLoop& loop = requests_.loop();
-        if (loop.time_left() < 4 * k_probe_timeout) {
+        if (!change_rules::may_delay_write(plan_) || loop.time_left() < 4 * k_probe_timeout) {
             return;
         }
         result_.before.statuses =

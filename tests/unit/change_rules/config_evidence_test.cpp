@@ -79,9 +79,12 @@ TEST_F(NewConfig, IsNotProvedByAReadThatWeHaveCaused) {
     EXPECT_TRUE(evidence.is_complete());
 }
 
-TEST_F(NewConfig, ThatReplacesAllIsWrittenWithoutADelay) {
-    result_.before.statuses = contacts(1005, 1005);
-    EXPECT_EQ(delay_before_write(plan_of(R"("work_mem": "8MB")", true), result_.before), 0ms);
+TEST_F(NewConfig, ThatReplacesAllOrAListIsWrittenWithoutADelay) {
+    EXPECT_TRUE(may_delay_write(reload_));
+    EXPECT_FALSE(may_delay_write(plan_of(R"("work_mem": "8MB")", true)));
+    const Value patch =
+        Value::parse(R"({"postgresql": {"pg_hba": ["host all all all md5"]}})").value();
+    EXPECT_FALSE(may_delay_write(make_plan(reload_.seen, ChangeConfig{.patch = patch})));
 }
 
 TEST_F(NewConfig, WaitsForMembersThatHaveNotReadIt) {
