@@ -40,13 +40,15 @@ std::string choice_text(const MemberNames& member) {
 
 }  // namespace
 
+std::array<std::string_view, 4> MemberNames::texts() const noexcept {
+    return {shown, in_patroni, container, container.substr(0, container.find(k_host_mark))};
+}
+
 bool MemberNames::has(std::string_view name) const noexcept {
     if (name.empty()) {
         return false;
     }
-    const std::string_view without_host = container.substr(0, container.find(k_host_mark));
-    return name == shown || name == in_patroni || name == container || name == without_host ||
-           (api != nullptr && is_text_of(*api, name));
+    return std::ranges::contains(texts(), name) || (api != nullptr && is_text_of(*api, name));
 }
 
 MemberNames all_names(const RosterEntry& member) noexcept {

@@ -9,6 +9,7 @@
 #include <patroni/types/result.hpp>
 #include <patroni/types/topology.hpp>
 
+#include <array>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +26,8 @@ struct MemberNames {
     std::string_view container = {};  ///< With or without its host.
     const HostPort* api = nullptr;
 
+    /// All names but the address. Some can be empty.
+    std::array<std::string_view, 4> texts() const noexcept;
     bool has(std::string_view name) const noexcept;
 };
 

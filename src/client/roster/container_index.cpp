@@ -25,8 +25,10 @@ ContainerIndex::ContainerIndex(Members containers, const std::string& system_ide
 }
 
 void ContainerIndex::add_names(const RosterEntry& container, std::size_t index) {
-    std::set<std::string> names{container.display_name(), container.memory.patroni_name,
-                                container.alias};
+    std::set<std::string> names;
+    for (const std::string_view name : codec::all_names(container).texts()) {
+        names.emplace(name);
+    }
     if (container.registrator) {  // The name that `discover` gives it beside a namesake.
         names.insert(container.alias + codec::k_host_mark + container.registrator->host);
     }
