@@ -40,26 +40,6 @@ func pgxOf(connection driver.Conn) pgxConn {
 	return nil
 }
 
-// simpleQueryOf returns a function that runs a query with Exec and ReadAll of pgconn, and returns its first value.
-func simpleQueryOf(pgx pgxConn) (query func(context.Context, string) (string, error), isFound bool) {
-	if pgx == nil {
-		return nil, false
-	}
-	exec := reflect.ValueOf(pgx).MethodByName("Exec")
-	return func(ctx context.Context, query string) (string, error) {
-		reader := exec.Call([]reflect.Value{reflect.ValueOf(ctx), reflect.ValueOf(query)})[0]
-		read := reader.MethodByName("ReadAll").Call(nil)
-		if err, _ := read[1].Interface().(error); err != nil || read[0].Len() == 0 {
-			return "", err
-		}
-		rows, _ := reflect.TypeAssert[[][][]byte](field(read[0].Index(0).Interface(), "Rows"))
-		if len(rows) == 0 || len(rows[0]) == 0 {
-			return "", nil
-		}
-		return string(rows[0][0]), nil
-	}, exec.IsValid() && exec.Type().NumIn() == 2
-}
-
 // field returns a field of a struct, or the zero Value.
 func field(value any, name string) reflect.Value {
 	found := reflect.Indirect(reflect.ValueOf(value))

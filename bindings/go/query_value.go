@@ -38,9 +38,6 @@ func (c *conn) hasSurvived(err error) bool {
 }
 
 func (c *conn) firstValue(ctx context.Context, query string) (string, error) {
-	if exec, isFound := simpleQueryOf(c.pgx); isFound { // QueryContext of pgx needs another round trip to prepare the statement.
-		return exec(ctx, query)
-	}
 	rows, err := driver.Rows(nil), driver.ErrSkip
 	if inner, isQueryer := c.Conn.(driver.QueryerContext); isQueryer {
 		rows, err = inner.QueryContext(ctx, query, nil)

@@ -12,7 +12,6 @@ import contextlib
 from collections.abc import Iterator
 from typing import Any
 
-from .driver_state import is_in_transaction
 from .errors import severity_of, sqlstate_of
 
 QUERY = "SELECT system_identifier FROM pg_catalog.pg_control_system()"
@@ -20,54 +19,50 @@ QUERY = "SELECT system_identifier FROM pg_catalog.pg_control_system()"
 
 def read_identifier(connection: Any) -> str:
     """For psycopg and psycopg2. After an error, the caller must close the connection."""
-    if is_in_transaction(connection):  # A connection class of the program has begun it.
-        connection.rollback()
-    if not hasattr(connection, "pgconn"):
-        return _query_psycopg2(connection)
+    identifier, autocommit = "", connection.autocommit
+    connection.rollback()  # Sends nothing, unless a connection class of the program has begun a transaction.
+    connection.autocommit = True
     with _allowing_refusal():
-        return _first_value(connection, connection.wait(_send_query(connection)))
-    return ""
+        identifier = _query_psycopg(connection) if hasattr(connection, "pgconn") else _query_psycopg2(connection)
+    connection.autocommit = autocommit
+    return identifier
 
 
 async def read_async_identifier(connection: Any) -> str:
     """For psycopg and asyncpg."""
     if not hasattr(connection, "pgconn"):
         return await _read_with_asyncpg(connection)
-    if is_in_transaction(connection):
-        await connection.rollback()
+    import psycopg
+
+    identifier, autocommit = "", connection.autocommit
+    await connection.rollback()
+    await connection.set_autocommit(True)
     with _allowing_refusal():
-        return _first_value(connection, await connection.wait(_send_query(connection)))
-    return ""
+        async with psycopg.AsyncCursor(connection, row_factory=psycopg.rows.tuple_row) as cursor:
+            identifier = _first_value(await cursor.execute(QUERY, prepare=False))
+    await connection.set_autocommit(autocommit)
+    return identifier
 
 
-def _send_query(connection: Any) -> Any:
-    """Returns what `wait` of psycopg needs to get the results. A cursor would take longer than the query itself."""
+def _query_psycopg(connection: Any) -> str:
     import psycopg
 
-    connection.pgconn.send_query(QUERY.encode())
-    return psycopg.generators.execute(connection.pgconn)
+    with psycopg.Cursor(connection, row_factory=psycopg.rows.tuple_row) as cursor:
+        return _first_value(cursor.execute(QUERY, prepare=False))
 
 
-def _first_value(connection: Any, results: list[Any]) -> str:
-    import psycopg
-
-    for result in results:
-        if result.status != psycopg.pq.ExecStatus.TUPLES_OK:
-            raise psycopg.errors.error_from_result(result, encoding=connection.info.encoding)
-    return bytes(results[0].get_value(0, 0)).decode() if results[0].ntuples else ""
+def _first_value(cursor: Any) -> str:
+    """Bypasses the loaders of the program."""
+    return bytes(cursor.pgresult.get_value(0, 0)).decode() if cursor.pgresult.ntuples else ""
 
 
 def _query_psycopg2(connection: Any) -> str:
     from psycopg2 import extensions
 
-    identifier, autocommit = "", connection.autocommit
-    connection.autocommit = True
-    with _allowing_refusal(), extensions.cursor(connection) as cursor:
+    with extensions.cursor(connection) as cursor:
         extensions.register_type(extensions.LONGINTEGER, cursor)  # The program may have its own type for bigint.
         cursor.execute(QUERY)
-        identifier = str(cursor.fetchone()[0]) if cursor.rowcount > 0 else ""
-    connection.autocommit = autocommit
-    return identifier
+        return str(cursor.fetchone()[0]) if cursor.rowcount > 0 else ""
 
 
 async def _read_with_asyncpg(connection: Any) -> str:
