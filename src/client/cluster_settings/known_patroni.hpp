@@ -7,16 +7,10 @@
 
 namespace patroni::cluster_settings {
 
-/// A rule assumes no new feature of such a version, and takes the cautious side where it may
-/// differ.
-inline bool is_newer_than_known(const Version& patroni) {
-    constexpr Version k_first_unknown{5, 1, 0};
-    return patroni >= k_first_unknown;
-}
-
+/// False for an unknown version.
 inline bool is_newer_than_known(std::string_view patroni_version) {
-    const auto version = Version::parse(patroni_version);
-    return version && is_newer_than_known(*version);
+    constexpr Version k_first_unknown{5, 1, 0};
+    return Version::parse(patroni_version) >= k_first_unknown;
 }
 
 inline constexpr Version k_patroni_5{5, 0, 0};

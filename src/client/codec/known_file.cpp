@@ -1,5 +1,6 @@
 #include "codec/known_file.hpp"
 
+#include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
@@ -72,15 +73,6 @@ PackedCluster cluster_of_line(const Value& description, std::string_view line, W
     return cluster;
 }
 
-std::vector<std::string_view> lines_of_file(std::string_view text) {
-    std::vector<std::string_view> lines;
-    while (!text.empty()) {
-        lines.push_back(text.substr(0, text.find('\n')));
-        text.remove_prefix(std::min(text.size(), lines.back().size() + 1));
-    }
-    return lines;
-}
-
 }  // namespace
 
 std::string known_file(RosterState known, const std::string& source) {
@@ -112,9 +104,9 @@ std::string known_file(RosterState known, const std::string& source) {
 }
 
 std::optional<RosterState> known_of_file(std::string_view text, const std::string& source) {
-    const std::vector<std::string_view> lines = lines_of_file(text);
-    const auto head = parse_json(
-        lines.empty() ? "" : std::string(without_line_end(lines.front())).append(k_end_of_members));
+    const std::vector<std::string_view> lines = split(text, '\n');
+    const auto head =
+        parse_json(std::string(without_line_end(lines.front())).append(k_end_of_members));
     const bool has_lines = head && text.ends_with(k_end_of_members) &&
                            list_field(*head, "packed").size() + 1 == lines.size();
     // Earlier releases have written one line, and so does a program that changes the JSON.

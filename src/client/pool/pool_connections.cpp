@@ -72,7 +72,7 @@ PoolConnections::PoolConnections(Monitor::Impl& monitor, const PoolOptions& opti
       timer_([this] { return on_timer(); }) {}
 
 PoolEntry* PoolConnections::take(const Selector& wanted) {
-    while (const auto entry = take_unchecked(wanted)) {
+    while (const auto entry = reserve_idle(wanted)) {
         const PoolCloseReason reason = check(**entry);  // Other calls need not wait for that.
         if (reason == nullptr) {
             return &**entry;
@@ -84,7 +84,7 @@ PoolEntry* PoolConnections::take(const Selector& wanted) {
     return nullptr;
 }
 
-std::optional<PoolConnections::Entries::iterator> PoolConnections::take_unchecked(
+std::optional<PoolConnections::Entries::iterator> PoolConnections::reserve_idle(
     const Selector& wanted) {
     Entries closing;
     const std::lock_guard lock(mutex_);

@@ -51,7 +51,8 @@ public:
 private:
     using Entries = std::list<PoolEntry>;
 
-    std::optional<Entries::iterator> take_unchecked(const Selector& wanted);
+    /// Marks an idle connection as in use. The caller must still `check` it.
+    std::optional<Entries::iterator> reserve_idle(const Selector& wanted);
     void start_interruption(PoolEntry& entry, PoolEntry::Cut reason) noexcept;
     void end_statement(PoolEntry& entry) noexcept;
     bool serves(const PoolEntry& entry, const Selector& wanted) const;

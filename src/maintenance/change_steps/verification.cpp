@@ -161,9 +161,10 @@ private:
         }
         if (polls_members() || !requests_.has_dcs()) {
             const auto statuses = requests_.poll(plan_, polled_members(), k_member_poll_timeout);
-            evidence_.on_statuses(statuses);
             if (config_) {
                 config_->on_statuses(statuses, steady_clock::now());
+            } else {
+                evidence_.on_statuses(statuses);
             }
             read_schedule_.on_statuses(statuses);
         }

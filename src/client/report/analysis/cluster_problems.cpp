@@ -80,10 +80,12 @@ Problems find_schedule_problems(const ClusterStatus& cluster,
     const Cluster* stored = published.cluster();
     if (stored != nullptr && stored->waiting_switchover) {
         const auto& waiting = *stored->waiting_switchover;
-        const std::string what = "a " + std::string(waiting.from ? "switchover" : "failover") +
-                                 (waiting.to             ? " to " + *waiting.to
-                                  : waiting.site.empty() ? ""
-                                                         : " to site " + waiting.site);
+        std::string what = waiting.from ? "a switchover" : "a failover";
+        if (waiting.to) {
+            what += " to " + *waiting.to;
+        } else if (!waiting.site.empty()) {
+            what += " to site " + waiting.site;
+        }
         return {{problem_kind::switchover_waits, "",
                  what + " is pending; Patroni will run it as soon as it can"}};
     }
