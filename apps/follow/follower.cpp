@@ -409,6 +409,9 @@ void Follower::handle(const Value& id, const Change& change) {
     const auto on_end = [this, id, running,
                          is_plan = !change.execute](const patctl::CommandResult& result) {
         changes_.erase(running);
+        for (const patroni::ChangeReport& step : result.steps) {
+            impl_of(followed_.monitor)->report_change(step.plan.seen, step.outcome);
+        }
         answer(id, change_answer(result, is_plan));
     };
     try {

@@ -215,6 +215,15 @@ def test_members_get_no_request_that_needs_their_lost_dcs(simulator, patctl):
                 read()
 
 
+def test_select_returns_the_new_primary_after_an_own_switchover(simulator, patctl):
+    simulator.run("register postgres")
+    with Monitor(simulator.registrator("postgres"), program=patctl) as monitor:
+        assert monitor.select().member.name == "container-pg1"
+        for candidate in ("container-pg2", "container-pg1", "container-pg2"):
+            monitor.switchover(candidate)
+            assert monitor.select().member.name == candidate
+
+
 def test_asyncio(simulator, patctl):
     async def use():
         async with AsyncMonitor(simulator.source, "demo", program=patctl) as monitor:

@@ -3,6 +3,7 @@
 #include "base/clock.hpp"
 #include "base/proxy.hpp"
 #include "base/wall_now.hpp"
+#include "codec/member_names.hpp"
 #include "discovery/kubernetes_advice.hpp"
 #include "rest/address_map.hpp"
 #include "roster/listing.hpp"
@@ -522,6 +523,19 @@ void ClusterWatcher::report_dropped(const Selector& pool, const HostPort& postgr
     report(pool, postgres, [&](WatchedCluster& cluster, const std::string&) {
         cluster.identities.on_dropped(postgres, steady_now());
     });
+}
+
+void ClusterWatcher::report_former_leader(const Selector& cluster, const PublishedMember& former) {
+    const auto known = topology(cluster.scope, cluster.group);
+    const TopologyMember* primary =
+        known && known->writable ? known->find(*known->writable) : nullptr;
+    if (primary == nullptr || !primary->postgres) {
+        return;
+    }
+    const codec::MemberNames names = codec::all_names(*primary);
+    if (names.has(former.name) || (former.api && former.api == primary->api)) {
+        report_refused(cluster, *primary->postgres, ErrorKind::connect_refused);
+    }
 }
 
 void ClusterWatcher::report_hung(const Selector& pool, const HostPort& postgres, bool is_hung) {

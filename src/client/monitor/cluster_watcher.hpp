@@ -76,6 +76,8 @@ public:
     void report_lost_session(const Selector& pool, const HostPort& postgres);
     /// For a failure that shows only that another server may have the address by now.
     void report_dropped(const Selector& pool, const HostPort& postgres);
+    /// The program has replaced this leader. If it still counts as writable, writes wait as in R5.
+    void report_former_leader(const Selector& cluster, const PublishedMember& former);
     /// While a server is hung, a member that was reported as refusing stays unreachable.
     void report_hung(const Selector& pool, const HostPort& postgres, bool is_hung);
     void report_hung_pooler(const HostPort& pooler, bool is_hung);

@@ -1,3 +1,4 @@
+#include "base/cluster_name.hpp"
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/start_thread.hpp"
@@ -168,6 +169,19 @@ void Monitor::Impl::forget(std::string scope) {
     }
     const std::lock_guard lock(observed_mutex_);
     observed_.clear();  // The next call of `observe` states its interest again.
+}
+
+void Monitor::Impl::report_change(const Cluster& before,
+                                  const std::optional<Outcome>& outcome) const {
+    const PublishedMember* leader = before.find(before.leader.value_or(""));
+    if (leader == nullptr || !outcome ||
+        outcome->new_leader.value_or(leader->name) == leader->name) {
+        return;
+    }
+    const Selector cluster{.scope = ClusterName::parse(before.scope).scope, .group = before.group};
+    post([cluster, former = *leader](ClusterWatcher& watcher) {
+        watcher.report_former_leader(cluster, former);
+    });
 }
 
 void Monitor::Impl::log_notice(const HostPort& postgres, monitor::Notice notice) const {

@@ -9,6 +9,7 @@
 #include "monitor/status_calls.hpp"
 
 #include <patroni/monitor.hpp>
+#include <patroni/outcome.hpp>
 
 #include <functional>
 #include <memory>
@@ -61,6 +62,9 @@ public:
     void close();
     /// Thread-safe.
     void forget(std::string scope);
+    /// If the program has replaced the leader of `before`, no later selection returns that one as
+    /// the primary. Without a DCS, it would otherwise remain until the next poll. Thread-safe.
+    void report_change(const Cluster& before, const std::optional<Outcome>& outcome) const;
     /// Drops the callbacks and selections of the Monitor's user, and keeps watching.
     void detach_user();
     std::stop_token user_detached() const noexcept { return user_detached_.get_token(); }

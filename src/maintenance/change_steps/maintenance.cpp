@@ -206,6 +206,11 @@ Report run_task(const Seeds& seeds, const MaintenanceOptions& options, WaitMemor
             if (has_removed_cluster(report) && !session.loop().options().dry_run) {
                 memory.forget_cluster(seeds, options, cluster_of(report.plan));
             }
+            memory.on_change(report);
+        } else if constexpr (std::derived_from<Report, StepsReport>) {
+            for (const ChangeReport& step : report.steps) {
+                memory.on_change(step);
+            }
         }
         return report;
     } catch (const Failure& failure) {

@@ -60,6 +60,12 @@ MaintenanceOptions WaitMemory::attach(MaintenanceOptions options, const std::str
     return options;
 }
 
+void WaitMemory::on_change(const ChangeReport& change) const {
+    if (const auto monitor = monitor_.lock()) {
+        monitor->report_change(change.plan.seen, change.outcome);
+    }
+}
+
 void WaitMemory::remember(const std::string& scope, RosterState found) {
     const std::lock_guard lock(mutex_);
     std::erase_if(by_scope_, [&](const auto& entry) {

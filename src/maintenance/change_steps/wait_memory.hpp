@@ -34,6 +34,8 @@ public:
     bool forget_member(const Seeds& seeds, MaintenanceOptions options, std::string_view member);
     /// See `Maintenance::forget_cluster`.
     void forget_cluster(Seeds seeds, const MaintenanceOptions& options, const std::string& cluster);
+    /// See `Monitor::Impl::report_change`.
+    void on_change(const ChangeReport& change) const;
 
 private:
     MaintenanceOptions with_monitor(MaintenanceOptions options, const std::string& cluster) const;

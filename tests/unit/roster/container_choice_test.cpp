@@ -161,6 +161,21 @@ TEST_F(ChoiceOfCluster, AMaintenanceKnowsWhatItsMonitorKnows) {
     EXPECT_EQ(monitor.status("a", k_limit).clusters.at(0).members.size(), 3U);
 }
 
+TEST_F(ChoiceOfCluster, AMonitorSelectsTheLeaderThatItsMaintenanceHasChosen) {
+    sim_.run_real_time();
+    Monitor monitor(seeds());
+    Maintenance maintenance(monitor);
+    const auto primary = [&] { return monitor.select({.scope = "a"}, k_limit).postgres; };
+    for (const char* candidate : {"a2", "a3", "a1"}) {
+        const HostPort before = primary();
+        const Switchover task{.candidate = candidate};
+        ASSERT_TRUE(maintenance.run(task, {.scope = "a", .dry_run = true}).succeeded());
+        EXPECT_EQ(primary(), before);
+        ASSERT_TRUE(maintenance.run(task, {.scope = "a", .timeout = k_limit}).succeeded());
+        EXPECT_EQ(primary(), sim_.postgres(candidate));
+    }
+}
+
 TEST_F(ChoiceOfCluster, OneForgetIsEnoughForAMonitorAndItsMaintenance) {
     Monitor monitor(seeds());
     std::size_t clusters_named_b = 0;
