@@ -9,7 +9,7 @@ std::atomic<int> real_time_users = 0;
 
 }  // namespace
 
-RealTime::RealTime() {
+RealTime::RealTime() noexcept {
     ++real_time_users;
 }
 

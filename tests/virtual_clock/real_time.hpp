@@ -6,7 +6,7 @@ namespace patroni::testing {
 /// of the kernel or of a shared library, such as c-ares.
 class RealTime {
 public:
-    RealTime();
+    RealTime() noexcept;
     ~RealTime();
     RealTime(const RealTime&) = delete;
     RealTime& operator=(const RealTime&) = delete;

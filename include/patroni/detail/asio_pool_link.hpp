@@ -71,6 +71,7 @@ struct PoolLink {
 /// Ends the calls that use a context, before that context destroys its handlers.
 class PoolService final : public boost::asio::execution_context::service {
 public:
+    // NOLINTNEXTLINE(bugprone-throwing-static-initialization)
     static inline boost::asio::execution_context::id id;
 
     explicit PoolService(boost::asio::execution_context& owner) : service(owner) {}
