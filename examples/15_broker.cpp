@@ -1,21 +1,24 @@
 // A service broker: lists the clusters, waits for the cluster "shop", switches it over, sets a
 // parameter, and removes the stopped cluster "old".
-//     15_broker SOURCE [USER PASSWORD]
+//     [PATRONI_CTL_USERNAME=... PATRONI_CTL_PASSWORD=...] 15_broker SOURCE
 #include <patroni/maintenance.hpp>
 #include <patroni/monitor.hpp>
 
+#include <cstdlib>
 #include <iostream>
 
 using namespace std::chrono_literals;
 
 int main(int argc, char** argv) try {
-    if (argc != 2 && argc != 4) {
-        std::cerr << "usage: 15_broker SOURCE [USER PASSWORD]\n";
+    if (argc != 2) {
+        std::cerr << "usage: 15_broker SOURCE\n";
         return 2;
     }
+    const char* user = std::getenv("PATRONI_CTL_USERNAME");
+    const char* password = std::getenv("PATRONI_CTL_PASSWORD");
     patroni::MemberOptions login;
-    if (argc == 4) {
-        login = {.user = argv[2], .password = patroni::Secret(argv[3])};
+    if (user != nullptr && password != nullptr) {
+        login = {.user = user, .password = patroni::Secret(password)};
     }
     patroni::Monitor monitor{argv[1]};
     patroni::Maintenance maintenance{monitor, {.member = login}};

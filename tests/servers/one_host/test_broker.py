@@ -120,7 +120,8 @@ class Example:
         self.run_container(second)
         self.remove_container(old.members[0])
         source = f"http://{self.etcd.address}/v2/keys/{registrator.SERVICE}-8008"
-        result = subprocess.run([parts.built("15_broker"), source, "admin", "s3cret"], capture_output=True, text=True, timeout=300, check=False)
+        login = {"PATRONI_CTL_USERNAME": "admin", "PATRONI_CTL_PASSWORD": "s3cret"}
+        result = subprocess.run([parts.built("15_broker"), source], env=os.environ | login, capture_output=True, text=True, timeout=300, check=False)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         *found, _, _, switchover, setting, removal = result.stdout.splitlines()
         self.assertIn("shop", [re.fullmatch(r"found (\w+): \w+", line)[1] for line in found])
