@@ -91,8 +91,9 @@ class LiveTopology(LabTestCase):
             return {member.sql("SELECT pg_postmaster_start_time()") for member in self.cluster.members}
 
         before, drained = start_times(), self.cluster.replicas()[0]
-        ended = subprocess.run([parts.built("11_maintenance"), f"etcd3://{self.etcd.address}", "demo", drained.name, "admin", "s3cret"],
-                               capture_output=True, text=True, timeout=300, check=False)
+        login = {"PATRONI_CTL_USERNAME": "admin", "PATRONI_CTL_PASSWORD": "s3cret"}
+        ended = subprocess.run([parts.built("11_maintenance"), f"etcd3://{self.etcd.address}", "demo", drained.name],
+                               env=os.environ | login, capture_output=True, text=True, timeout=300, check=False)
         self.assertEqual(ended.returncode, 0, ended.stdout + ended.stderr)
         self.cluster.wait_until_healthy()
         self.assertEqual(before & start_times(), set())
