@@ -88,6 +88,7 @@ class Container:
         libraries = subprocess.run(["ldd", program], capture_output=True, text=True, check=True).stdout
         for library in map(pathlib.Path, re.findall(r"(/\S+) \(", libraries)):
             shutil.copy(library, self._directory(library.parent))
+        shutil.copy("/etc/ld.so.cache", self._directory("/etc"))  # The libstdc++ of GCC 16 can be in any directory.
 
     def _write(self, path, files):
         directory = self._directory(path)
