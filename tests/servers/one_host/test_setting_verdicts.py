@@ -108,10 +108,11 @@ class Verdicts:
     def disagreement(self, case, postgresql, is_accepted):
         plan = self.plan(postgresql)
         self.assertIn(plan.exit, (0, 1), plan)
-        if is_accepted and plan.exit == 1:
+        is_refused = plan.json["outcome"] is not None  # A dry run also exits with 1 for a serious warning.
+        if is_accepted and is_refused:
             return [f"refused, but PostgreSQL accepts {case!r}: {plan.json['outcome']['message']}"]
         is_warned = any("Check all members" in warning for warning in plan.json["warnings"])
-        return [f"accepted, but PostgreSQL refuses {case!r}"] if not is_accepted and plan.exit == 0 and not is_warned else []
+        return [f"accepted, but PostgreSQL refuses {case!r}"] if not is_accepted and not is_refused and not is_warned else []
 
     def test_pg_hba(self):
         """The server reads the file for its view, but keeps the rules that it has loaded."""
