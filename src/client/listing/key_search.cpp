@@ -3,10 +3,25 @@
 #include "base/cluster_name.hpp"
 #include "discovery/discover.hpp"
 #include "observe/dcs_contact.hpp"
+#include "observe/unlisted_leader.hpp"
 
 #include <algorithm>
 
 namespace patroni {
+namespace {
+
+bool is_old_patroni(const observe::Observation& seen) {
+    return seen.answer && !observe::has_cluster_route(*seen.answer);
+}
+
+bool needs_leader_key(const observe::Group& cluster, const Census& polled,
+                      const roster::Observations& observations) {
+    const auto is_old = [&](std::size_t index) { return is_old_patroni(observations[index]); };
+    return std::ranges::any_of(cluster.members, is_old) &&
+           observe::unlisted_leader(cluster, polled, observations);
+}
+
+}  // namespace
 
 std::vector<Seeds> stores_beside(Seeds registrator, std::string scope) {
     const bool is_etcd = registrator.registrator_options.registry == Seeds::Registry::etcd2;
@@ -21,21 +36,27 @@ std::vector<Seeds> stores_beside(Seeds registrator, std::string scope) {
 
 std::vector<Seeds> KeySearch::sources(const Seeds& registrator, const Census& polled,
                                       const roster::Observations& observations,
-                                      const std::vector<std::size_t>& members, bool needs_names) {
+                                      const std::vector<observe::Group>& clusters,
+                                      bool needs_names) {
     const auto earlier = std::exchange(sought_, {});
     std::set<std::string> scopes;  // An empty one: any.
-    for (const std::size_t index : members) {
-        const RosterEntry& member = polled.members[index];
-        const auto& response = observations[index].answer;
-        const bool lacks_name = response && !observe::has_cluster_route(*response) &&
-                                member.memory.patroni_name.empty();
-        if (!lacks_name && member.scope) {
-            continue;
+    for (const observe::Group& cluster : clusters) {
+        for (const std::size_t index : cluster.members) {
+            const RosterEntry& member = polled.members[index];
+            const auto& response = observations[index].answer;
+            const bool lacks_name =
+                is_old_patroni(observations[index]) && member.memory.patroni_name.empty();
+            if (!lacks_name && member.scope) {
+                continue;
+            }
+            const std::pair question(member.memory.key, response.has_value());
+            sought_.insert(question);
+            if (!earlier.contains(question) || (lacks_name && needs_names)) {
+                scopes.insert(member.scope.value_or(""));
+            }
         }
-        const std::pair question(member.memory.key, response.has_value());
-        sought_.insert(question);
-        if (!earlier.contains(question) || (lacks_name && needs_names)) {
-            scopes.insert(member.scope.value_or(""));
+        if (needs_leader_key(cluster, polled, observations)) {
+            scopes.insert(cluster.scope);
         }
     }
     if (scopes.empty()) {
@@ -45,7 +66,7 @@ std::vector<Seeds> KeySearch::sources(const Seeds& registrator, const Census& po
     if (scopes.contains("")) {
         stopped_.clear();
     } else {
-        all.resize(1);  // Only a name is missing, and such an old Patroni does not use the v3 API.
+        all.resize(1);  // Such an old Patroni does not use the v3 API.
     }
     return all;
 }

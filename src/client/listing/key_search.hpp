@@ -19,14 +19,15 @@ std::vector<Seeds> stores_beside(Seeds registrator, std::string scope);
 
 /// Patroni's own keys are often in the DCS that registrator writes to. They have the cluster of a
 /// silent container, and the names that Patroni before 1.6.1 does not report. This class decides
-/// when they are read: once for each container that lacks one of these facts.
+/// when they are read: once for each container that lacks one of these facts. Only they show the
+/// leader lock of such a Patroni, so they are read in every round while its holder is not listed.
 class KeySearch {
 public:
-    /// Returns the sources to read now. `members` are the indices of those that matter. A change
+    /// Returns the sources to read now. `clusters` are those that matter. A change
     /// `needs_names` enough to look in every round.
     std::vector<Seeds> sources(const Seeds& registrator, const Census& polled,
                                const roster::Observations& observations,
-                               const std::vector<std::size_t>& members, bool needs_names);
+                               const std::vector<observe::Group>& clusters, bool needs_names);
     void on_read(const Result<Discovery>& stored);
 
     /// True if a cluster without member keys is none of these. Any silent container can be its own.

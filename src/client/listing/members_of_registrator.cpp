@@ -97,12 +97,10 @@ void MembersOfRegistrator::search_keys(const Findings& found) {
     if (found.discovery.is_remembered || std::exchange(has_searched_keys_, true)) {
         return;
     }
-    std::vector<std::size_t> wanted;
-    for (const observe::Group& group : found.clusters()) {
-        if (is_wanted_(group.scope, group.system_identifier.value_or(""))) {
-            wanted.insert(wanted.end(), group.members.begin(), group.members.end());
-        }
-    }
+    std::vector<observe::Group> wanted = found.clusters();
+    std::erase_if(wanted, [this](const observe::Group& group) {
+        return !is_wanted_(group.scope, group.system_identifier.value_or(""));
+    });
     for (Seeds& source :
          keys_.sources(seeds(), found.discovery, found.observations, wanted, false)) {
         unread_keys_.push_back(std::make_shared<const Seeds>(std::move(source)));

@@ -234,16 +234,15 @@ void StatusRound::list_other_members() {
 
 void StatusRound::read_groups() {
     std::set<std::string> keys;
-    Indices wanted;
     const IsWantedCluster is_wanted = members_.wanted_clusters();
-    for (const auto& group : findings().clusters()) {
-        if (!is_wanted(group.scope, group.system_identifier.value_or(""))) {
-            continue;
-        }
+    std::vector<observe::Group> wanted = findings().clusters();
+    std::erase_if(wanted, [&](const observe::Group& group) {
+        return !is_wanted(group.scope, group.system_identifier.value_or(""));
+    });
+    for (const observe::Group& group : wanted) {
         const std::string key = group.scope + "/" + group.system_identifier.value_or("");
         keys.insert(key);
         read_cluster(key, group.members);
-        wanted.insert(wanted.end(), group.members.begin(), group.members.end());
     }
     std::erase_if(memory_->schedules, [&](const auto& one) { return !keys.contains(one.first); });
     if (seeds_.kind == Seeds::Kind::registrator) {
@@ -251,9 +250,9 @@ void StatusRound::read_groups() {
     }
 }
 
-void StatusRound::read_keys_of_patroni(const Indices& members) {
+void StatusRound::read_keys_of_patroni(const std::vector<observe::Group>& clusters) {
     for (Seeds& source : memory_->keys.sources(
-             seeds_, members_.discovery(), members_.observations(), members, uses_member_names_)) {
+             seeds_, members_.discovery(), members_.observations(), clusters, uses_member_names_)) {
         ++pending_;
         operations_.push_back(discovery::discover(
             dispatcher_.http(), {std::move(source), nullptr, part_of(deadline_, 90)},

@@ -92,7 +92,7 @@ private:
     void read_clusters();
     void list_other_members();
     void read_groups();
-    void read_keys_of_patroni(const Indices& members);
+    void read_keys_of_patroni(const std::vector<observe::Group>& clusters);
     Findings findings();
     roster::Members known_siblings(const Indices& members) const;
     void read_seed_details();

@@ -72,6 +72,33 @@ TEST_F(ContainersOfOldPatroni, AFailoverNeedsAListedPrimaryIfTheLockIsUnknown) {
     EXPECT_FALSE(plan_failover(false).refusal);
 }
 
+/// Patroni's keys are in the etcd of registrator.
+class OldContainersBesideTheirKeys : public ListedContainers {
+protected:
+    OldContainersBesideTheirKeys()
+        : ListedContainers({.patroni_version = "0.90", .store = SimulatedStore::etcd2}) {
+        list("pg2");
+        list("pg3");
+    }
+};
+
+TEST_F(OldContainersBesideTheirKeys, AnUnlistedLeaderIsNoOutage) {
+    const ClusterStatus now = status();
+    EXPECT_EQ(now.verdict, Verdict::unknown);
+    EXPECT_THAT(now.problems, ::testing::Contains(::testing::Field(
+                                  &ClusterProblem::message, HasSubstr("does not list pg1"))));
+}
+
+TEST_F(OldContainersBesideTheirKeys, TheLockOfAnUnlistedLeaderIsReadUntilItExpires) {
+    sim_.tags("pg2", Value::object({{"nofailover", true}}));
+    sim_.tags("pg3", Value::object({{"nofailover", true}}));
+    Client client(seeds_);
+    ASSERT_EQ(client.status(30s).clusters.at(0).verdict, Verdict::unknown);
+    sim_.kill("pg1");
+    sim_.advance(60s);
+    EXPECT_EQ(client.status(30s).clusters.at(0).verdict, Verdict::no_leader);
+}
+
 TEST_F(ListedContainers, TheFirstLeaderMayStillAcceptWrites) {
     sim_.register_in_etcd("pg");
     lose_patroni_of("pg1");

@@ -3,6 +3,7 @@
 #include "base/redirect.hpp"
 #include "base/text.hpp"
 #include "observe/member_kind.hpp"
+#include "observe/unlisted_leader.hpp"
 
 #include <algorithm>
 
@@ -82,6 +83,10 @@ std::string why_view_is_partial(const ClusterStatus& cluster,
     }
     if (const RosterEntry* member = find_unplaced_leader(source, group)) {
         return member->display_name() + " may belong to this cluster";
+    }
+    if (const auto leader =
+            observe::unlisted_leader(group, source.census(), source.observations())) {
+        return "the source does not list " + *leader + ", the last known leader";
     }
     if (are_all_streaming(cluster)) {
         return "all are streaming, so the source probably does not list the primary";
