@@ -14,8 +14,12 @@ using patroni::WallTime;
 using patroni::codec::array_of;
 using patroni::codec::or_null;
 
+/// Increase it with each new field, event or question that a package needs.
+constexpr std::int64_t k_protocol_revision = 1;
+
 Value line(std::string_view event, WallTime at) {
     return Value::object({{"format", "patroni.follow/1"},
+                          {"revision", k_protocol_revision},
                           {"event", event},
                           {"at", patroni::to_iso(at)},
                           {"id", {}},

@@ -89,6 +89,12 @@ TEST_F(FollowerTest, ClearsConnectionsBeforeItPrintsTheNextPrimary) {
     EXPECT_NE(text_field(writable, "member"), old);
 }
 
+TEST_F(FollowerTest, PrintsItsRevisionBeforeAnyQuestion) {
+    const Value alive = next("alive");
+    EXPECT_EQ(alive, lines_.front());
+    EXPECT_EQ(natural_field(alive, "revision"), 1U);
+}
+
 TEST_F(FollowerTest, PrintsTheWritePermissionBeforeTheFirstPrimary) {
     sim_.stop_time();
     sim_.put(patroni::SimulatedStore::etcd3, "/service/demo/config",
