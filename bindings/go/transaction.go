@@ -19,14 +19,17 @@ type TransactionOptions struct {
 // RunTransaction calls work in a transaction, and commits it if work returns nil. After an error or a panic, it rolls back.
 //
 // It repeats the transaction after a serialization failure or a deadlock, and if the connection or the primary is lost before the commit. So work
-// must have no effect outside of the transaction, and must neither commit nor roll back. Pass ctx to its statements, and wrap their errors with %w.
+// must have no effect outside of the transaction, and must neither commit nor roll back. Wrap the errors of its statements with %w.
+//
+// work gets a context that is derived from ctx. Pass it to everything that work calls. If another RunTransaction with that context has committed on
+// a primary, work is not repeated, and OutcomeIsUnknown is true instead of ErrorIsRetryable.
 //
 // Just before COMMIT, it checks Watcher.MayWrite, so a program that was frozen does not commit on a former primary.
 //
 // It never repeats a commit whose outcome is unknown. OutcomeIsUnknown is true for that error, for SQLSTATE 40003 and 08007 from any statement, and
-// if work has ended the transaction itself. After any other error, nothing was committed, and ErrorIsRetryable reports whether a later call can
-// succeed. Use errors.Is and errors.As for the cause.
-func RunTransaction(ctx context.Context, db *sql.DB, options TransactionOptions, work func(*sql.Tx) error) error {
+// if work has ended the transaction itself. After any other error, the transaction was not committed, and ErrorIsRetryable reports whether a later
+// call can succeed. Use errors.Is and errors.As for the cause.
+func RunTransaction(ctx context.Context, db *sql.DB, options TransactionOptions, work func(context.Context, *sql.Tx) error) error {
 	acquire := func(ctx context.Context) (transaction.Session[*sql.Tx], error) {
 		connection, err := db.Conn(ctx)
 		return &sqlSession{conn: connection, options: sql.TxOptions{Isolation: options.Isolation, ReadOnly: options.ReadOnly}}, err
@@ -58,6 +61,10 @@ func (s *sqlSession) Begin(ctx context.Context) (tx *sql.Tx, err error) {
 		return nil, ctx.Err()
 	}
 	return s.tx, err
+}
+
+func (s *sqlSession) IsForWrites() bool {
+	return !s.options.ReadOnly && (s.own == nil || s.own.selection.pool.isForWrites)
 }
 
 func (s *sqlSession) State() (status byte, isClosed bool) {

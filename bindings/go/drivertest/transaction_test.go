@@ -25,6 +25,7 @@ var openPgx = new(stdlib.Driver).OpenConnector
 
 // tx is a transaction of any driver.
 type tx struct {
+	ctx    context.Context // The argument of the function.
 	exec   execute
 	commit func() error
 }
@@ -44,9 +45,9 @@ var adapters = map[string]func(*testing.T, *patroni.Watcher, string, ...patroni.
 		pool := openPgxpool(t, watcher, dsn, patroni.Primary, options...)
 		return adapter{
 			run: func(ctx context.Context, attempts uint, work func(tx) error) error {
-				return pgxhook.RunTransaction(ctx, pool, pgxhook.TransactionOptions{MaxAttempts: attempts}, func(inner pgx.Tx) error {
+				return pgxhook.RunTransaction(ctx, pool, pgxhook.TransactionOptions{MaxAttempts: attempts}, func(ctx context.Context, inner pgx.Tx) error {
 					exec := func(ctx context.Context, query string) error { return errorOf(inner.Exec(ctx, query)) }
-					return work(tx{exec, func() error { return inner.Commit(ctx) }})
+					return work(tx{ctx, exec, func() error { return inner.Commit(ctx) }})
 				})
 			},
 			exec: func(ctx context.Context, query string) error { return errorOf(pool.Exec(ctx, query)) },
@@ -79,8 +80,8 @@ func sqlAdapter(t *testing.T, connector driver.Connector) adapter {
 	t.Cleanup(func() { db.Close() })
 	return adapter{
 		run: func(ctx context.Context, attempts uint, work func(tx) error) error {
-			return patroni.RunTransaction(ctx, db, patroni.TransactionOptions{MaxAttempts: attempts}, func(inner *sql.Tx) error {
-				return work(tx{func(ctx context.Context, query string) error { return errorOf(inner.ExecContext(ctx, query)) }, inner.Commit})
+			return patroni.RunTransaction(ctx, db, patroni.TransactionOptions{MaxAttempts: attempts}, func(ctx context.Context, inner *sql.Tx) error {
+				return work(tx{ctx, func(ctx context.Context, query string) error { return errorOf(inner.ExecContext(ctx, query)) }, inner.Commit})
 			})
 		},
 		exec: func(ctx context.Context, query string) error { return errorOf(db.ExecContext(ctx, query)) },
@@ -194,11 +195,62 @@ func TestAFunctionWithACommitStatementIsNotRepeated(t *testing.T) {
 	}
 }
 
+func TestAFunctionThatHasCommittedAnotherTransactionIsNotRepeated(t *testing.T) {
+	succeed, fail := func(tx) error { return nil }, func(tx) error { return errors.New("out of stock") }
+	primary, replica := serve(t), serve(t)
+	watcher := watch(t, primary, replica)
+	replica.fail("insert", 0, "", "") // It now accepts COMMIT.
+	readOnly := func(target patroni.Target, isReadOnly bool) func(context.Context) error {
+		db := sql.OpenDB(must(patroni.NewConnector(watcher, openPgx, simpleDSN, target)))
+		t.Cleanup(func() { db.Close() })
+		pool, forPgx := openPgxpool(t, watcher, simpleDSN, target), pgxhook.TransactionOptions{}
+		if isReadOnly {
+			forPgx.AccessMode = pgx.ReadOnly
+		}
+		return func(ctx context.Context) error {
+			return errors.Join(
+				patroni.RunTransaction(ctx, db, patroni.TransactionOptions{ReadOnly: isReadOnly}, func(context.Context, *sql.Tx) error { return nil }),
+				pgxhook.RunTransaction(ctx, pool, forPgx, func(context.Context, pgx.Tx) error { return nil }))
+		}
+	}
+	for name, open := range adapters {
+		pool, shared := open(t, watcher, simpleDSN), within(t, time.Minute)
+		for _, one := range []struct {
+			name          string
+			call          func(context.Context) error
+			inner, result string
+		}{
+			{"committed", func(ctx context.Context) error { return pool.run(ctx, 0, succeed) }, "committed", "unknown after 1"},
+			{"unknown", func(ctx context.Context) error { return pool.run(ctx, 0, func(tx tx) error { return tx.commit() }) }, "unknown", "unknown after 1"},
+			{"two levels down", func(ctx context.Context) error {
+				return pool.run(ctx, 0, func(tx tx) error { return errors.Join(pool.run(tx.ctx, 0, succeed), fail(tx)) })
+			}, "failed", "unknown after 1"},
+			{"rolled back", func(ctx context.Context) error { return pool.run(ctx, 0, fail) }, "failed", "committed after 2"},
+			{"read-only", readOnly(patroni.Primary, true), "committed", "committed after 2"},
+			{"on a replica", readOnly(patroni.Replica, false), "committed", "committed after 2"},
+			{"of another caller", func(context.Context) error { return pool.run(shared, 0, succeed) }, "committed", "committed after 2"},
+		} {
+			primary.fail("insert", 1, "40001", "ERROR")
+			runs := 0
+			err := pool.run(shared, 0, func(tx tx) error {
+				runs++
+				if err := one.call(tx.ctx); outcome(err) != one.inner {
+					t.Errorf("%s, %s: the inner call: %v", name, one.name, err)
+				}
+				return tx.exec(tx.ctx, "insert")
+			})
+			if got := fmt.Sprint(outcome(err), " after ", runs); got != one.result {
+				t.Errorf("%s, %s: %s instead of %s: %v", name, one.name, got, one.result, err)
+			}
+		}
+	}
+}
+
 func TestACommitThatHasStoppedWaitingForItsStandbyIsUnknown(t *testing.T) {
 	pool := openPgxpool(t, watch(t, serve(t)), simpleDSN, patroni.Primary)
 	for _, one := range [][2]string{{"skipping", "unknown"}, {"other", "committed"}} {
 		options := pgxhook.TransactionOptions{TxOptions: pgx.TxOptions{CommitQuery: one[0]}}
-		if err := pgxhook.RunTransaction(t.Context(), pool, options, func(pgx.Tx) error { return nil }); outcome(err) != one[1] {
+		if err := pgxhook.RunTransaction(t.Context(), pool, options, func(context.Context, pgx.Tx) error { return nil }); outcome(err) != one[1] {
 			t.Errorf("%s: %v", one[0], err)
 		}
 	}
@@ -310,8 +362,8 @@ func TestTransactionHazards(t *testing.T) {
 	}
 	t.Run("open rows", func(t *testing.T) {
 		pool := openPgxpool(t, l.watcher, dsn, patroni.Primary)
-		err := pgxhook.RunTransaction(t.Context(), pool, pgxhook.TransactionOptions{}, func(tx pgx.Tx) error {
-			return errorOf(tx.Query(t.Context(), "SELECT 1"))
+		err := pgxhook.RunTransaction(t.Context(), pool, pgxhook.TransactionOptions{}, func(ctx context.Context, tx pgx.Tx) error {
+			return errorOf(tx.Query(ctx, "SELECT 1"))
 		})
 		expectClass(t, "open rows", err, false, false)
 	})
@@ -321,8 +373,8 @@ func TestTransactionHazards(t *testing.T) {
 		forPgx := pgxhook.TransactionOptions{TxOptions: pgx.TxOptions{IsoLevel: pgx.Serializable, AccessMode: pgx.ReadOnly}}
 		db, pool := openSQL(t, l, pq.NewConnector, dsn), openPgxpool(t, l.watcher, dsn, patroni.Primary)
 		if err := errors.Join(
-			patroni.RunTransaction(t.Context(), db, forSQL, func(tx *sql.Tx) error { return errorOf(tx.Exec(check)) }),
-			pgxhook.RunTransaction(t.Context(), pool, forPgx, func(tx pgx.Tx) error { return errorOf(tx.Exec(t.Context(), check)) }),
+			patroni.RunTransaction(t.Context(), db, forSQL, func(ctx context.Context, tx *sql.Tx) error { return errorOf(tx.ExecContext(ctx, check)) }),
+			pgxhook.RunTransaction(t.Context(), pool, forPgx, func(ctx context.Context, tx pgx.Tx) error { return errorOf(tx.Exec(ctx, check)) }),
 		); err != nil {
 			t.Error(err)
 		}

@@ -20,7 +20,7 @@ type TransactionOptions struct {
 
 // RunTransaction is patroni.RunTransaction for pgxpool. It repeats a transaction that has certainly failed, and never a commit whose outcome is
 // unknown. work must have no effect outside of the transaction, and must neither commit nor roll back. It can use tx.Begin for a savepoint.
-func RunTransaction(ctx context.Context, pool *pgxpool.Pool, options TransactionOptions, work func(pgx.Tx) error) error {
+func RunTransaction(ctx context.Context, pool *pgxpool.Pool, options TransactionOptions, work func(context.Context, pgx.Tx) error) error {
 	acquire := func(ctx context.Context) (transaction.Session[pgx.Tx], error) {
 		conn, err := pool.Acquire(asCaller(ctx))
 		return &poolSession{conn: conn, options: options.TxOptions}, err
@@ -45,6 +45,11 @@ type poolSession struct {
 func (s *poolSession) Begin(ctx context.Context) (tx pgx.Tx, err error) {
 	s.tx, err = s.conn.BeginTx(ctx, s.options)
 	return watchedTx{s.tx, s}, err
+}
+
+func (s *poolSession) IsForWrites() bool {
+	own := sessionOf(s.conn.Conn())
+	return s.options.AccessMode != pgx.ReadOnly && (own == nil || own.isForWrites)
 }
 
 func (s *poolSession) HasOwnCommit() bool { return s.hasOwnCommit }

@@ -17,6 +17,7 @@ type Error struct {
 
 	cause            error
 	isWorthRepeating bool // Within the same call.
+	hasInnerCommit   bool // It was rolled back, but its function has run another transaction that may be committed.
 	attempts         uint
 }
 
@@ -39,6 +40,9 @@ func (e *Error) Unwrap() error { return e.cause }
 
 func (e *Error) Error() string {
 	switch {
+	case e.hasInnerCommit:
+		return "patroni: the transaction was rolled back, but its function has run another transaction, which may be committed. " +
+			"Look for its changes on the primary before you repeat the function: " + e.cause.Error()
 	case e.Outcome == Unknown:
 		return "patroni: the transaction may be committed. Look for its changes on the primary before you repeat it: " + e.cause.Error()
 	case e.attempts > 1:

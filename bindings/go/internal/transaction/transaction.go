@@ -32,6 +32,8 @@ const (
 // Session is one connection of a pool, for one attempt.
 type Session[Tx any] interface {
 	Begin(context.Context) (Tx, error)
+	// IsForWrites is false for a read-only transaction, and in a pool for another target than the primary.
+	IsForWrites() bool
 	// State sends nothing. status is the last one that the server has reported, or 0 if the driver hides it.
 	State() (status byte, isClosed bool)
 	// HasOwnCommit is true after a statement for which HasCommit is. State does not show one without a response, or one that begins a transaction.
@@ -63,17 +65,20 @@ type Loop[Tx any] struct {
 }
 
 // Run repeats work until it is committed, or must not be repeated.
-func (l Loop[Tx]) Run(ctx context.Context, work func(Tx) error) error {
+func (l Loop[Tx]) Run(ctx context.Context, work func(context.Context, Tx) error) error {
 	if l.MaxAttempts == 0 {
 		l.MaxAttempts = defaultAttempts
 	}
+	ctx, own := beginCall(ctx)
 	for attempt, pause := uint(1), firstPause; ; attempt, pause = attempt+1, min(2*pause, maxPause) {
-		failure := l.attempt(ctx, work)
+		failure := l.attempt(ctx, own, work)
 		switch {
 		case failure == nil:
 			return nil
 		case failure.Outcome == Failed && !l.ErrorIsRetryable(failure.cause) && !l.OutcomeIsUnknown(failure.cause) && ctx.Err() == nil:
 			return failure.cause // Unchanged, so that the program can compare it.
+		case failure.Outcome == Retryable && own.hasInnerCommit.Load():
+			return &Error{Outcome: Unknown, cause: failure.cause, hasInnerCommit: true}
 		case !failure.isWorthRepeating || attempt >= l.MaxAttempts || !sleep(ctx, pause):
 			failure.attempts = attempt
 			if ctx.Err() != nil && !errors.Is(failure.cause, ctx.Err()) { // lib/pq reports only the cancelled statement.
@@ -94,7 +99,7 @@ func sleep(ctx context.Context, most time.Duration) bool {
 }
 
 // attempt returns nil after a confirmed commit.
-func (l Loop[Tx]) attempt(ctx context.Context, work func(Tx) error) *Error {
+func (l Loop[Tx]) attempt(ctx context.Context, own *call, work func(context.Context, Tx) error) (failure *Error) {
 	session, err := l.Acquire(ctx)
 	if err != nil { // The pool has already waited, unless the server has rejected the login.
 		return l.notBegun(err, isNoLogin(stateOf(err)) || l.IsFailedLogin != nil && l.IsFailedLogin(err))
@@ -109,8 +114,12 @@ func (l Loop[Tx]) attempt(ctx context.Context, work func(Tx) error) *Error {
 		if !hasReturned { // A panic, or runtime.Goexit.
 			_ = rollBack(ctx, session)
 		}
+		mayBeCommitted := hasReturned && (failure == nil || failure.Outcome == Unknown) || session.HasOwnCommit()
+		if mayBeCommitted && session.IsForWrites() {
+			own.noteCommit()
+		}
 	}()
-	err = work(tx)
+	err = work(ctx, tx)
 	hasReturned = true
 
 	switch status, isClosed := session.State(); {
