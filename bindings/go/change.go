@@ -154,7 +154,7 @@ func (w *Watcher) apply(ctx context.Context, r request) (*ChangeResult, error) {
 	case answer.Failure != nil:
 		return nil, answer.Failure
 	case answer.Result == nil:
-		return nil, olderPatctlError(MayHaveBeenSent)
+		return nil, &Error{Kind: ErrProtocol, Message: "patctl follow returned no result. Check the cluster", Delivery: MayHaveBeenSent}
 	}
 	return answer.Result, nil
 }

@@ -12,7 +12,7 @@ import (
 const observingPatctl = `#!/bin/sh
 echo '` + current + `'
 while read -r line && echo "$line" | grep observe >>"$0.log"; do
-	echo '{"format":"patroni.follow/1","event":"answer","id":0,"answer":{}}'
+	echo '{"format":"patroni.follow/1","revision":1,"event":"answer","id":0,"answer":{}}'
 done
 `
 

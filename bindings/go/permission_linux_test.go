@@ -27,14 +27,14 @@ func TestMayWriteHandlesWaitingLinesFirst(t *testing.T) {
 		handled <- struct{}{}
 	})
 	hour := 3600.0
-	_ = json.NewEncoder(writer).Encode(line{Format: format, Event: "alive", At: time.Now(), WritePermission: &hour})
+	_ = json.NewEncoder(writer).Encode(line{Format: format, Revision: revision, Event: "alive", At: time.Now(), WritePermission: &hour})
 	<-handled
 
 	selection := Selection{Generation: 1, Scope: "demo", Member: Member{Name: "pg1"}, pool: poolKey{clusterKey: keyOf("demo", nil), isForWrites: true}}
 	selection.cluster, selection.permit = w.lifetimeOf("demo"), w.permission.onSelected(selection.pool.clusterKey)
 	var isCut atomic.Bool
 	defer w.OnCut(selection, func() { isCut.Store(true) })()
-	_ = json.NewEncoder(writer).Encode(line{Format: format, Event: "writable", Scope: "demo", Cluster: &Cluster{Writable: "pg2"}})
+	_ = json.NewEncoder(writer).Encode(line{Format: format, Revision: revision, Event: "writable", Scope: "demo", Cluster: &Cluster{Writable: "pg2"}})
 	if w.MayWrite(selection) && !isCut.Load() {
 		t.Error("the commit would go to the former primary")
 	}

@@ -1,7 +1,6 @@
 package patroni
 
 import (
-	"errors"
 	"net"
 	"testing"
 	"time"
@@ -85,12 +84,5 @@ func TestOnlyTheExpectedIdentifierNeedsNoQuestion(t *testing.T) {
 		if asked := w.lastID.Load() - before; err != nil || asked != expected {
 			t.Errorf("%q: %d questions, %v", identifier, asked, err)
 		}
-	}
-}
-
-func TestPatctlWithoutReuseIsRefused(t *testing.T) {
-	_, err := parseLine([]byte(`{"format":"patroni.follow/1","event":"answer","id":1,"error":{"kind":"config","message":"\"reuse\" is not a field here"}}`))
-	if err == nil || !errors.Is(err, ErrProtocol) {
-		t.Error(err)
 	}
 }

@@ -33,7 +33,6 @@ type process struct {
 	maxSilence time.Duration // Without output for this time, the program counts as hung.
 	requests   chan request
 	ended      chan struct{} // Closed when there are no more responses.
-	refusal    *Error        // Why a patctl of another release was ended, or nil. Read it only after the end.
 	isSilent   atomic.Bool   // There was no output since this was set.
 	inbox      *socket.Inbox // Its output. It is set before the first line.
 
@@ -146,9 +145,6 @@ func (p *process) read(output io.Reader, handle func(line), end context.CancelCa
 		p.isSilent.Store(false)
 		received, wrong := parseLine(lines.Bytes())
 		if wrong != nil {
-			if wrong.isLasting {
-				p.refusal = wrong
-			}
 			end(wrong)
 			return wrong
 		}

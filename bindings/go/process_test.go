@@ -30,8 +30,8 @@ func TestMain(m *testing.M) {
 }
 
 const (
-	alive   = `{"format":"patroni.follow/1","event":"alive","at":"2030-01-31T03:00:00Z"}`
-	current = `{"format":"patroni.follow/1","event":"current","at":"2030-01-31T03:00:00Z","scope":"demo","cluster":{"writable":"pg1"}}`
+	alive   = `{"format":"patroni.follow/1","revision":1,"event":"alive","at":"2030-01-31T03:00:00Z"}`
+	current = `{"format":"patroni.follow/1","revision":1,"event":"current","at":"2030-01-31T03:00:00Z","scope":"demo","cluster":{"writable":"pg1"}}`
 )
 
 func fake(how string) {

@@ -6,22 +6,26 @@ import (
 	"time"
 )
 
-const format = "patroni.follow/1"
+const (
+	format   = "patroni.follow/1"
+	revision = 1 // The oldest one that has all fields and questions which this package uses.
+)
 
 // line is a line of the output of `patctl follow`: docs/schema/follow-1.json.
 type line struct {
-	Format  string          `json:"format"`
-	Event   string          `json:"event"`
-	At      time.Time       `json:"at"`
-	ID      *uint64         `json:"id"`
-	Scope   string          `json:"scope"`
-	Group   *int            `json:"group"`
-	Member  string          `json:"member"`
-	Why     string          `json:"why"`
-	Cluster *Cluster        `json:"cluster"`
-	Clear   *clearing       `json:"clear"`
-	Answer  json.RawMessage `json:"answer"`
-	Error   *Error          `json:"error"`
+	Format   string          `json:"format"`
+	Revision int             `json:"revision"`
+	Event    string          `json:"event"`
+	At       time.Time       `json:"at"`
+	ID       *uint64         `json:"id"`
+	Scope    string          `json:"scope"`
+	Group    *int            `json:"group"`
+	Member   string          `json:"member"`
+	Why      string          `json:"why"`
+	Cluster  *Cluster        `json:"cluster"`
+	Clear    *clearing       `json:"clear"`
+	Answer   json.RawMessage `json:"answer"`
+	Error    *Error          `json:"error"`
 
 	IsLasting       bool     `json:"is_lasting"`
 	WritePermission *float64 `json:"write_permission"` // Seconds.

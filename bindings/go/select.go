@@ -221,16 +221,13 @@ func (w *Watcher) selectOnce(ctx context.Context, r request) (Selection, error) 
 		SystemIdentifier string `json:"system_identifier"`
 		LastGeneration   uint64 `json:"last_generation"`
 	}
-	if err := json.Unmarshal(answer.Answer, &selected); err != nil || selected.Postgres.Host == "" {
+	if err := json.Unmarshal(answer.Answer, &selected); err != nil || selected.Postgres.Host == "" || selected.Address.Host == "" {
 		return Selection{}, &Error{Kind: ErrProtocol, Message: "patctl follow returned no address", Delivery: Answered}
 	}
 	if w.isOtherCluster(selected.Scope) {
 		return Selection{}, w.otherClusterError(selected.Scope)
 	}
 	address := selected.Address
-	if address.Host == "" {
-		return Selection{}, olderPatctlError(NotSent)
-	}
 	return Selection{
 		Host: address.Host, Port: address.Port, IP: address.IP, Generation: selected.Generation, Member: selected.Member,
 		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), r.Target == Primary, selected.Postgres.Address},

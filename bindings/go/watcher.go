@@ -270,7 +270,8 @@ func (w *Watcher) notifyChanged() {
 	w.changed = make(chan struct{})
 }
 
-// running waits for a process that responds. At the start of the Watcher, it waits only for the first one, and returns its error.
+// running waits for a process that responds. At the start of the Watcher, it waits only for the first one, and returns its error. It does not
+// wait for the replacement of a patctl of another release.
 func (w *Watcher) running(ctx context.Context, isStart bool) (*process, error) {
 	for {
 		w.mu.Lock()
@@ -279,7 +280,7 @@ func (w *Watcher) running(ctx context.Context, isStart bool) (*process, error) {
 		if process != nil && lastErr == nil && !process.hasEnded() {
 			return process, nil
 		}
-		if isStart && lastErr != nil {
+		if failure, isOwn := lastErr.(*Error); isStart && lastErr != nil || isOwn && failure.isLasting {
 			return nil, lastErr
 		}
 		select {
@@ -319,12 +320,6 @@ func (w *Watcher) ask(ctx context.Context, r request, canRepeat bool) (line, uin
 			return answer, process.number, err
 		case w.life.Err() != nil:
 			return line{}, 0, &Error{Kind: ErrClosed, Message: errClosed.Message, Delivery: MayHaveBeenSent}
-		case process.refusal != nil:
-			refusal := *process.refusal
-			if !canRepeat {
-				refusal.Delivery = MayHaveBeenSent
-			}
-			return line{}, 0, &refusal
 		case !canRepeat:
 			return line{}, 0, &Error{Kind: ErrReset, Message: "patctl follow exited before its response", Delivery: MayHaveBeenSent}
 		}

@@ -30,7 +30,7 @@ func TestMain(m *testing.M) {
 func follow(members []string) {
 	var mu sync.Mutex
 	send := func(event string, fields map[string]any) {
-		line := map[string]any{"format": "patroni.follow/1", "event": event, "at": time.Now(), "scope": "demo"}
+		line := map[string]any{"format": "patroni.follow/1", "revision": 1, "event": event, "at": time.Now(), "scope": "demo"}
 		for name, value := range fields {
 			line[name] = value
 		}

@@ -53,7 +53,7 @@ type client struct {
 
 // send ignores errors, because serve notices a closed connection.
 func (to *client) send(event string, line fields) {
-	line["format"], line["event"], line["at"] = "patroni.follow/1", event, time.Now().UTC()
+	line["format"], line["revision"], line["event"], line["at"] = "patroni.follow/1", 1, event, time.Now().UTC()
 	_ = to.output.Encode(line)
 }
 

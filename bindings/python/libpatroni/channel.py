@@ -21,6 +21,8 @@ from .greenlets import are_threads_greenlets, halt_if_inherited, refuse_eventlet
 #: Seconds without output after which patctl counts as hung. It prints a line at least every five seconds.
 SILENCE_LIMIT = 15.0
 FORMAT = "patroni.follow/1"
+#: The oldest one that has all fields and questions which this package uses.
+REVISION = 1
 LONGEST_LINE = 256 * 1024 * 1024
 #: The start of a source that is the socket of a shared `patctl follow`.
 UNIX = "unix:"

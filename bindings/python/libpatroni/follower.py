@@ -71,6 +71,8 @@ class Follower:
         self._thread: threading.Thread | None = None
         self._checks_links = False
         self._channel: Channel | None = None
+        #: The first line of the last process has shown a suitable release. Requests wait until then.
+        self._is_accepted = False
         self._requests: dict[int, Request[Any]] = {}
         self._last_id = 0
         self._has_started = threading.Event()
@@ -172,7 +174,7 @@ class Follower:
             self._last_id += 1
             number = self._last_id
             self._requests[number] = request
-            if self._channel:
+            if self._channel and self._is_accepted:
                 self._channel.send(request.line(number))
         request.future.add_done_callback(lambda _: self._forget(number))
         return request.future
@@ -387,10 +389,12 @@ class Follower:
                     self._rejection = error.message
             self._has_started.set()
             self._fail_requests(lambda request: bool(self._rejection) or (request.is_sent and not request.is_repeatable), error)
+            if not self._is_accepted:  # A change has no time limit, and the next start can fail as well.
+                self._fail_requests(lambda request: not request.is_repeatable, PatroniError(error.message, error.kind))
 
     def _follow(self) -> PatroniError:
         """Runs one conversation until its end. Returns the reason for its end."""
-        process = os.getpid()
+        process, self._is_accepted = os.getpid(), False
         try:
             channel = self._open_channel()
         except PatroniError as error:
@@ -402,6 +406,8 @@ class Follower:
         try:
             for line in channel.lines():
                 self._handle(json.loads(line))
+                if not self._is_accepted:
+                    self._accept(channel)
         except ConfigurationError as error:
             return error
         except Unresponsive:
@@ -430,10 +436,14 @@ class Follower:
         with self._lock:
             self._channel = channel
             self._send_observe()
-            for number, request in self._requests.items():
-                channel.send(request.line(number))
             if self._closing.is_set():
                 channel.stop()
+
+    def _accept(self, channel: Channel) -> None:
+        with self._lock:
+            self._is_accepted = True
+            for number, request in self._requests.items():
+                channel.send(request.line(number))
 
     def _handle(self, line: Mapping[str, Any]) -> None:
         check_line(self.name, line)

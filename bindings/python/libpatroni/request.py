@@ -9,7 +9,6 @@ from concurrent.futures import Future
 from typing import Any
 
 from .errors import PatroniError
-from .release import older_patctl_error
 from .retry import mark
 
 
@@ -51,8 +50,7 @@ class Request[T]:
         try:
             self.future.set_result(self._read(self.response))
         except KeyError as missing:
-            older = older_patctl_error("answered" if self.is_repeatable else "may_have_been_sent")
-            older.__cause__ = missing
-            self.future.set_exception(older)
+            self.future.set_exception(PatroniError(f"the answer of patctl has no field {missing}", "decode",
+                                                   "answered" if self.is_repeatable else "may_have_been_sent"))
         except Exception as failure:  # noqa: BLE001  The caller gets it from the future.
             self.future.set_exception(failure)

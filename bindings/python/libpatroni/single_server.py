@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
 from typing import Any, get_args
 
-from .channel import FORMAT, Channel
+from .channel import FORMAT, REVISION, Channel
 from .errors import ConfigurationError, PatroniError
 from .model import Cluster, HostPort, Member
 from .options import Target
@@ -78,7 +78,7 @@ class SingleServer(Channel):
         raise PatroniError(f"{self._member.name} is a single server without Patroni. Use a cluster as the source", "unsupported")
 
     def _put(self, event: str, **fields: Any) -> None:
-        line = {"format": FORMAT, "event": event, "at": _now(), "scope": self._scope,
+        line = {"format": FORMAT, "revision": REVISION, "event": event, "at": _now(), "scope": self._scope,
                 **dict.fromkeys(("id", "group", "member", "why", "cluster", "answer", "error")), **fields}
         self._lines.put(json.dumps(line, default=dataclasses.asdict).encode())
 

@@ -22,7 +22,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, Self, get_args
 
-from .channel import FORMAT, UNIX
+from .channel import FORMAT, REVISION, UNIX
 from .errors import PatroniError
 from .follower import followers_of
 from .model import Cluster, HostPort, Member
@@ -52,7 +52,7 @@ class Client:
 
     def send(self, event: str, **fields: Any) -> None:
         """Sends one line. An error is ignored, because the next read shows it."""
-        line = {"format": FORMAT, "event": event, "at": datetime.now(UTC).isoformat(timespec="milliseconds"),
+        line = {"format": FORMAT, "revision": REVISION, "event": event, "at": datetime.now(UTC).isoformat(timespec="milliseconds"),
                 **dict.fromkeys(("id", "scope", "group", "member", "why", "cluster", "clear", "answer", "error")), **fields}
         with contextlib.suppress(OSError):
             self.connection.sendall(json.dumps(line, default=dataclasses.asdict).encode() + b"\n")

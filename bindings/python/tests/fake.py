@@ -22,6 +22,14 @@ STARTS = len(pathlib.Path(os.environ["FAKE_LOG"]).read_text().split())
 if KIND == "rejects_arguments":
     print("patctl: config: no such scheme", file=sys.stderr)
     sys.exit(2)
+if KIND == "older" or (KIND == "downgraded" and STARTS > 1):
+    os.set_blocking(0, False)
+    time.sleep(0.2)
+    pathlib.Path(os.environ["FAKE_LOG"] + ".input").write_bytes(sys.stdin.buffer.read() or b"")
+else:
+    EMPTY["revision"] = 1000
+if KIND == "never_starts":
+    sys.exit(3)
 if KIND.startswith("format_"):
     EMPTY["format"] = "patroni.follow/" + KIND.removeprefix("format_")
 if KIND == "invalid_output":
@@ -33,10 +41,7 @@ if KIND == "hangs":
 postgres = {"host": "127.0.0.1", "port": int(os.environ.get("FAKE_PORT", "5432"))}
 if "FAKE_POD" in os.environ:
     postgres |= {"host": os.environ["FAKE_POD"], "ip": "127.0.0.1"}
-member = {"name": f"pg{STARTS}", "postgres": postgres, "writable": True, "lag_seconds_at_least": 0, "new_field": 1}
-if KIND == "older":
-    del member["lag_seconds_at_least"]
-    next(line for line in sys.stdin if "observe" not in line)  # The first member is found after a request has arrived.
+member = {"name": f"pg{STARTS}", "postgres": postgres, "writable": True, "new_field": 1}
 cluster = {"kind": "with_leader", "writable": member["name"], "members": [member], "new_field": [1]}
 send(event="current", scope="demo", cluster=cluster, new_field={})
 send(event="unknown_event", scope="demo")
@@ -49,11 +54,9 @@ for line in sys.stdin:
         if KIND == "always_crashes":
             os._exit(3)
         continue
-    if KIND == "crashes" and STARTS == 1:
+    if KIND in ("crashes", "downgraded") and STARTS == 1:
         os._exit(3)
-    if "reuse" in request and KIND == "lacks_reuse":
-        send(event="answer", id=request["id"], error={"kind": "config", "message": '"reuse" is not a field here: expected id, ask'})
-    elif request["ask"] == "select" and KIND == "finds_nothing":
+    if request["ask"] == "select" and KIND == "finds_nothing":
         time.sleep(request["wait"])
         send(event="answer", id=request["id"], error={"kind": "timeout", "message": "pg1 is a replica", "delivery": "answered"})
     elif request["ask"] == "select":

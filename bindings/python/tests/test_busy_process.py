@@ -13,7 +13,7 @@ lock = threading.Lock()
 def send(**fields):
     with lock:
         at = datetime.datetime.now(datetime.timezone.utc).isoformat()
-        print(json.dumps({"format": "patroni.follow/1", "at": at, "error": None, "why": None, **fields}), flush=True)
+        print(json.dumps({"format": "patroni.follow/1", "revision": 1, "at": at, "error": None, "why": None, **fields}), flush=True)
 def beat():
     while True:
         send(event="alive", write_permission=1.5)

@@ -25,7 +25,7 @@ OPTION = "--credentials-on-stdin"
 #: Replaces patctl. Each start adds its arguments and the first line of its input to a file.
 RECORDER = """\
 import json, os, sys
-print(json.dumps({"format": "patroni.follow/1", "event": "alive"}), flush=True)
+print(json.dumps({"format": "patroni.follow/1", "revision": 1, "event": "alive"}), flush=True)
 start = {"pid": os.getpid(), "arguments": sys.argv[1:], "line": json.loads(sys.stdin.readline())}
 with open(sys.argv[0] + ".log", "a") as log:
     log.write(json.dumps(start) + "\\n")

@@ -91,13 +91,27 @@ def test_another_format(fake, number):
 
 def test_an_older_patctl_is_refused(fake):
     with pytest.raises(ConfigurationError, match="^patctl is older than this package: install both from one release$"):
-        fake("older").select()
+        fake("older")
 
 
-@pytest.mark.parametrize("kind", ["older", "lacks_result"])
-def test_an_older_patctl_may_have_made_a_change(fake, kind):
+def test_no_change_is_sent_after_a_downgrade(fake, tmp_path):
+    monitor = fake("downgraded")
+    with pytest.raises(PatroniError, match="exited"):
+        monitor.pause()
     with pytest.raises(ConfigurationError, match="patctl is older than this package") as caught:
-        fake(kind).pause()
+        monitor.pause()
+    assert caught.value.delivery == "not_sent" and "execute" not in (tmp_path / "log.input").read_text()
+
+
+def test_a_change_fails_if_patctl_never_starts(fake):
+    with pytest.raises(PatroniError, match="exited") as caught:
+        fake("never_starts").pause()
+    assert caught.value.delivery == "not_sent"
+
+
+def test_a_change_without_a_result_may_have_been_made(fake):
+    with pytest.raises(PatroniError, match="no field 'result'") as caught:
+        fake("lacks_result").pause()
     assert caught.value.delivery == "may_have_been_sent"
 
 

@@ -9,7 +9,7 @@ import time
 import pytest
 from conftest import PACKAGE, wait_for
 
-from libpatroni import ConfigurationError, Monitor, PatroniTimeout
+from libpatroni import Monitor, PatroniTimeout
 from libpatroni.pool_selector import PoolSelector
 
 
@@ -90,11 +90,6 @@ def test_the_end_of_patctl_ends_it(monitor, selector):
 def test_replicas_still_take_turns(monitor):
     selector = PoolSelector(monitor, {"target": "replica"})
     wait_for(lambda: {selector.select(30).member.name for _ in range(2)} == {"pg2", "pg3"}, 30)
-
-
-def test_a_patctl_without_reuse_is_refused(fake):
-    with pytest.raises(ConfigurationError, match="patctl is older than this package"):
-        fake("lacks_reuse").select()
 
 
 def test_a_program_with_threads_does_not_load_asyncio():
