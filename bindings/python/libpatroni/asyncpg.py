@@ -74,11 +74,6 @@ class Connection(asyncpg.Connection):
     fetchrow = _reporting(asyncpg.Connection.fetchrow)
     fetchval = _reporting(asyncpg.Connection.fetchval)
 
-    def _process_log_message(self, fields: dict[str, str], last_query: str) -> None:
-        if self.guard:
-            self.guard._on_notice(fields.get("R"))
-        super()._process_log_message(fields, last_query)
-
     def _get_unique_id(self, prefix: str) -> str:
         """`cursor` and `prepare` always name their statements. asyncpg counts in each process, so the names would meet behind a pooler."""
         if self.guard and self.guard.selection._is_behind_pooler:
@@ -161,10 +156,14 @@ class Pool(asyncpg.Pool):
         connection = await self.acquire()
         try:
             transaction = connection.transaction()
-            attempt.on_connected(connection.guard, connection._con)  # The proxy loses its connection when that ends.
-            async with transaction:
-                yield connection
-                attempt.before_commit()
+            guard, own = connection.guard, connection._con  # The proxy loses its connection when that ends.
+            attempt.on_connected(guard, own)
+            with contextlib.ExitStack() as listening:
+                async with transaction:
+                    yield connection
+                    attempt.before_commit()
+                    own.add_log_listener(guard._on_log_message)
+                    listening.callback(own.remove_log_listener, guard._on_log_message)
             attempt.after_commit()
         finally:
             with contextlib.suppress(Exception):  # asyncpg closes a connection whose reset fails. That does not change the outcome.

@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import os
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 lazy import inspect
 
@@ -121,11 +121,16 @@ class Guard:
             self._confirm_permission()
 
     def _watch_notices(self, connection: Any) -> None:
-        """psycopg2 shows only the text of a notice. The pool of asyncpg removes listeners, so its connections call `_on_notice` themselves."""
+        """The pool of asyncpg allows no listener on a returned connection, so it adds `_on_log_message` for each transaction."""
         if hasattr(connection, "add_notice_handler"):
             connection.add_notice_handler(lambda notice: self._on_notice(notice.source_function))
+        elif type(getattr(connection, "notices", None)) is list:  # Any other object is the program's own.
+            connection.notices = _Psycopg2Notices(self, connection.notices)
         elif hasattr(connection, "add_log_listener") and not hasattr(connection, "guard"):
-            connection.add_log_listener(lambda _, notice: self._on_notice(notice.server_source_function))
+            connection.add_log_listener(self._on_log_message)
+
+    def _on_log_message(self, _connection: object, message: Any) -> None:
+        self._on_notice(message.server_source_function)
 
     def _on_notice(self, source_function: str | None) -> None:
         if source_function == "SyncRepWaitForLSN":  # That warning has no SQLSTATE of its own, and its text can be translated.
@@ -181,6 +186,19 @@ class Guard:
         """Makes only this connection stale. With the generation 0, the Monitor queries the member and clears nothing."""
         self._is_retired = True
         self._monitor.report_error(self.selection, sqlstate, is_connected=False)
+
+
+class _Psycopg2Notices(list[str]):
+    """Replaces `connection.notices`. psycopg2 shows only the text of a notice, so this needs an English `lc_messages`."""
+
+    def __init__(self, guard: Guard, earlier: Iterable[str]) -> None:
+        super().__init__(earlier)
+        self._guard = guard
+
+    def append(self, notice: str) -> None:
+        if "canceling wait for synchronous replication" in notice:
+            self._guard._has_skipped_standby = True
+        super().append(notice)
 
 
 def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async: bool) -> None:

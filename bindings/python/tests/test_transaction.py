@@ -137,7 +137,6 @@ def test_a_lost_response_is_not_repeated(stage: Stage, adapter: Adapter) -> None
     assert (outcome(adapter), stage.take_rows()) == ("unknown after 1", 1)
 
 
-@only(*(kind for kind in KINDS if not kind.endswith("psycopg2")))
 def test_a_commit_that_has_stopped_waiting_for_its_standby_is_unknown(stage: Stage, adapter: Adapter) -> None:
     def configure(change: str) -> None:
         stage.direct.execute(f"ALTER SYSTEM {change}")
