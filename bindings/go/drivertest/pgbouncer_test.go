@@ -111,7 +111,11 @@ func TestBehindPgBouncer(t *testing.T) {
 			{"/postgres?", "/unknown?", "no such database"},
 			{"/postgres?", "/dropped?", "does not exist"},
 			{"sslmode", "options=-cstatement_timeout%3D5000&sslmode", "unsupported startup parameter"},
+			{"sslmode", "TimeZone=Nowhere&sslmode", "invalid server parameter"},
 		} {
+			if name == "pq" && wrong.cause == "invalid server parameter" { // It follows the login, and lib/pq then hides a FATAL error.
+				continue
+			}
 			err := open(t, l.watcher, strings.Replace(pooledDSN, wrong.old, wrong.new, 1), port).connect(t.Context())
 			expectClass(t, name+": "+wrong.new, err, false, false)
 			if !strings.Contains(fmt.Sprint(err), wrong.cause) {
