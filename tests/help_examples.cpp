@@ -157,9 +157,18 @@ protected:
         if (is("promote-cluster")) {
             cluster.standby_of = closed_port();
         }
+        if (is("demote-cluster")) {
+            cluster.system_identifier = "7";
+        }
         sim_.add_cluster(cluster);
         sim_.register_in_etcd("dingo-postgresql95");
         other_site_.add_cluster({.scope = "robin"});
+        if (is("demote-cluster")) {
+            sim_.add_cluster({.scope = "robin",
+                              .members = {"pg4"},
+                              .standby_of = sim_.postgres("pg1"),
+                              .system_identifier = "7"});
+        }
         source_ = "etcd3://" + sim_.etcd().text();
         write("patroni.yml", "scope: batman\netcd3: {hosts: '" + sim_.etcd().text() + "'}\n");
         write("loop_wait.json", R"({"loop_wait": 5})");
@@ -188,7 +197,7 @@ protected:
     /// Returns the example for this test's servers. Throws if it has an unknown address.
     std::string command_line() const {
         const std::string etcd = sim_.etcd().text();
-        const HostPort upstream = other_site_.postgres("pg1");
+        const HostPort upstream = sim_.postgres(is("demote-cluster") ? "pg4" : "pg1");
         const std::pair<std::string, std::string> places[] = {
             {"http://10.0.0.1:8008", "http://" + sim_.api("pg1").text()},
             {"10.0.0.1:8008", sim_.api("pg1").text()},

@@ -28,8 +28,8 @@ constexpr OptionText k_option_texts[] = {
     {"check fleet,silence", "cacert", "CA file for a console that uses HTTPS"},
     {"check fleet,silence", "token-file", "file with the console's token; - for standard input"},
     {"demote-cluster", "anyway",
-     "demote although the other site lacks WAL, has diverged, or is\n"
-     "another database. Commits can be lost"},
+     "demote although the other site is not found, lacks WAL, has\n"
+     "diverged, or is another database. Commits can be lost"},
     {"doctor", "timeout", "limit for each step (default: 2.5 s; Kubernetes: 10 s)"},
     {"doctor", "verbose",
      "also show each value of the configuration, and where it comes\n"

@@ -420,7 +420,7 @@ constexpr std::array k_rows = {
     Row{&put<&Options::accepts_data_loss>,
         {"accept-data-loss", "--accept-data-loss", k_switch,
          "continue although commits are lost; --yes does not accept that", "", "", k_own,
-         "reinit,failover,resume,switchover,demote-cluster,promote-cluster"}},
+         "edit-config,reinit,failover,resume,switchover,demote-cluster,promote-cluster"}},
     Row{&put<&Options::accepts_downtime>,
         {"accept-downtime", "--accept-downtime", k_switch,
          "let all members restart at one time; --yes does not accept that", "", "", k_own,

@@ -148,10 +148,7 @@ Result<std::optional<bool>> check_other_site(Session& session, OperationPlan& pl
         return loop.interruption();
     }
     if (!now) {
-        change_rules::add_findings(
-            plan, {make_warning(Finding::Kind::not_checked, "",
-                                "the other site was not checked, so commits can be lost: " +
-                                    to_line(now.error()))});
+        change_rules::add_findings(plan, {unchecked_move(plan, now.error())});
         return std::optional<bool>();
     }
     auto checked = check_sites(session, plan, *now, partner_of(plan));

@@ -148,15 +148,17 @@ public:
                 return check_new_site(partner);
             }
         }
-        // The new upstream can be a proxy of the only standby cluster.
-        if (std::ranges::count(partners, Partner::Link::downstream, &Partner::link) == 1) {
-            return check_new_site(
-                *std::ranges::find(partners, Partner::Link::downstream, &Partner::link));
+        // The new upstream can be a proxy of the only standby cluster, or else of the only
+        // remembered partner.
+        const bool has_standby =
+            std::ranges::contains(partners, Partner::Link::downstream, &Partner::link);
+        const auto link = has_standby ? Partner::Link::downstream : Partner::Link::former;
+        if (std::ranges::count(partners, link, &Partner::link) == 1) {
+            return check_new_site(*std::ranges::find(partners, link, &Partner::link));
         }
-        warn(
-            Finding::Kind::not_checked,
-            "it is unknown whether the new upstream has all WAL, because its cluster was not "
-            "found. Commits that only this cluster has are lost. Name that cluster as the partner");
+        refuse(Finding::Kind::not_checked,
+               "commits can be lost, because the cluster of the new upstream was not found. Name "
+               "it as the partner (demote-cluster --partner in patctl)");
     }
 
 private:
@@ -271,9 +273,10 @@ private:
         const auto is_ahead = reached ? is_ahead_of_primary(*reached) : std::nullopt;
         const bool is_behind = reached && reached->lsn < end->lsn;
         if (!is_ahead && !is_behind) {
-            warn(Finding::Kind::not_checked,
-                 "it is unknown whether " + name_of(next) +
-                     " has all WAL, because a leader does not report its position");
+            refuse(Finding::Kind::not_checked,
+                   "it is unknown whether " + name_of(next) +
+                       " has all WAL, because a leader does not report its position. Check the "
+                       "status of both sites");
         } else if (is_ahead == true) {
             refuse(Finding::Kind::newer_timeline,
                    name_of(next) +
@@ -284,8 +287,9 @@ private:
                    name_of(next) + " lacks " + byte_size_text(lag_bytes(end->lsn, reached->lsn)) +
                        " of the WAL of this cluster. Repair its replication first");
         } else if (!has_caught_up(reached, *end)) {
-            warn(Finding::Kind::not_checked, "it is unknown whether " + name_of(next) +
-                                                 " has all WAL, because it is on another timeline");
+            refuse(Finding::Kind::not_checked,
+                   "it is unknown whether " + name_of(next) +
+                       " has all WAL, because it is on another timeline. Check its replication");
         }
     }
 
@@ -406,6 +410,15 @@ bool moves_writes(const OperationPlan& plan) {
                           std::holds_alternative<ChangeConfig>(plan.action);
     return can_move &&
            cluster_settings::is_standby_cluster(config_after(plan)) != plan.seen.standby_cluster;
+}
+
+Finding unchecked_move(const OperationPlan& plan, const Error& error) {
+    Finding finding =
+        make_warning(Finding::Kind::not_checked, "",
+                     "the other site was not checked, so commits can be lost: " + to_line(error));
+    finding.loses_data = !plan.seen.standby_cluster;
+    change_rules::refuse_unless_accepted(finding, plan.accept);
+    return finding;
 }
 
 Result<SiteCheck> check_sites(Session& session, const OperationPlan& plan, const ClusterStatus& own,

@@ -22,8 +22,12 @@ struct SiteCheck {
 /// True if the plan makes a standby cluster writable, or a writable cluster a standby cluster.
 bool moves_writes(const OperationPlan& plan);
 
-/// Compares `own`, the cluster of the plan, with its partners. It refuses only on evidence, because
-/// after a disaster the other site is unreachable. The only Error is an interruption.
+/// Replaces `check_sites` if the status of the plan's own cluster could not be read.
+Finding unchecked_move(const OperationPlan& plan, const Error& error);
+
+/// Compares `own`, the cluster of the plan, with its partners. A demotion needs evidence that it
+/// loses nothing. A promotion is refused only on evidence of a loss, because after a disaster the
+/// other site is unreachable. The only Error is an interruption.
 Result<SiteCheck> check_sites(Session& session, const OperationPlan& plan, const ClusterStatus& own,
                               const std::optional<Seeds>& named_partner);
 

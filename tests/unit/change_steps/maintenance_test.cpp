@@ -269,16 +269,22 @@ TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
         ReinitializeMembers{.which = pg2, .how = {.force = true}},
         SetPause{},
         ChangeConfig{.parameters = {{"work_mem", "8MB"}}},
-        ChangeConfig{.parameters = {{"work_mem", "9MB"}}},
+        ChangeConfig{.parameters = {{"work_mem", "9MB"}}}};
+    const std::vector<Action> demotions{
         setting(R"({"standby_cluster": {"host": "a", "password": "one"}})"),
         setting(R"({"standby_cluster": {"host": "a", "password": "two"}})"),
-        DemoteCluster{{.host = "a"}},
-        DemoteCluster{{.host = "b"}}};
+        DemoteCluster{{.host = "a"}}, DemoteCluster{{.host = "b"}}};
     std::vector<std::string> all;
     const RunOptions dry_run{.dry_run = true};
     for (const Action& action : actions) {
         std::visit(
             [&](const auto& task) { all.push_back(maintenance_.run(task, dry_run).fingerprint); },
+            action);
+    }
+    const RunOptions with_loss{.accept = {.data_loss = true}, .dry_run = true};
+    for (const Action& action : demotions) {
+        std::visit(
+            [&](const auto& task) { all.push_back(maintenance_.run(task, with_loss).fingerprint); },
             action);
     }
     all.push_back(maintenance_.run(RollingRestart{}, dry_run).steps.at(0).fingerprint);
