@@ -8,6 +8,7 @@
 #include "change_rules/catch_up.hpp"
 #include "change_rules/check_parts.hpp"
 #include "change_rules/plan.hpp"
+#include "change_rules/planned_candidate.hpp"
 #include "codec/pod_text.hpp"
 #include "observe/member_kind.hpp"
 #include "observe/member_notes.hpp"
@@ -103,7 +104,7 @@ void check_candidate_stream(CheckedChange& change) {
         (!is_named && advice::choose_candidate(change.now))) {
         return;
     }
-    const auto other = advice::choose_candidate(change.now, accepts_switchover);
+    const auto other = planned_candidate(change.now, accepts_switchover);
     change
         .refuse(Finding::Kind::not_streaming, next->name,
                 in_quotes(next->name) +
@@ -170,7 +171,7 @@ void check_for_switchover(CheckedChange& change) {
         return member.name == candidate_of(change.plan) && accepts_switchover(member);
     });
     if (!next) {
-        next = advice::choose_candidate(now, accepts_switchover);
+        next = planned_candidate(now, accepts_switchover);
     }
     if (next) {
         change.warn(Finding::Kind::switchover_possible, next->name,

@@ -1,6 +1,7 @@
 #include "change_steps/session.hpp"
 
 #include "base/logging.hpp"
+#include "change_rules/planned_candidate.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "discovery/missing_cluster.hpp"
 #include "observe/published_addresses.hpp"
@@ -316,7 +317,7 @@ Result<MemberHealth> Session::await_candidate(const std::string& cluster,
     if (now && awaits_synchronous(*now, filter)) {
         now = settle(cluster, missing, now->ttl);  // It takes up to two HA loops.
     }
-    return now ? advice::choose_candidate(*now, filter) : Result<MemberHealth>(now.error());
+    return now ? change_rules::planned_candidate(*now, filter) : Result<MemberHealth>(now.error());
 }
 
 }  // namespace patroni::change_steps

@@ -72,7 +72,7 @@ public:
     /// the last status even if something is missing.
     Result<ClusterStatus> settle(const std::string& cluster, const Missing& missing,
                                  std::chrono::milliseconds limit = k_reconnect_time);
-    /// `choose_candidate`, after `settle`.
+    /// `planned_candidate`, after `settle`.
     Result<MemberHealth> await_candidate(const std::string& cluster,
                                          const advice::MemberFilter& filter = nullptr);
 
