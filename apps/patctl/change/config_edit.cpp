@@ -9,11 +9,13 @@
 #include "patctl/reporter.hpp"
 #include "server_files/server_settings.hpp"
 #include "setting_checks/config_changes.hpp"
+#include "setting_checks/role_settings.hpp"
 #include "setting_checks/setting_paths.hpp"
 
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 namespace patctl {
@@ -125,10 +127,19 @@ Result<void> set(const std::string& pair, Draft& draft) {
     return {};
 }
 
+/// The sections below `postgresql` that have parameters.
+std::vector<std::string> parameter_sections() {
+    std::vector<std::string> sections{"parameters"};
+    for (const patroni::Role role : patroni::setting_checks::k_roles) {
+        sections.push_back(patroni::setting_checks::section_for_role("parameters", role));
+    }
+    return sections;
+}
+
 /// Patroni would write a boolean as True, which is another program for `archive_command=true`.
-void write_texts(Value& patch) {
+void write_texts(Value& patch, const std::string& section) {
     const Value* postgres = patch.find("postgresql");
-    const Value* parameters = postgres != nullptr ? postgres->find("parameters") : nullptr;
+    const Value* parameters = postgres != nullptr ? postgres->find(section) : nullptr;
     if (parameters == nullptr || parameters->if_object() == nullptr) {
         return;
     }
@@ -142,14 +153,16 @@ void write_texts(Value& patch) {
         }
     }
     patroni::cluster_settings::patch_config(
-        patch, Value::object({{"postgresql", Value::object({{"parameters", texts}})}}));
+        patch, Value::object({{"postgresql", Value::object({{section, texts}})}}));
 }
 
 /// If the present configuration cannot be read, the draft replaces it.
 ChangeConfig change_of(const patroni::Cluster& seen, const Draft& draft) {
     const bool is_known = seen.config.if_object() != nullptr;
     Value patch = is_known ? patch_between(seen.config, draft.config) : draft.config;
-    write_texts(patch);
+    for (const std::string& section : parameter_sections()) {
+        write_texts(patch, section);
+    }
     return {.patch = std::move(patch), .replaces = !is_known, .places = draft.places};
 }
 
@@ -158,8 +171,14 @@ Result<void> check_with_server(const patroni::Cluster& seen, const ServerLogin& 
                                const ChangeConfig& change, const Options& options,
                                Terminal& terminal) {
     const auto* leader = seen.leader ? seen.find(*seen.leader) : nullptr;
-    const Value parameters = parameters_in(change);
-    if (options.anyway || leader == nullptr || parameters.if_object()->empty()) {
+    std::vector<std::tuple<std::string, std::string, Value>> parameters;
+    for (const std::string& section : parameter_sections()) {
+        const Value of_section = parameters_in(change, section);
+        for (const auto& [name, value] : *of_section.if_object()) {
+            parameters.emplace_back(section, name, value);
+        }
+    }
+    if (options.anyway || leader == nullptr || parameters.empty()) {
         return {};
     }
     const auto settings = patroni::server_files::server_settings(leader->postgres, login);
@@ -175,7 +194,7 @@ Result<void> check_with_server(const patroni::Cluster& seen, const ServerLogin& 
     constexpr std::array<std::string_view, 3> k_translated = {"wal_level", "wal_keep_segments",
                                                               "wal_keep_size"};
     std::vector<std::string> faults;
-    for (const auto& [name, value] : *parameters.if_object()) {
+    for (const auto& [section, name, value] : parameters) {
         const std::string known_name = patroni::to_lower(name);
         if (std::ranges::count(k_translated, known_name) > 0) {
             continue;
@@ -190,7 +209,8 @@ Result<void> check_with_server(const patroni::Cluster& seen, const ServerLogin& 
                             : setting == settings->end() ? std::string()
                                                          : setting->second.fault_of(value);
         if (!fault.empty()) {
-            faults.push_back("postgresql.parameters." + patroni::shown_word(name) + ": " + fault);
+            faults.push_back("postgresql." + section + "." + patroni::shown_word(name) + ": " +
+                             fault);
         }
     }
     return faults.empty() ? Result<void>() : refused(patroni::joined(faults, "; "));
@@ -271,9 +291,9 @@ Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const ServerLogin
     return checked ? Result<ChangeConfig>(std::move(change)) : std::move(checked).error();
 }
 
-Value parameters_in(const ChangeConfig& change) {
+Value parameters_in(const ChangeConfig& change, std::string_view section) {
     const Value* postgres = change.patch.find("postgresql");
-    const Value* parameters = postgres != nullptr ? postgres->find("parameters") : nullptr;
+    const Value* parameters = postgres != nullptr ? postgres->find(section) : nullptr;
     Value set = Value::object();
     if (parameters != nullptr && parameters->if_object() != nullptr) {
         for (const auto& [name, value] : *parameters->if_object()) {

@@ -19,6 +19,7 @@ patroni::Result<patroni::ChangeConfig> edit_config(const patroni::Cluster& seen,
                                                    Terminal& terminal);
 
 /// The PostgreSQL parameters that a change sets, by name.
-patroni::Value parameters_in(const patroni::ChangeConfig& change);
+patroni::Value parameters_in(const patroni::ChangeConfig& change,
+                             std::string_view section = "parameters");
 
 }  // namespace patctl

@@ -8,6 +8,7 @@
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/postgres_settings.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "setting_checks/role_settings.hpp"
 #include "setting_checks/setting_places.hpp"
 #include "setting_checks/slot_rules.hpp"
 #include "setting_checks/value_rules.hpp"
@@ -21,12 +22,6 @@
 
 namespace patroni::setting_checks {
 namespace {
-
-/// Patroni 5.0 has these sections also for one role, such as `parameters_replica`.
-constexpr std::array<std::string_view, 4> k_sections_with_roles{
-    "postgresql.parameters", "postgresql.pg_hba", "postgresql.pg_ident", "postgresql.pg_hosts"};
-constexpr std::array<std::string_view, 3> k_role_suffixes{"_primary", "_replica",
-                                                          "_standby_leader"};
 
 /// Settings that Patroni 1.6 does not have, with their earlier names.
 struct SettingOfVersion {
@@ -112,27 +107,6 @@ ConfigFault with_doubt_if_newer(ConfigFault fault, const ServerVersions& version
     return fault;
 }
 
-/// For "postgresql.parameters_replica.work_mem", returns "postgresql.parameters.work_mem". nullopt
-/// if the setting is not for one role.
-std::optional<std::string> name_for_all_roles(std::string_view name) {
-    for (const std::string_view section : k_sections_with_roles) {
-        for (const std::string_view role : k_role_suffixes) {
-            const std::string own = std::string(section) + std::string(role);
-            if (name == own || name.starts_with(own + ".")) {
-                return std::string(section) + std::string(name.substr(own.size()));
-            }
-        }
-    }
-    return std::nullopt;
-}
-
-/// True for the parameters that Patroni passes on the command line. Paths are not among them.
-bool is_same_for_all_roles(std::string_view name) {
-    const auto* known = cluster_settings::find_dynamic_setting(name);
-    return name.starts_with(k_parameters) && known != nullptr &&
-           known->reading != cluster_settings::Reading::text;
-}
-
 ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions) {
     if (auto general = name_for_all_roles(setting.setting)) {
         if (is_same_for_all_roles(*general)) {
@@ -198,8 +172,8 @@ std::vector<ConfigFault> start_faults(const cluster_settings::Parameters& parame
 std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions& versions) {
     const cluster_settings::Parameters general = cluster_settings::parameters_of(config);
     auto faults = start_faults(general, std::string(k_parameters), versions);
-    for (const std::string_view role : k_role_suffixes) {
-        const std::string section = "parameters" + std::string(role);
+    for (const Role role : k_roles) {
+        const std::string section = section_for_role("parameters", role);
         cluster_settings::Parameters merged = cluster_settings::parameters_of(config, section);
         if (merged.empty()) {
             continue;
@@ -281,17 +255,6 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
     return faults;
 }
 
-std::string problem_of_role_section(std::string_view name, const Version& patroni) {
-    if (patroni < cluster_settings::k_patroni_5) {
-        return "has no effect on Patroni " + to_string(patroni) +
-               ", which has no settings for one role";
-    }
-    return name.starts_with("postgresql.pg_hba")
-               ? "replaces all of postgresql.pg_hba, and is not checked for lockouts. Make sure "
-                 "that it admits the replicas and Patroni"
-               : "";
-}
-
 }  // namespace
 
 std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
@@ -334,11 +297,12 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
             cluster_settings::parse_bool(change.now) == false) {
             faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
         }
-        if (!change.now.is_null() && name_for_all_roles(change.setting)) {
-            if (auto problem = problem_of_role_section(change.setting, *versions.begin());
-                !problem.empty()) {
-                faults.push_back({change.setting, std::move(problem), true});
-            }
+        if (!change.now.is_null() && name_for_all_roles(change.setting) &&
+            *versions.begin() < cluster_settings::k_patroni_5) {
+            faults.push_back({change.setting,
+                              "has no effect on Patroni " + to_string(*versions.begin()) +
+                                  ", which has no settings for one role",
+                              true});
         }
         const auto* known = std::ranges::find(k_since, change.setting, &SettingOfVersion::name);
         if (known != k_since.end() && !change.now.is_null() && *versions.begin() < known->since) {

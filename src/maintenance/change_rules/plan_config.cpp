@@ -4,11 +4,13 @@
 #include "change_rules/standby_rules.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/known_patroni.hpp"
+#include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/upstream.hpp"
 #include "codec/dcs_values.hpp"
 #include "report/commit_path.hpp"
 #include "setting_checks/config_rules.hpp"
+#include "setting_checks/role_settings.hpp"
 #include "setting_checks/slot_rules.hpp"
 
 #include <algorithm>
@@ -287,12 +289,13 @@ void warn_of_restart(PlanDraft& plan, const Value& config,
         return;
     }
     add_effect(plan, "takes effect after a restart of PostgreSQL: " + joined(waiting));
-    const Value* parameters = config.find("postgresql");
-    parameters = parameters != nullptr ? parameters->find("parameters") : nullptr;
-    const Value* libraries =
-        parameters != nullptr ? parameters->find("shared_preload_libraries") : nullptr;
-    if (std::ranges::count(waiting, "shared_preload_libraries") > 0 && libraries != nullptr &&
-        !libraries->is_null()) {
+    const auto loads_library = [&](Role role) {
+        return !cluster_settings::parameter_of(setting_checks::config_for_role(config, role),
+                                               "shared_preload_libraries")
+                    .empty();
+    };
+    if (std::ranges::contains(waiting, "shared_preload_libraries") &&
+        std::ranges::any_of(setting_checks::k_roles, loads_library)) {
         warn(plan, WarningKind::missing_library,
              "PostgreSQL does not start on a member where this library is missing. Check that it "
              "is installed on all members");

@@ -6,7 +6,9 @@
 #include "change_steps/hba_lockouts.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "setting_checks/config_changes.hpp"
+#include "setting_checks/role_settings.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace patroni::change_steps {
@@ -37,7 +39,11 @@ Result<void> check_hba(Session& session, OperationPlan& plan) {
     }
     Value after = action->replaces ? Value::object() : plan.seen.config;
     cluster_settings::patch_config(after, action->patch);
-    if (loses_user_mapping(plan.seen.config, after)) {
+    const auto loses_mapping = [&](Role role) {
+        return loses_user_mapping(setting_checks::config_for_role(plan.seen.config, role),
+                                  setting_checks::config_for_role(after, role));
+    };
+    if (std::ranges::any_of(setting_checks::k_roles, loses_mapping)) {
         change_rules::add_findings(
             plan, {make_warning(Finding::Kind::not_checked, "",
                                 "the logins that need a line of the old pg_ident list were not "

@@ -3,10 +3,12 @@
 #include "base/host.hpp"
 #include "base/text.hpp"
 #include "change_steps/hba_list.hpp"
+#include "cluster_settings/known_patroni.hpp"
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "doctor/hba_rules.hpp"
 #include "setting_checks/config_rules.hpp"
+#include "setting_checks/role_settings.hpp"
 
 #include <algorithm>
 #include <map>
@@ -189,13 +191,14 @@ Fate fate_of(const NeededLogin& needed, const Access& before, const Access& afte
 /// Logins with the members that they concern, in the order of their importance.
 class LoginList {
 public:
+    /// `member` is escaped.
     void add(const NeededLogin& needed, const std::string& member) {
         std::string text = needed.client;
         const Login& login = needed.routes.front();
         if (needed.routes.size() == 1 && !(login.user.empty() && login.address.empty())) {
             text += " (" + doctor::login_text(login) + ")";
         }
-        members_[{needed.purpose, std::move(text)}].insert(shown_word(member));
+        members_[{needed.purpose, std::move(text)}].insert(member);
     }
 
     bool empty() const { return members_.empty(); }
@@ -220,21 +223,57 @@ private:
     std::map<std::pair<Purpose, std::string>, std::set<std::string>> members_;
 };
 
-/// The lists in the dynamic configuration, as one version of PostgreSQL reads them.
-struct DynamicLists {
-    DynamicLists(const ConfigEdit& edit, std::int64_t version)
-        : before(hba_rules_of(edit.before, version)),
-          after(new_hba_rules(edit.before, edit.after, version)) {}
+bool has_role_list(const Value& config, Role role) {
+    const Value* section = config.find("postgresql");
+    return section != nullptr &&
+           section->find(setting_checks::section_for_role("pg_hba", role)) != nullptr;
+}
 
+/// What the dynamic configuration sets for one role, as one version of PostgreSQL reads it.
+struct DynamicAccess {
     HbaList before;
     HbaList after;  ///< Empty if the rules stay.
+    std::optional<bool> ssl_before;
+    std::optional<bool> ssl_after;
+    std::string hba_file;  ///< After the change, like the following fields.
+    bool has_list = false;
+    bool has_role_settings = false;
 };
+
+/// Without a role, it ignores the settings for one role, as Patroni before 5.0 does.
+DynamicAccess dynamic_access(const ConfigEdit& edit, std::int64_t version,
+                             std::optional<Role> role) {
+    const Value before = role ? setting_checks::config_for_role(edit.before, *role) : edit.before;
+    const Value after = role ? setting_checks::config_for_role(edit.after, *role) : edit.after;
+    return {.before = HbaList(hba_rules_of(before, version)),
+            .after = HbaList(new_hba_rules(before, after, version)),
+            .ssl_before = ssl_in(before),
+            .ssl_after = ssl_in(after),
+            .hba_file = cluster_settings::parameter_of(after, "hba_file"),
+            .has_list = !hba_rules_of(after, version).empty(),
+            .has_role_settings = after != edit.after};
+}
+
+/// A value in patroni.yml or from ALTER SYSTEM overrides the dynamic one.
+std::optional<bool> tls_after(const DynamicAccess& dynamic, std::optional<bool> now) {
+    const bool is_overridden = dynamic.ssl_before && dynamic.ssl_before != now;
+    return dynamic.ssl_before == dynamic.ssl_after || is_overridden ? now : dynamic.ssl_after;
+}
+
+void add_once(std::vector<std::string>& names, const MemberHealth& member) {
+    if (std::string name = shown_word(member.name); !std::ranges::contains(names, name)) {
+        names.push_back(std::move(name));
+    }
+}
 
 class LockoutSearch {
 public:
     explicit LockoutSearch(const ConfigEdit& edit) : edit_(edit) {
         for (std::size_t index = 0; index < edit.servers.size(); ++index) {
-            check(edit.status.members[index], edit.servers[index]);
+            const MemberHealth& member = edit.status.members[index];
+            for (const Role role : possible_roles(edit, member)) {
+                check(member, edit.servers[index], role);
+            }
         }
     }
 
@@ -293,42 +332,58 @@ private:
                ". Correct the change";
     }
 
-    /// A value in patroni.yml or from ALTER SYSTEM overrides the dynamic one.
-    std::optional<bool> tls_after(std::optional<bool> now) const {
-        const auto before = ssl_in(edit_.before);
-        const bool is_overridden = before && before != now;
-        return before == ssl_in(edit_.after) || is_overridden ? now : ssl_in(edit_.after);
+    const DynamicAccess& dynamic_of(const MemberHealth& member, Role role) {
+        const std::pair key(member.server_version.value_or(setting_checks::k_newest_postgres),
+                            cluster_settings::is_5_or_later(member.patroni_version)
+                                ? std::optional(role)
+                                : std::nullopt);
+        if (!dynamic_.contains(key)) {
+            dynamic_.emplace(key, dynamic_access(edit_, key.first, key.second));
+        }
+        return dynamic_.at(key);
     }
 
-    void check(const MemberHealth& member, const ServerLogins& server) {
-        const std::int64_t version =
-            member.server_version.value_or(setting_checks::k_newest_postgres);
-        const DynamicLists& dynamic = lists_.try_emplace(version, edit_, version).first->second;
-        const bool uses_list = uses_dynamic_list(server, dynamic.before.rules());
+    void check(const MemberHealth& member, const ServerLogins& server, Role role) {
+        const Role now = present_role(member);
+        const DynamicAccess& present = dynamic_of(member, now);
+        const DynamicAccess& dynamic = dynamic_of(member, role);
+        // A role without a list keeps the file of the previous role.
+        const Role list_role = dynamic.has_list ? role : now;
+        const DynamicAccess& lists = dynamic_of(member, list_role);
+        const bool uses_list = uses_dynamic_list(member, server, list_role);
         const HbaList reported(server.rules);
-        Access before{reported.empty() && uses_list ? &dynamic.before : &reported,
-                      ssl_in(edit_.before)};
+        const bool is_reported =
+            !reported.empty() &&
+            (lists.before.empty() || lists.before.rules() == present.before.rules());
+        Access before{uses_list && !is_reported ? &lists.before : &reported, dynamic.ssl_before};
         // The file of the member can turn it on.
-        if (server.has_tls || before.has_tls == false) {
+        if (dynamic.ssl_before == present.ssl_before &&
+            (server.has_tls || before.has_tls == false)) {
             before.has_tls = server.has_tls;
         }
-        Access after{before.list, tls_after(before.has_tls)};
-        if (!dynamic.after.empty()) {
+        Access after{before.list, tls_after(dynamic, before.has_tls)};
+        if (!lists.after.empty()) {
             if (uses_list) {
-                after.list = &dynamic.after;
+                after.list = &lists.after;
             } else {
-                with_own_rules_.push_back(shown_word(member.name));
+                add_once(with_own_rules_, member);
             }
         }
         if (after.list->rules() == before.list->rules() && after.has_tls == before.has_tls) {
             return;
         }
-        if (!server.gap.empty()) {
-            unread_[server.gap].push_back(shown_word(member.name));
-            check_unread_sessions(member.name, before, after);
+        std::string name = shown_word(member.name);
+        if (role != now && (dynamic.has_role_settings || present.has_role_settings)) {
+            name += " as " + std::string(to_string(role));
         }
-        for (const NeededLogin& needed : needed_logins(edit_, member)) {
-            add_login(without_closed_routes(needed, before), member.name, before, after);
+        if (!server.gap.empty()) {
+            add_once(unread_[server.gap], member);
+            if (role == now) {
+                check_unread_sessions(name, before, after);
+            }
+        }
+        for (const NeededLogin& needed : needed_logins(edit_, member, role)) {
+            add_login(without_closed_routes(needed, before), name, before, after);
         }
     }
 
@@ -345,10 +400,20 @@ private:
         }
     }
 
-    /// Only the server shows whether `hba_file` is Patroni's usual file.
-    bool uses_dynamic_list(const ServerLogins& server, const HbaRules& listed) const {
-        const std::string file = cluster_settings::parameter_of(edit_.after, "hba_file");
-        return (file.empty() || file == server.hba_file) && may_use_dynamic_list(server, listed);
+    bool uses_dynamic_list(const MemberHealth& member, const ServerLogins& server, Role role) {
+        // Only the server shows whether `hba_file` is Patroni's usual file.
+        const std::string& file = dynamic_of(member, role).hba_file;
+        if (!file.empty() && file != server.hba_file) {
+            return false;
+        }
+        const Role now = present_role(member);
+        // A list for one role also replaces the general list of patroni.yml.
+        const bool replaces_local_list = cluster_settings::is_5_or_later(member.patroni_version) &&
+                                         has_role_list(edit_.after, role) &&
+                                         !has_role_list(edit_.before, now);
+        return replaces_local_list
+                   ? !server.has_other_hba_file
+                   : may_use_dynamic_list(server, dynamic_of(member, now).before.rules());
     }
 
     void add_login(const NeededLogin& needed, const std::string& member, const Access& before,
@@ -370,11 +435,12 @@ private:
     }
 
     const ConfigEdit& edit_;
-    std::map<std::int64_t, DynamicLists> lists_;  ///< By version.
-    LoginList cluster_logins_;                    ///< Locked out: replicas, Patroni and pg_rewind.
-    LoginList applications_;                      ///< Locked out.
-    LoginList own_logins_;                        ///< Locked out.
-    bool lacks_tls_ = false;                      ///< With `ssl`, one of these would be admitted.
+    /// By the version of PostgreSQL and the role.
+    std::map<std::pair<std::int64_t, std::optional<Role>>, DynamicAccess> dynamic_;
+    LoginList cluster_logins_;  ///< Locked out: replicas, Patroni and pg_rewind.
+    LoginList applications_;    ///< Locked out.
+    LoginList own_logins_;      ///< Locked out.
+    bool lacks_tls_ = false;    ///< With `ssl`, one of these would be admitted.
     std::map<Fate, LoginList> unchecked_logins_;
     std::map<std::string, std::vector<std::string>> unread_;  ///< Members by the reason.
     std::vector<std::string> with_own_rules_;
@@ -383,8 +449,14 @@ private:
 }  // namespace
 
 bool affects_logins(const Value& before, const Value& after) {
-    return ssl_in(before) != ssl_in(after) ||
-           !new_hba_rules(before, after, setting_checks::k_newest_postgres).empty();
+    const auto differ = [](const Value& old, const Value& next) {
+        return ssl_in(old) != ssl_in(next) ||
+               !new_hba_rules(old, next, setting_checks::k_newest_postgres).empty();
+    };
+    return differ(before, after) || std::ranges::any_of(setting_checks::k_roles, [&](Role role) {
+               return differ(setting_checks::config_for_role(before, role),
+                             setting_checks::config_for_role(after, role));
+           });
 }
 
 std::vector<Finding> hba_lockouts(const ConfigEdit& edit) {

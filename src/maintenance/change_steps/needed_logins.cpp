@@ -4,7 +4,9 @@
 #include "base/text.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "observe/member_kind.hpp"
 #include "observe/published_addresses.hpp"
+#include "setting_checks/role_settings.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -78,17 +80,21 @@ public:
         uses_published_addresses_ = connects_from_published_addresses();
     }
 
-    std::vector<NeededLogin> needed_on(const MemberHealth& member) && {
+    std::vector<NeededLogin> needed_on(const MemberHealth& member, Role role) && {
         add_patroni(member);
-        add_local_replication(member);
-        add_open_logins(member, member);
-        if (const auto& own = server_of(member).own) {
-            needed_.push_back({Purpose::own, "the login of this command", {*own}});
+        if (role == Role::replica) {
+            add_local_replication(member);
         }
-        if (!can_lead(member)) {
+        if (role == present_role(member)) {
+            add_open_logins(member, member);
+            if (const auto& own = server_of(member).own) {
+                needed_.push_back({Purpose::own, "the login of this command", {*own}});
+            }
+        }
+        if (role == Role::replica || !can_lead(member)) {
             return std::move(needed_);
         }
-        if (leader_ != nullptr && !is_leader(member)) {
+        if (leader_ != nullptr && !is_leader(member) && role == present_role(*leader_)) {
             add_open_logins(*leader_, member);
         }
         for (const MemberHealth& other : members_) {
@@ -261,8 +267,28 @@ private:
 
 }  // namespace
 
-std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealth& member) {
-    return LoginSearch(edit).needed_on(member);
+Role present_role(const MemberHealth& member) {
+    return observe::is_leader(member.role) ? member.role : Role::replica;
+}
+
+std::vector<Role> possible_roles(const ConfigEdit& edit, const MemberHealth& member) {
+    if (present_role(member) == Role::replica && !cluster_settings::allows_promotion(member.tags)) {
+        return {Role::replica};
+    }
+    // A standby cluster must be ready for its promotion, but most clusters are never demoted.
+    const bool has_standby_leader =
+        edit.status.standby_leader || member.role == Role::standby_leader ||
+        cluster_settings::is_standby_cluster(edit.after) ||
+        setting_checks::config_for_role(edit.after, Role::standby_leader) != edit.after;
+    if (!has_standby_leader) {
+        return {Role::primary, Role::replica};
+    }
+    return {Role::primary, Role::replica, Role::standby_leader};
+}
+
+std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealth& member,
+                                       Role role) {
+    return LoginSearch(edit).needed_on(member, role);
 }
 
 }  // namespace patroni::change_steps

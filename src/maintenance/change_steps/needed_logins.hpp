@@ -37,7 +37,14 @@ struct NeededLogin {
     bool changes_route = false;  ///< The same edit can make the client use another route.
 };
 
-/// `member` is an element of `edit.status.members`.
-std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealth& member);
+/// One of `setting_checks::k_roles`.
+Role present_role(const MemberHealth& member);
+
+/// The roles that the member has or can get. It is an element of `edit.status.members`.
+std::vector<Role> possible_roles(const ConfigEdit& edit, const MemberHealth& member);
+
+/// `role` is one of the `possible_roles` of the member.
+std::vector<NeededLogin> needed_logins(const ConfigEdit& edit, const MemberHealth& member,
+                                       Role role);
 
 }  // namespace patroni::change_steps

@@ -142,6 +142,8 @@ class ChangesOf41(Changes):
         self.assert_exit(refused, 1)
         self.assertIn("1kB is not from 64 to", refused.err)
         self.assertIn("no_such_parameter: PostgreSQL on the leader has no such parameter", refused.err)
+        refused = self.patctl(*change, "postgresql.parameters_replica.no_such_parameter=1", environment=login)
+        self.assertIn("parameters_replica.no_such_parameter: PostgreSQL on the leader has no such parameter", refused.err)
         replica = self.cluster.replicas()[0]
         replica.sql("ALTER SYSTEM SET work_mem = '7MB'")
         result = self.patctl(*change, "-p", "work_mem=6MB", "-p", "max_connections=57", environment=login)

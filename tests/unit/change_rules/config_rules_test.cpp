@@ -352,8 +352,7 @@ TEST(ConfigFaults, DependOnThePatroniVersions) {
     const char* for_primary = R"({"postgresql":{"parameters_primary":{"work_mem":"8MB"}}})";
     EXPECT_THAT(fault(for_primary, {{4, 1, 6}}), ::testing::HasSubstr("has no effect"));
     EXPECT_EQ(fault(for_primary, {{5, 0, 0}}), "");
-    EXPECT_THAT(fault(R"({"postgresql":{"pg_hba_replica":[]}})", {{5, 0, 0}}),
-                AllOf(StartsWith("harmless"), HasSubstr("not checked for lockouts")));
+    EXPECT_EQ(fault(R"({"postgresql":{"pg_hba_replica":[]}})", {{5, 0, 0}}), "");
     EXPECT_THAT(fault(R"({"primary_race_backoff":30})", {{4, 1, 6}}), HasSubstr("has no effect"));
     EXPECT_EQ(fault(R"({"primary_race_backoff":30})", {{5, 0, 0}}), "");
 }

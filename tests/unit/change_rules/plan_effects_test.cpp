@@ -45,6 +45,15 @@ TEST(PlanOfAnEdit, IgnoresAnotherSpelling) {
               "change postgresql.parameters.work_mem (not set) -> 8MB");
 }
 
+TEST(PlanOfAnEdit, WarnsOfALibraryForOneRole) {
+    const std::string library =
+        R"({"postgresql": {"parameters_replica": {"shared_preload_libraries": "a"}}})";
+    const auto warning = ::testing::Contains(HasSubstr("this library is missing"));
+    EXPECT_THAT(plan_of_edit(parameters(""), library).warnings, warning);
+    EXPECT_THAT(plan_of_edit(library, R"({"postgresql": {"parameters_replica": null}})").warnings,
+                Not(warning));
+}
+
 TEST(PlanOfAnEdit, KeepsEveryOtherDifference) {
     EXPECT_TRUE(changes("jit", R"("off")", "true"));
     EXPECT_TRUE(changes("random_page_cost", "1.1", "1.2"));

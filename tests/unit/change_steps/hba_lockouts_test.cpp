@@ -1,5 +1,6 @@
 #include "change_steps/hba_lockouts.hpp"
 
+#include "base/text.hpp"
 #include "change_steps/hba_list.hpp"
 #include "unit/patctl/reports.hpp"
 
@@ -118,6 +119,78 @@ TEST_F(HbaLockouts, OtherOptionsOfARuleAreNotChecked) {
     EXPECT_THAT(findings({k_local, k_clients, with_certificate, "host shop ann all md5"}),
                 IsEmpty());
     EXPECT_THAT(findings({k_local, k_clients, k_replicas}), ElementsAre(unchecked("its options")));
+}
+
+class HbaLockoutsOfOneRole : public HbaLockouts {
+protected:
+    HbaLockoutsOfOneRole() { use_patroni("5.0.0"); }
+
+    void use_patroni(const char* version) {
+        for (MemberHealth& one : edit_.status.members) {
+            one.patroni_version = version;
+        }
+    }
+
+    static std::string list_for(const std::string& role, const Lines& lines) {
+        return "\"pg_hba_" + role + "\": [\"" + joined(lines, "\", \"") + "\"]";
+    }
+
+    const Lines general_{k_local, k_clients, k_replicas};
+};
+
+TEST_F(HbaLockoutsOfOneRole, NeedReplicationOnEveryPossibleLeader) {
+    EXPECT_THAT(findings(general_, list_for("primary", {k_local, k_clients})),
+                ElementsAre(refusal("on pg1, pg3 as primary")));
+    EXPECT_TRUE(affects_logins(edit_.before, edit_.after));
+    EXPECT_THAT(findings(general_, list_for("standby_leader", {k_local})),
+                ElementsAre(refusal("pg1 as standby_leader")));
+    EXPECT_THAT(findings(general_, list_for("primary", {k_local, k_replicas})),
+                ElementsAre(doubt("an open session")));
+}
+
+TEST_F(HbaLockoutsOfOneRole, NeedOnlyPatroniOnAReplica) {
+    EXPECT_THAT(findings(general_, list_for("replica", {k_local})), IsEmpty());
+    EXPECT_THAT(findings({k_local}, list_for("primary", general_)), IsEmpty());
+    EXPECT_THAT(findings(general_, list_for("replica", {k_clients})),
+                ElementsAre(refusal("on pg1 as replica, pg2, pg3")));
+}
+
+TEST_F(HbaLockoutsOfOneRole, FollowTheGeneralListWhenTheirOwnIsRemoved) {
+    edit_.before = config_of({k_local}, list_for("primary", general_));
+    edit_.servers[1].rules = edit_.servers[2].rules = hba_rules_of(edit_.before, 160000);
+    EXPECT_THAT(findings({k_local, k_clients}), ElementsAre(refusal("the replica pg2")));
+}
+
+TEST_F(HbaLockoutsOfOneRole, StayAfterAPromotionWithoutAnotherList) {
+    edit_.before = config_of({});
+    EXPECT_THAT(findings({}, list_for("replica", {k_local, k_clients})),
+                ElementsAre(refusal("pg3 as primary")));
+}
+
+TEST_F(HbaLockoutsOfOneRole, OverrideAGeneralListInTheLocalConfiguration) {
+    edit_.before = config_of({});
+    for (ServerLogins& server : edit_.servers) {
+        server.is_written_by_patroni = true;
+    }
+    EXPECT_THAT(findings({}, list_for("primary", {k_local, k_clients})),
+                ElementsAre(refusal("the replica pg2")));
+}
+
+TEST_F(HbaLockoutsOfOneRole, IncludeTheirValueOfSsl) {
+    const Lines list{k_local, k_clients, "hostssl replication replicator 10.0.0.0/24 md5"};
+    const std::string with_ssl = R"("parameters": {"ssl": "on"})";
+    start_with(list, "on", with_ssl);
+    EXPECT_THAT(findings(list, with_ssl + R"(, "parameters_primary": {"ssl": "off"})"),
+                ElementsAre(refusal("while ssl is off")));
+    EXPECT_TRUE(affects_logins(edit_.before, edit_.after));
+    EXPECT_THAT(findings(list, with_ssl + R"(, "parameters_replica": {"ssl": "off"})"), IsEmpty());
+}
+
+TEST_F(HbaLockoutsOfOneRole, AreIgnoredBeforePatroni5) {
+    use_patroni("4.1.6");
+    EXPECT_THAT(findings(general_, list_for("primary", {k_clients})), IsEmpty());
+    EXPECT_THAT(findings({k_local, k_clients}, list_for("primary", general_)),
+                ElementsAre(refusal("the replica pg2")));
 }
 
 TEST_F(HbaLockouts, ThePrimaryIsAFutureReplica) {
