@@ -156,12 +156,6 @@ std::string ChangeDialog::advice_for(const patroni::ChangeReport& change) const 
         return "to find the cause, run patctl doctor with the same source. To accept the loss, use "
                "patctl failover --anyway";
     }
-    const Finding* refusal = find_refusal(change.plan.findings);
-    if (refusal != nullptr && refusal->kind == Finding::Kind::no_leader &&
-        !refusal->member.empty()) {
-        return "the override is --accept-data-loss. First check on its host that Patroni is "
-               "running";
-    }
     if (outcome.reason != Reason::not_authenticated) {
         return "";
     }

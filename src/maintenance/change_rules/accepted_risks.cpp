@@ -5,6 +5,9 @@
 namespace patroni::change_rules {
 
 void refuse_unless_accepted(Finding& finding, const AcceptedRisks& accept) {
+    if (finding.severity == Finding::Severity::refusal) {
+        return;
+    }
     if (finding.loses_data && !accept.data_loss) {
         finding.severity = Finding::Severity::refusal;
         finding.message +=

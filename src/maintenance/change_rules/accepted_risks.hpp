@@ -6,7 +6,8 @@
 
 namespace patroni::change_rules {
 
-/// Makes the finding a refusal if it has a risk that is not accepted.
+/// Makes the finding a refusal if it has a risk that is not accepted. A finding that is
+/// already a refusal names its own remedy.
 void refuse_unless_accepted(Finding& finding, const AcceptedRisks& accept);
 
 /// The same for the findings that a plan has.

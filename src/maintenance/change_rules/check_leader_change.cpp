@@ -76,7 +76,8 @@ void check_running_leader(CheckedChange& change) {
     if (!change.plan.accept.data_loss) {
         change.refuse(Finding::Kind::no_leader, holder,
                       leader.error().message +
-                          ". If only this host cannot reach it, an override can send the "
+                          ". Check on its host that Patroni is running. Then --accept-data-loss "
+                          "(accept.data_loss in C++, accept_data_loss in Python) sends the "
                           "switchover through the DCS, with an unknown loss");
         return;
     }
@@ -209,10 +210,13 @@ void check_unlisted_leader(CheckedChange& change) {
         change.doubt(Finding::Kind::old_primary, holder, problem).loses_data = true;
         return;
     }
-    const std::string remedy =
-        change.now.lock_holder
-            ? ". Use the DCS as the source. If the leader is down, wait until its lock expires"
-            : ". Use the DCS as the source, or override this check if the leader is down";
+    std::string remedy = ". Use the DCS as the source";
+    if (change.now.lock_holder) {
+        remedy += ". If the leader is down, wait until its lock expires";
+    }
+    remedy +=
+        ". To accept the loss, use --anyway (accept.data_loss without requires_catch_up in C++, "
+        "anyway in Python)";
     change.refuse(Finding::Kind::old_primary, holder, problem + remedy).loses_data = true;
 }
 

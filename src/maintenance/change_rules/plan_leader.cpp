@@ -166,7 +166,7 @@ void plan_action(PlanDraft& plan, const Failover& action) {
                 plan, Reason::candidate_not_sync,
                 in_quotes(action.candidate) +
                     " is not a synchronous standby: commits that it has not received would "
-                    "be lost");
+                    "be lost. To accept that, set accept.asynchronous");
         }
         warn(plan, WarningKind::asynchronous_candidate,
              in_quotes(action.candidate) + " is not a synchronous standby");

@@ -114,6 +114,25 @@ TEST(RisksOfAChange, IncludeACandidateThatIsStillInFailsafeMode) {
     EXPECT_FALSE(doubts_failsafe(planned));
 }
 
+TEST(RefusalOfAFailover, NamesTheOptionThatAcceptsAnUnlistedLeader) {
+    ClusterStatus cluster;
+    cluster.members = {candidate_with("pg2", 0)};
+    cluster.lock_holder = "pg1";
+    const auto refusal = [&](bool requires_catch_up, bool accepts_loss) {
+        OperationPlan plan;
+        plan.action = Failover{.candidate = "pg2", .requires_catch_up = requires_catch_up};
+        plan.accept.data_loss = accepts_loss;
+        const auto findings = change_rules::check_change(plan, cluster, false);
+        const Finding* found = find_refusal(findings);
+        return found != nullptr ? found->message : "";
+    };
+    for (const bool accepts_loss : {false, true}) {
+        EXPECT_THAT(refusal(true, accepts_loss), HasSubstr("--anyway"));
+        EXPECT_THAT(refusal(true, accepts_loss), ::testing::Not(HasSubstr("--accept-data-loss")));
+    }
+    EXPECT_EQ(refusal(false, true), "");
+}
+
 TEST(RisksOfAChange, IncludeWrongClocks) {
     ClusterStatus cluster = with_late_replay();
     observe::set_notes(cluster.members[0], {.clock_lag = seconds(300)});

@@ -37,6 +37,12 @@ protected:
     Simulator sim_{{.time = SimulatedTime::real}};
 };
 
+TEST_F(Removal, WithoutAScopeNamesThatOption) {
+    Maintenance maintenance(Seeds::etcd3(sim_.etcd().text()).value());
+    EXPECT_THAT(failure_of([&] { std::ignore = maintenance.run(RemoveCluster{}); }).message,
+                HasSubstr("RunOptions::scope"));
+}
+
 TEST_F(Removal, WaitsUntilTheKeysOfStoppedMembersHaveExpired) {
     stop_members();
     Maintenance maintenance(dcs());

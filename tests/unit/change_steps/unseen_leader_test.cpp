@@ -32,6 +32,7 @@ TEST_F(UnseenLeader, IsNotReplacedWithoutTheOverride) {
     const ChangeReport report = switch_over(false, dcs());
     ASSERT_TRUE(report.plan.refusal);
     EXPECT_THAT(report.plan.refusal->message, HasSubstr("through the DCS"));
+    EXPECT_THAT(report.plan.refusal->message, HasSubstr("--accept-data-loss"));
     EXPECT_EQ(sim_.leader(), "pg1");
 }
 
