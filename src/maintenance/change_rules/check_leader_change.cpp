@@ -98,10 +98,11 @@ void check_candidate_role(CheckedChange& change) {
     }
 }
 
+/// Also for a scheduled switchover: beside an idle primary, a member without a stream has all WAL.
 void check_candidate_stream(CheckedChange& change) {
     const bool is_named = candidate_of(change.plan).has_value();
     const MemberHealth* next = next_leader(change);
-    if (!is_immediate(change) || next == nullptr || !report::has_lost_stream(*next) ||
+    if (next == nullptr || !report::has_lost_stream(*next) ||
         (!is_named && advice::choose_candidate(change.now))) {
         return;
     }

@@ -79,6 +79,25 @@ TEST_F(StalledReplicas, AreNotPromotedByAnyCommand) {
                 AllOf(HasSubstr("could lose data: pg2"), Not(HasSubstr("loses no"))));
 }
 
+TEST_F(SimulatedChanges, ScheduleNoCandidateWithoutAStreamBesideAnIdlePrimary) {
+    sim.add_cluster({.scope = "demo"});
+    source = {"etcd3://" + sim.etcd().text(), "demo"};
+    const auto schedule = [](const char* candidate) {
+        return Words{"switchover",  "--candidate",       candidate,
+                     "--scheduled", "2099-01-01T00:00Z", "--dry-run"};
+    };
+    sim.stall_replication("pg2");
+    sim.advance(std::chrono::seconds(120));  // Longer than wal_receiver_timeout.
+    expect_refusal(schedule("pg2"), "is not streaming from the leader");
+    EXPECT_EQ(run(schedule("pg3")).code, 0);
+    sim.fail_starts("pg3");
+    sim.crash_postgres("pg3");
+    sim.advance(std::chrono::seconds(20));
+    const Printed stopped = run(schedule("pg3"));
+    EXPECT_THAT(stopped.out + stopped.err, Not(HasSubstr("is not streaming")))
+        << "it can be back at the scheduled time";
+}
+
 TEST_F(StalledReplicas, AreFoundWithPatroni090) {
     start({.patroni_version = "0.90", .store = SimulatedStore::etcd2});
     EXPECT_EQ(run({"switchover", "--dry-run"}).code, 0);
