@@ -44,17 +44,23 @@ void check_credentials(const Origin& api, const MemberOptions& options, const st
     }
 }
 
-bool accepts_anyone(const Origin& api, const Request& request, std::chrono::milliseconds timeout) {
+enum class WithoutLogin { accepted, unauthorized, unknown };
+
+WithoutLogin try_without_login(const Origin& api, const Request& request,
+                               std::chrono::milliseconds timeout) {
     MemberOptions options{.tls = request.options.client.member_tls,
                           .log = request.options.client.log};
     options.tls.certificate_file.clear();
     options.tls.key_file.clear();
     try {
-        // A proxy such as nginx has the same status for a missing client certificate.
         const auto reply = send_empty_change(api, options, timeout);
-        return reply.status == 400 && !contains(reply.body, "certificate");
+        // A proxy such as nginx has the same status for a missing client certificate.
+        if (reply.status == 400 && !contains(reply.body, "certificate")) {
+            return WithoutLogin::accepted;
+        }
+        return reply.status == 401 ? WithoutLogin::unauthorized : WithoutLogin::unknown;
     } catch (const Failure&) {
-        return false;
+        return WithoutLogin::unknown;
     }
 }
 
@@ -94,8 +100,15 @@ std::vector<DoctorFinding> check_api(const Request& request, const StatusReport&
                                .log = request.options.client.log},
                               auth->place, request.options.timeout / 2, member);
         }
-        return member.ok && is_one_cluster && left().count() > 0 &&
-               accepts_anyone(apis.at(member.api_url), request, left());
+        if (!member.ok || !is_one_cluster || left().count() <= 0) {
+            return false;
+        }
+        const WithoutLogin result = try_without_login(apis.at(member.api_url), request, left());
+        // It is no failure, because a file for monitoring needs no login.
+        if (result == WithoutLogin::unauthorized && request.configured && !auth) {
+            member.advice = "Changes need a login, but none is configured. Set ctl.authentication.";
+        }
+        return result == WithoutLogin::accepted;
     };
     std::vector<std::string> open(members.size());
     run_in_parallel({.count = members.size(), .end = end, .max_threads = k_max_threads},

@@ -96,6 +96,19 @@ TEST_F(Doctor, AHealthyClusterPassesAndEveryValueHasItsPlace) {
     EXPECT_THAT(printed.out + printed.err, Not(HasSubstr("hush")));
 }
 
+TEST_F(Doctor, AMissingRestApiLoginIsNamedButNoFailure) {
+    ScriptedServer strict([](const SeenRequest& request) -> std::optional<std::string> {
+        return request.method == "GET"
+                   ? primary(request)
+                   : python_answer(401, "no auth header received", "text/plain");
+    });
+    member_url_ = "http://" + strict.text();
+    const auto file = write("p.yml", "scope: batman\netcd3: {host: '" + store_.text() + "'}\n");
+    const auto printed = patctl({"doctor", "-c", file, "-f", "pretty"});
+    EXPECT_EQ(printed.code, 0) << printed.out << printed.err;
+    EXPECT_THAT(printed.out, AllOf(HasSubstr("ok   pg1"), HasSubstr("Set ctl.authentication")));
+}
+
 TEST_F(Doctor, AWrongRestApiPasswordIsAFailure) {
     ScriptedServer strict([](const SeenRequest& request) -> std::optional<std::string> {
         if (request.method == "GET") {
