@@ -5,6 +5,7 @@
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
+#include "codec/leader_change.hpp"
 #include "observe/member_identity.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/table.hpp"
@@ -133,9 +134,7 @@ std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {
                                                                 : "") +
                 "\n";
     }
-    const bool changes_leader = std::holds_alternative<patroni::Switchover>(plan.action) ||
-                                std::holds_alternative<patroni::Failover>(plan.action);
-    if (changes_leader && has_dcs) {
+    if (patroni::codec::changes_leader(plan) && has_dcs) {
         text += "  if it does not respond: the request is written to the DCS\n";
     }
     std::vector<std::string> warnings = plan.warnings;
@@ -145,7 +144,7 @@ std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {
             text += "  " + finding.message + "\n";
         }
     }
-    if (changes_leader && plan.status) {
+    if (patroni::codec::changes_leader(plan) && plan.status) {
         text += "Failover candidates:\n" + candidate_lines(*plan.status);
     }
     for (const auto& warning : warnings) {

@@ -1,15 +1,11 @@
 // patroni.operation/1.
 #include "codec/document_values.hpp"
 #include "codec/documents.hpp"
+#include "codec/leader_change.hpp"
 
 namespace patroni::codec {
 
 namespace {
-
-bool is_leader_change(const OperationPlan& plan) {
-    return std::holds_alternative<Switchover>(plan.action) ||
-           std::holds_alternative<Failover>(plan.action);
-}
 
 /// null if the change needs no new leader.
 Value candidates_of(const std::optional<ClusterStatus>& cluster) {
@@ -41,7 +37,7 @@ Value operation_document(const OperationReport& report) {
                                                          {"api_url", request.api.text()},
                                                          {"call", request.call}});
                                })},
-         {"candidates", candidates_of(is_leader_change(plan) ? plan.status : std::nullopt)},
+         {"candidates", candidates_of(changes_leader(plan) ? plan.status : std::nullopt)},
          {"steps",
           array_of(report.steps,
                    [](const RequestResult& step) {

@@ -9,6 +9,7 @@
 #include "change_rules/check_parts.hpp"
 #include "change_rules/plan.hpp"
 #include "change_rules/planned_candidate.hpp"
+#include "codec/leader_change.hpp"
 #include "codec/pod_text.hpp"
 #include "observe/member_kind.hpp"
 #include "observe/member_notes.hpp"
@@ -332,7 +333,7 @@ void check_failover(CheckedChange& change) {
 }
 
 void check_timing(CheckedChange& change) {
-    if (changes_leader(change.plan)) {
+    if (codec::changes_leader(change.plan)) {
         check_replay(change);
         if (!is_immediate(change) || change.is_announced) {
             check_clock(change, change.now.leader(), "switchover");

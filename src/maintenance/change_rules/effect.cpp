@@ -4,6 +4,7 @@
 #include "change_rules/plan.hpp"
 #include "change_rules/step_rules.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "codec/leader_change.hpp"
 #include "codec/pod_text.hpp"
 
 #include <algorithm>
@@ -40,7 +41,7 @@ public:
         const bool waits = is_scheduled_switchover(plan_);
         seen.kind = waits || outcome_.kind == OutcomeKind::scheduled ? OutcomeKind::scheduled
                                                                      : OutcomeKind::done;
-        if (changes_leader(plan_) && !waits) {
+        if (codec::changes_leader(plan_) && !waits) {
             seen.new_leader = now_.leader;
             const auto wanted = candidate_of(plan_);
             if (wanted && !wanted->empty() && now_.leader != wanted) {

@@ -14,11 +14,6 @@
 
 namespace patroni::change_rules {
 
-bool changes_leader(const OperationPlan& plan) {
-    return std::holds_alternative<Switchover>(plan.action) ||
-           std::holds_alternative<Failover>(plan.action);
-}
-
 std::optional<std::string> candidate_of(const OperationPlan& plan) {
     if (const auto* failover = std::get_if<Failover>(&plan.action)) {
         return failover->candidate;

@@ -12,9 +12,7 @@ namespace patroni::change_rules {
 /// Returns the requests and the risks of an action, or a `refusal` with the reason.
 OperationPlan make_plan(const Cluster& seen, Action action, AcceptedRisks accept = {});
 
-/// True for a switchover or failover.
-bool changes_leader(const OperationPlan& plan);
-/// The member that such a plan names as the new leader.
+/// The member that a switchover or failover names as the new leader.
 std::optional<std::string> candidate_of(const OperationPlan& plan);
 /// True for a switchover that has a time.
 bool is_scheduled_switchover(const OperationPlan& plan);

@@ -7,6 +7,7 @@
 #include "change_rules/step_rules.hpp"
 #include "change_steps/changer.hpp"
 #include "change_steps/server_files.hpp"
+#include "codec/leader_change.hpp"
 #include "observe/member_identity.hpp"
 #include "requests/request_budget.hpp"
 
@@ -120,7 +121,7 @@ void Changer::check_result(const std::string& cluster, ChangeReport& report) {
         (!report.outcome->as_asked() && report.outcome->reason != Reason::data_lost)) {
         return;
     }
-    if (change_rules::changes_leader(plan) && report.is_verified &&
+    if (codec::changes_leader(plan) && report.is_verified &&
         report.outcome->kind == OutcomeKind::done) {
         check_former_leader(cluster, report);
     }

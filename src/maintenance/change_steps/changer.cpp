@@ -20,6 +20,7 @@
 #include "change_steps/server_files.hpp"
 #include "change_steps/server_starts.hpp"
 #include "change_steps/verification.hpp"
+#include "codec/leader_change.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -36,7 +37,7 @@ using std::chrono::steady_clock;
 
 /// The source of a standby cluster keeps all commits.
 bool can_lose_commits_now(const OperationPlan& plan) {
-    return change_rules::changes_leader(plan) && !change_rules::is_scheduled_switchover(plan) &&
+    return codec::changes_leader(plan) && !change_rules::is_scheduled_switchover(plan) &&
            !plan.seen.standby_cluster;
 }
 
@@ -273,7 +274,7 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     last_seen_ = nullptr;
     std::optional<PlanWatch> watch;
     if (options.waits && requests.has_dcs() &&
-        (change_rules::changes_leader(plan) || options.on_progress)) {
+        (codec::changes_leader(plan) || options.on_progress)) {
         watch.emplace(requests, plan, [&](const Cluster* before, const Cluster& now) {
             on_cluster(before, now, loss);
         });

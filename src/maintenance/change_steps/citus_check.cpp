@@ -7,6 +7,7 @@
 #include "change_rules/plan.hpp"
 #include "change_steps/findings.hpp"
 #include "cluster_settings/dynamic_config.hpp"
+#include "codec/leader_change.hpp"
 #include "doctor/server_reader.hpp"
 #include "postgres/row_reader.hpp"
 
@@ -16,7 +17,7 @@ namespace patroni::change_steps {
 namespace {
 
 bool changes_worker(const OperationPlan& plan) {
-    return change_rules::changes_leader(plan) && plan.group.value_or(0) > 0;
+    return codec::changes_leader(plan) && plan.group.value_or(0) > 0;
 }
 
 std::string coordinator_of(const OperationPlan& plan) {

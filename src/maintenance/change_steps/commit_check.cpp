@@ -4,6 +4,7 @@
 #include "change_rules/plan.hpp"
 #include "change_rules/plan_parts.hpp"
 #include "change_steps/stalled_replicas.hpp"
+#include "codec/leader_change.hpp"
 
 namespace patroni::change_steps {
 namespace {
@@ -65,12 +66,12 @@ Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPl
     const bool stops_members = std::holds_alternative<RestartMembers>(plan.action) ||
                                std::holds_alternative<ReinitializeMembers>(plan.action);
     const CommitPath commits = report::commit_path(now, plan.seen.config);
-    if (!commits.can_stay_blocked() || (!stops_members && !change_rules::changes_leader(plan))) {
+    if (!commits.can_stay_blocked() || (!stops_members && !codec::changes_leader(plan))) {
         return std::vector<Finding>();
     }
     if (!now.primary) {
-        const bool gets_primary = change_rules::changes_leader(plan) && now.leader() == nullptr &&
-                                  !plan.seen.standby_cluster;
+        const bool gets_primary =
+            codec::changes_leader(plan) && now.leader() == nullptr && !plan.seen.standby_cluster;
         return gets_primary ? check_next_primary(plan, now, commits) : std::vector<Finding>();
     }
     const auto stalled = find_stalled(requests, now, [](const MemberHealth&) { return true; });

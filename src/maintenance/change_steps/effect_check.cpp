@@ -10,6 +10,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "codec/leader_change.hpp"
 #include "observe/member_identity.hpp"
 #include "observe/member_kind.hpp"
 #include "report/commit_path.hpp"
@@ -26,7 +27,7 @@ using std::chrono::steady_clock;
 
 /// False for a change that happens later, or that touches no PostgreSQL.
 bool acts_now(const OperationPlan& plan) {
-    if (change_rules::changes_leader(plan)) {
+    if (codec::changes_leader(plan)) {
         return !change_rules::is_scheduled_switchover(plan);
     }
     if (const auto* restart = std::get_if<RestartMembers>(&plan.action)) {
@@ -118,10 +119,10 @@ EffectCheck::EffectCheck(Session& session, const OperationPlan& plan, std::vecto
       accepted_(std::move(accepted)) {
     const ServerLogin login = session_.login(cluster_);
     if (!session_.loop().options().waits || !acts_now(plan) ||
-        !(change_rules::changes_leader(plan) || may_need_standby(plan) || login.is_possible())) {
+        !(codec::changes_leader(plan) || may_need_standby(plan) || login.is_possible())) {
         return;
     }
-    checks_commits_ = change_rules::changes_leader(plan);
+    checks_commits_ = codec::changes_leader(plan);
     const auto before = plan.status ? Result<ClusterStatus>(*plan.status)
                                     : session_.status(cluster_, k_status_timeout, &plan.seen);
     if (!before) {
@@ -129,7 +130,7 @@ EffectCheck::EffectCheck(Session& session, const OperationPlan& plan, std::vecto
     }
     had_commits_ = can_commit(*before);
     checks_commits_ = checks_commits_ || (had_commits_ && may_need_standby(plan));
-    had_follower_ = change_rules::changes_leader(plan) && expects_follower(*before);
+    had_follower_ = codec::changes_leader(plan) && expects_follower(*before);
     if (login.is_possible()) {
         std::set<std::string> members;
         for (const MemberHealth& member : before->members) {

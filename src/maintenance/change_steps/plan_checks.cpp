@@ -12,6 +12,7 @@
 #include "change_steps/hba_check.hpp"
 #include "change_steps/server_files.hpp"
 #include "change_steps/site_check.hpp"
+#include "codec/leader_change.hpp"
 #include "codec/store_alarm.hpp"
 
 #include <algorithm>
@@ -27,7 +28,7 @@ using std::chrono::steady_clock;
 /// Most of a task's time is for the members that carry out the change.
 milliseconds status_timeout(const OperationPlan& plan, const RunOptions& options) {
     const bool has_slow_requests =
-        change_rules::changes_leader(plan) || (!plan.one_is_enough && !plan.requests.empty());
+        codec::changes_leader(plan) || (!plan.one_is_enough && !plan.requests.empty());
     if (!options.timeout || !has_slow_requests) {
         return k_status_timeout;
     }
@@ -167,7 +168,7 @@ std::string cluster_of(const OperationPlan& plan) {
 
 Result<std::optional<change_rules::CatchUp>> check_replication(Session& session,
                                                                OperationPlan& plan) {
-    if (plan.refusal || !change_rules::changes_leader(plan)) {
+    if (plan.refusal || !codec::changes_leader(plan)) {
         return std::optional<change_rules::CatchUp>();
     }
     const StepLoop& loop = session.loop();

@@ -7,6 +7,7 @@
 #include "change_rules/step_rules.hpp"
 #include "codec/json.hpp"
 #include "codec/kubectl.hpp"
+#include "codec/leader_change.hpp"
 #include "codec/pod_text.hpp"
 #include "rest/command_outcome.hpp"
 
@@ -240,7 +241,7 @@ Result<Outcome> patronictl_outcome(const OperationPlan& plan, const std::string&
     }
     const bool is_restart = std::holds_alternative<RestartMembers>(plan.action);
     if (const auto response = quoted_response(output);
-        response && (change_rules::changes_leader(plan) || is_restart)) {
+        response && (codec::changes_leader(plan) || is_restart)) {
         return rest::outcome_of(*find_capability("POST", is_restart ? "/restart" : "/switchover"),
                                 *response);
     }
@@ -272,7 +273,7 @@ Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult
                                       const Seeds& seeds, std::chrono::steady_clock::time_point end,
                                       const std::stop_token& stop) {
     OperationResult result;
-    if (plan.one_is_enough || change_rules::changes_leader(plan) || plan.requests.empty()) {
+    if (plan.one_is_enough || codec::changes_leader(plan) || plan.requests.empty()) {
         auto outcome = run_in_pod(plan, "", seeds, end, stop);
         if (!outcome) {
             return std::move(outcome).error();

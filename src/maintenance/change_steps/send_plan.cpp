@@ -10,6 +10,7 @@
 #include "change_steps/change_leader.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "codec/leader_change.hpp"
 #include "codec/member_decoder.hpp"
 #include "rest/command_outcome.hpp"
 #include "rest/failure_page.hpp"
@@ -93,7 +94,7 @@ public:
             result_.outcome = *std::move(refusal);
             return std::move(result_);
         }
-        if (change_rules::changes_leader(plan_)) {
+        if (codec::changes_leader(plan_)) {
             return send_leader_change();
         }
         if (std::holds_alternative<RemoveCluster>(plan_.action)) {

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "change_rules/plan.hpp"
 #include "change_steps/findings.hpp"
+#include "codec/leader_change.hpp"
 #include "doctor/change_risks.hpp"
 #include "doctor/server_reader.hpp"
 #include "postgres/server_login.hpp"
@@ -72,7 +73,7 @@ FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& n
 
 std::vector<std::string> restarted_members(const OperationPlan& plan, const ClusterStatus& now) {
     std::vector<std::string> names;
-    if (change_rules::changes_leader(plan) && now.leader() != nullptr) {
+    if (codec::changes_leader(plan) && now.leader() != nullptr) {
         names.push_back(now.leader()->name);
     }
     if (std::holds_alternative<RestartMembers>(plan.action)) {
@@ -127,7 +128,7 @@ std::vector<Finding> check_files_of(const std::vector<std::string>& members,
 std::vector<Finding> check_files_before(const OperationPlan& plan, const ClusterStatus& now,
                                         const ServerLogin& login, bool anyway) {
     doctor::AffectedMembers members{restarted_members(plan, now)};
-    if (change_rules::changes_leader(plan)) {
+    if (codec::changes_leader(plan)) {
         const auto candidate = change_rules::candidate_of(plan);
         members.promoted = candidate ? now.find(*candidate) : now.heir();
     }

@@ -1,6 +1,7 @@
 #include "change_steps/server_starts.hpp"
 
 #include "change_rules/plan.hpp"
+#include "codec/leader_change.hpp"
 
 #include <algorithm>
 #include <vector>
@@ -12,7 +13,7 @@ using change_rules::OperationResult;
 ServerStarts::ServerStarts(const OperationPlan& plan, const OperationResult& sent,
                            const std::optional<Timestamp>& primary_started)
     : plan_(plan) {
-    if (change_rules::changes_leader(plan) && plan.seen.leader) {
+    if (codec::changes_leader(plan) && plan.seen.leader) {
         starts_[*plan.seen.leader] = primary_started;
     }
     if (std::holds_alternative<RestartMembers>(plan.action)) {
