@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 )
@@ -157,6 +158,19 @@ func TestDurationsKeepTheirUnit(t *testing.T) {
 	want := arguments{"edit-config", `--set=postgresql={"parameters":{"lock_timeout":"60s"}}`, "--set=ttl=40", `--pg=statement_timeout="1500ms"`}
 	if err != nil || !slices.Equal(command, want) {
 		t.Error(command, err)
+	}
+}
+
+func TestDemotionWithoutPartnerNeedsTheAcceptedLoss(t *testing.T) {
+	w := startSimulator(t).watch()
+	ctx := within(t, time.Minute)
+	demotion := EditConfig{Settings: map[string]any{"standby_cluster": map[string]any{"host": "127.0.0.1", "port": 1}}}
+	if _, err := w.EditConfig(ctx, demotion, NoWait()); err == nil || !strings.Contains(err.Error(), "accept-data-loss") {
+		t.Fatal(err)
+	}
+	demotion.AcceptDataLoss = true
+	if _, err := w.EditConfig(ctx, demotion, NoWait()); err != nil {
+		t.Fatal(err)
 	}
 }
 

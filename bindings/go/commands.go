@@ -158,13 +158,15 @@ type EditConfig struct {
 	Settings   map[string]any // Such as "ttl" or "postgresql.use_slots".
 	Parameters map[string]any // Of PostgreSQL, such as "work_mem".
 	Anyway     bool
+
+	AcceptDataLoss bool // Even if a change of standby_cluster can lose commits.
 }
 
 func (c EditConfig) command() (arguments, error) {
 	if len(c.Settings)+len(c.Parameters) == 0 {
 		return nil, errors.New("the EditConfig has nothing to change. Set Settings or Parameters")
 	}
-	command, err := arguments{"edit-config"}.flag("anyway", c.Anyway).assignments("set", c.Settings)
+	command, err := arguments{"edit-config"}.flag("accept-data-loss", c.AcceptDataLoss).flag("anyway", c.Anyway).assignments("set", c.Settings)
 	if err != nil {
 		return nil, err
 	}

@@ -76,12 +76,13 @@ class Changes[R](abc.ABC):  # R is an Outcome, or a coroutine that returns one.
         return self._change("resume", options, accept_data_loss=accept_data_loss, anyway=anyway)
 
     def edit_config(self, settings: Mapping[str, Any] | None = None, *, parameters: Mapping[str, str | float | bool | timedelta | None] | None = None,
-                    anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+                    accept_data_loss: bool = False, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
         """Changes the dynamic configuration: `edit_config({"ttl": 40, "postgresql.use_slots": True}, parameters={"work_mem": "8MB"})`.
         None removes a setting, and a timedelta keeps its unit. The result is `verified` once the DCS has it; its `message` names members that have not confirmed it."""
         if not settings and not parameters:
             raise ConfigurationError("edit_config has nothing to change. Pass settings or parameters", "config")
-        return self._change("edit-config", options, set=_assignments(settings, needs_unit=False), pg=_assignments(parameters, needs_unit=True), anyway=anyway)
+        return self._change("edit-config", options, set=_assignments(settings, needs_unit=False), pg=_assignments(parameters, needs_unit=True),
+                            accept_data_loss=accept_data_loss, anyway=anyway)
 
     def _change(self, command: str, options: CallOptions, **own: Any) -> R:
         for name in options.keys() - CallOptions.__annotations__.keys():

@@ -25,6 +25,13 @@ def monitor(simulator, patctl):
         yield made
 
 
+def test_a_demotion_without_a_partner_needs_the_accepted_loss(monitor):
+    demotion = {"standby_cluster": {"host": "127.0.0.1", "port": 1}}
+    with pytest.raises(ChangeError, match="accept_data_loss"):
+        monitor.edit_config(demotion, no_wait=True)
+    assert monitor.edit_config(demotion, accept_data_loss=True, no_wait=True).kind == "done"
+
+
 def test_each_change(monitor):
     outcome = monitor.switchover("pg2", leader="pg1", timeout=60)
     assert (outcome.kind, outcome.new_leader, outcome.verified) == ("done", "pg2", True)
