@@ -206,7 +206,7 @@ def day(_options: Options) -> list[Step]:
 
 
 # Earlier parts start first. The full test begins with a part that needs the short build of the programs.
-DEFAULT: list[Part] = [source, unit, story, recorded, predictions, simulation, postmortem]
+DEFAULT: list[Part] = [source, unit, predictions, story, recorded, simulation, postmortem]
 CI: list[Part] = [source, unit, bindings, products, recorded, predictions, simulation, postmortem, story, demo, manual, lint]
 FULL: list[Part] = [descriptors, source, unit, bindings, recorded, predictions, simulation, postmortem, demo, manual, lint,  # one_host includes story and products
                     sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, places,

@@ -109,11 +109,12 @@ def patronis(options: Options) -> list[Step]:
 
 
 def predictions(options: Options) -> list[Step]:
-    """predictions of patctl, judged by the code of Patroni 5.0 and 4.1; with --full also by that of 3.3"""
+    """predictions of patctl, judged by the code of Patroni 5.0; with --sanitize, as in CI, also by that of 4.1; with --full also 3.3"""
     files = (*LAB_FILES, "tests/servers/predictions/*")
     command = pytest(options.preset, "predictions", "--cases=100")
+    versions = [needs.NEWEST_PATRONI] if options.preset == "dev" else [needs.NEWEST_PATRONI, MODERN_PATRONI]
     steps = [Step(f"predictions/{version}", f"{OFFLINE} {command} --patroni={version}", options.load, (options.short_build, needs.SERVERS, PYTEST), files)
-             for version in (needs.NEWEST_PATRONI, MODERN_PATRONI)]
+             for version in versions]
     if options.is_full:
         command = pytest("dev", "predictions", f"--patroni={needs.OLDER_PATRONI}")
         steps.append(Step(f"predictions/{needs.OLDER_PATRONI}", f"{OFFLINE} {command}", Load.WAITS, (needs.PROGRAMS, needs.HOSTS, PYTEST), files))
