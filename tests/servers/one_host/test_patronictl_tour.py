@@ -17,6 +17,7 @@ from lab.waiting import wait_until
 
 FURTHER = "3.3.11"
 TIME = re.compile(r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d(\.\d+)?)?")
+TABLE = re.compile(r"(?:^[+|].*\n)+", re.MULTILINE)
 
 
 class Tour:
@@ -33,7 +34,6 @@ class Tour:
         link.symlink_to(cls.patctl.program.resolve())
         cls.ours = Patctl(link, cls.patctl.folder)
         cls.ours.variables = cls.patctl.variables
-        cls.original = parts.venv(cls.version) / "bin/patronictl"
         cls.config = cls.cluster.members[0].config
 
     @classmethod
@@ -47,12 +47,15 @@ class Tour:
         self.show(arguments[0], result)
         return result
 
-    def run_original(self, *arguments, input=None, limit=120):
-        command = [str(self.original), "-c", str(self.config), *map(str, arguments)]
+    def run_original(self, *arguments, input=None):
+        return self.run_patronictl(self.version, arguments, input)
+
+    def run_patronictl(self, version, arguments, input):
+        command = [str(parts.venv(version) / "bin/patronictl"), "-c", str(self.config), *map(str, arguments)]
         begin = time.perf_counter()
         environment = {"PATH": os.environ["PATH"], "HOME": str(self.patctl.folder), "LANG": "C.UTF-8", "LC_ALL": "C.UTF-8",
                        **self.patctl.variables}
-        done = subprocess.run(command, env=environment, capture_output=True, text=True, input=input or "", timeout=limit, check=False)
+        done = subprocess.run(command, env=environment, capture_output=True, text=True, input=input or "", timeout=120, check=False)
         return Result(command, done, time.perf_counter() - begin)
 
     def assert_same(self, *arguments, input=None, stderr=True):
@@ -371,14 +374,20 @@ class PatronictlTourKubernetes(Tour, LabTestCase):
 
 @unittest.skipUnless(os.environ.get("LAB_EXTENT") == "full", "only with --full")
 class PatronictlTour33(Tour, LabTestCase):
-    """Patroni 3.3, only with --full. Its patronictl has different texts, so the output is compared with that of 4.1."""
+    """Patroni 3.3, only with --full. The drop-in prints the table of that version, and the texts of 4.1."""
 
     version = FURTHER
 
-    @classmethod
-    def prepare(cls):
-        super().prepare()
-        cls.original = parts.venv(parts.MODERN) / "bin/patronictl"
+    def run_original(self, *arguments, input=None):
+        if arguments[1:2] == ("nosuch",):  # No member shows the version.
+            return self.run_patronictl(parts.MODERN, arguments, input)
+        if arguments[0] in ("list", "topology"):
+            return self.run_patronictl(self.version, arguments, input)
+        modern = self.run_patronictl(parts.MODERN, arguments, input)
+        if TABLE.search(modern.out):
+            tables = iter(TABLE.findall(self.run_patronictl(self.version, arguments, input).out))
+            modern.out = TABLE.sub(lambda _: next(tables), modern.out)
+        return modern
 
 
 if __name__ == "__main__":
