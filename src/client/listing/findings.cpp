@@ -84,6 +84,14 @@ std::vector<observe::Group> Findings::clusters() const {
     return observe::group_members(discovery, observations, has_other_clusters());
 }
 
+std::vector<observe::Group> Findings::wanted_clusters(const IsWantedCluster& is_wanted) const {
+    std::vector<observe::Group> wanted = clusters();
+    std::erase_if(wanted, [&](const observe::Group& group) {
+        return !is_wanted(group.scope, group.system_identifier.value_or(""));
+    });
+    return wanted;
+}
+
 void place_listed_addresses(const Seeds& source, roster::Members& members,
                             roster::Observations& observations) {
     restore_published_addresses(members);

@@ -6,6 +6,7 @@
 #include "roster/container_names.hpp"
 #include "roster/placement.hpp"
 #include "roster/roster.hpp"
+#include "roster/wanted_clusters.hpp"
 
 #include <patroni/seeds.hpp>
 
@@ -27,6 +28,7 @@ struct Findings {
 
     bool has_other_clusters() const;
     std::vector<observe::Group> clusters() const;
+    std::vector<observe::Group> wanted_clusters(const IsWantedCluster& is_wanted) const;
 };
 
 /// `roster::place_by_responses` for members that can have mapped addresses.

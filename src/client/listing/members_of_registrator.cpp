@@ -97,10 +97,7 @@ void MembersOfRegistrator::search_keys(const Findings& found) {
     if (found.discovery.is_remembered || std::exchange(has_searched_keys_, true)) {
         return;
     }
-    std::vector<observe::Group> wanted = found.clusters();
-    std::erase_if(wanted, [this](const observe::Group& group) {
-        return !is_wanted_(group.scope, group.system_identifier.value_or(""));
-    });
+    const std::vector<observe::Group> wanted = found.wanted_clusters(is_wanted_);
     for (Seeds& source :
          keys_.sources(seeds(), found.discovery, found.observations, wanted, false)) {
         unread_keys_.push_back(std::make_shared<const Seeds>(std::move(source)));

@@ -234,11 +234,7 @@ void StatusRound::list_other_members() {
 
 void StatusRound::read_groups() {
     std::set<std::string> keys;
-    const IsWantedCluster is_wanted = members_.wanted_clusters();
-    std::vector<observe::Group> wanted = findings().clusters();
-    std::erase_if(wanted, [&](const observe::Group& group) {
-        return !is_wanted(group.scope, group.system_identifier.value_or(""));
-    });
+    const auto wanted = findings().wanted_clusters(members_.wanted_clusters());
     for (const observe::Group& group : wanted) {
         const std::string key = group.scope + "/" + group.system_identifier.value_or("");
         keys.insert(key);
