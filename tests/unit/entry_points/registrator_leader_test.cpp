@@ -1,6 +1,7 @@
 // Registrator lists containers, not members: it can lack the leader, and keep a former one.
 #include <patroni/client.hpp>
 #include <patroni/maintenance.hpp>
+#include <patroni/monitor.hpp>
 #include <patroni/simulator.hpp>
 
 #include <gmock/gmock.h>
@@ -97,6 +98,16 @@ TEST_F(OldContainersBesideTheirKeys, TheLockOfAnUnlistedLeaderIsReadUntilItExpir
     sim_.kill("pg1");
     sim_.advance(60s);
     EXPECT_EQ(client.status(30s).clusters.at(0).verdict, Verdict::no_leader);
+}
+
+TEST_F(OldContainersBesideTheirKeys, AMonitorReadsThatLockToo) {
+    sim_.tags("pg2", Value::object({{"nofailover", true}}));
+    sim_.tags("pg3", Value::object({{"nofailover", true}}));
+    Monitor monitor(seeds_);
+    ASSERT_EQ(monitor.status({}, 30s).clusters.at(0).verdict, Verdict::unknown);
+    sim_.kill("pg1");
+    sim_.advance(60s);
+    EXPECT_EQ(monitor.status({}, 30s).clusters.at(0).verdict, Verdict::no_leader);
 }
 
 TEST_F(ListedContainers, TheFirstLeaderMayStillAcceptWrites) {
