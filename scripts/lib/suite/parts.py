@@ -107,7 +107,7 @@ def variables_for_bindings(options: Options) -> str:
 def follow_stories(options: Options) -> Job:
     record = f"build/{options.preset}/tests/test_unit --gtest_filter=Conformance.ThroughFollow"
     return Job(f"record the stories of follow, {options.preset}", f"{OFFLINE} env {variables_for_bindings(options)} {record}", options.load,
-               (options.whole_build,))
+               (options.whole_build, options.short_build))  # With --full, the first build of dev lacks the unit tests.
 
 
 def bindings(options: Options) -> list[Step]:
