@@ -78,7 +78,7 @@ VirtualWorld::~VirtualWorld() {
         port.close();
     }
     while (!events_.empty()) {
-        events_.extract(events_.begin());
+        const auto event = events_.extract(events_.begin());  // It is destroyed outside the map.
     }
     use_virtual_time(nullptr);
     random_engine().seed(std::random_device()());
