@@ -2,6 +2,8 @@
 
 #include "transport/resolver.hpp"
 
+// The successors of the deprecated functions need a newer c-ares than that of Debian 12.
+#define CARES_NO_DEPRECATED
 #include <ares.h>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
