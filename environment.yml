@@ -12,7 +12,8 @@ dependencies:
   - ninja
   - pkg-config
   - ccache
-  - libboost-headers
+  # Only its headers are used, but CMake finds Boost by a file that libboost-headers lacks.
+  - libboost-devel
   - openssl
   - c-ares
   - yaml
