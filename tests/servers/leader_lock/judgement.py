@@ -56,6 +56,6 @@ def budget_problems(played, begin, end):
 def judge(played, begin, end):
     """Returns the Figures of each writer in this time, and the problems."""
     figures = [figures_of(played, writer, begin, end) for writer in played.writers.active]
-    losses = [f"{one.name} lost {one.lost} confirmed rows" for one in figures if one.lost]
+    losses = [f"HARM: {one.name} lost {one.lost} confirmed rows" for one in figures if one.lost]
     crashes = [text for client in played.writers.by_name.values() for _, text in client.crashes.between(begin, end)]
     return figures, losses + played.problems + crashes + budget_problems(played, begin, end)
