@@ -198,7 +198,14 @@ void Servers::restart_patroni(MemberState& member) {
     }
     member.failsafe_until.reset();
     hosts_.at(member.name).patroni.set_killed(false);
-    ha_.hang(member, false);
+    if (!member.primary || !cluster_.lock || cluster_.lock == member.name) {
+        return ha_.hang(member, false);
+    }
+    // Until its demotion, a former primary reports its role, a leader lock and a fresh
+    // `dcs_last_seen`. That takes 0.1 s on an idle machine.
+    member.seen = clock_.wall();
+    member.has_view = true;
+    clock_.after(1s, [this, name = member.name] { ha_.hang(*cluster_.find(name), false); });
 }
 
 void Servers::set_dcs_outage(const Incident& incident, bool is_active) {

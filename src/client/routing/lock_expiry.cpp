@@ -34,9 +34,9 @@ LockTiming lock_timing(const Value& config) {
 // Events
 
 void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time now) {
-    leader_.silent_since = now;
-    leader_.responded_at = probed_at;
-    leader_.dcs_seen_at.reset();
+    // A hold that began before any member had a result says no more than the start of a client.
+    const bool is_first_result = !leader_.responded_at && !leader_.had_successor;
+    note_life_sign(probed_at, now);
     leader_.unverified_since.reset();
     // In failsafe mode, the HA loop keeps the replicas from a promotion without the DCS.
     if (status.dcs_last_seen.value_or(0) > 0 && !status.failsafe_mode_is_active) {
@@ -45,27 +45,56 @@ void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time no
             std::min(*observe::dcs_silence(status, wall), seconds(k_max_ttl_seconds));
         leader_.dcs_seen_at = now - (wall - std::chrono::floor<seconds>(wall)) - age;
     }
-    // A Patroni that wakes up responds as primary until its HA loop has read the DCS.
+    // A Patroni that wakes up responds before its HA loop has continued.
     const bool is_outdated =
         leader_.dcs_seen_at && *leader_.dcs_seen_at + timing_.longest_ttl() <= now;
-    if (!holds_writes() || !is_outdated) {
+    if (holds_writes() && is_outdated) {
+        return;
+    }
+    if (!holds_writes() || is_first_result || rules_out_failover(status)) {
         leader_.state = State::responding;
-        leader_.has_refused = false;
+    } else {
+        on_running_during_hold(now);
+    }
+    if (!holds_writes()) {
+        leader_.standbys = observe::standbys_of(status);
     }
 }
 
-/// A running Patroni renews the lock, or else demotes its PostgreSQL. After a stop, it needs one HA
-/// loop for that.
+/// Only the lock holder promotes a replica, or enters failsafe mode. A former primary has lost at
+/// least the standby that was promoted.
+bool LockExpiry::rules_out_failover(const MemberStatus& status) const {
+    return status.role == Role::replica || status.failsafe_mode_is_active ||
+           (!leader_.standbys.empty() &&
+            std::ranges::includes(observe::standbys_of(status), leader_.standbys));
+}
+
 void LockExpiry::on_unverified_response(Time probed_at, Time now) {
+    note_life_sign(probed_at, now);
     leader_.unverified_since = leader_.unverified_since.value_or(now);
-    if (holds_writes() && now < *leader_.unverified_since + timing_.loop_wait) {
-        return;
+    if (holds_writes()) {
+        on_running_during_hold(now);
+    } else {
+        leader_.state = State::responding;
     }
-    leader_.state = State::responding;
+}
+
+void LockExpiry::note_life_sign(Time probed_at, Time now) {
     leader_.silent_since = now;
     leader_.responded_at = probed_at;
     leader_.dcs_seen_at.reset();
     leader_.has_refused = false;
+}
+
+/// A running Patroni renews the lock, or else demotes its PostgreSQL. After a stop, it needs one HA
+/// loop for that. Until then, it responds in the same way if another member has the lock.
+void LockExpiry::on_running_during_hold(Time now) {
+    if (leader_.state == State::expiring) {
+        leader_.state = State::returning;
+        leader_.returned_at = now;
+    } else if (now >= leader_.returned_at + std::max(timing_.loop_wait, k_slow_loop)) {
+        leader_.state = State::responding;
+    }
 }
 
 /// A stopped Patroni never becomes `unreachable`, although it looks so when its queue is full.
@@ -80,7 +109,11 @@ void LockExpiry::on_failure(observe::LifeSign sign, Time probed_at, Time now) {
     }
     const bool is_first_refusal =
         observe::may_be_killed(sign) && !std::exchange(leader_.has_refused, true);
-    if (leader_.state == State::stopped || leader_.state == State::expiring) {
+    if (leader_.state == State::returning && is_first_refusal) {
+        leader_.failed_at = now;  // It may have renewed the lock in between.
+        return hold_writes(now);
+    }
+    if (leader_.state == State::stopped || holds_writes()) {
         return;
     }
     if (is_first_refusal) {  // It was probably running until now, whatever has failed before.
@@ -97,14 +130,24 @@ void LockExpiry::on_succession(const Succession& succession) {
     unverified_successor_ = succession.unverified;
     dcs_missed_at_ = std::max(dcs_missed_at_, succession.dcs_missed_at);
     if (holds_writes() && succession.searched_at >= end_of_hold()) {
-        leader_.state = State::overdue;
+        end_hold();
     }
 }
 
 void LockExpiry::on_lock_read(Time read_at) {
     if (const auto due = lock_read_due(); due && read_at >= *due) {
-        leader_.state = State::overdue;
+        end_hold();
     }
+}
+
+void LockExpiry::hold_writes(Time now) {
+    leader_.state = State::expiring;
+    leader_.held_at = now;
+    leader_.had_successor = true;
+}
+
+void LockExpiry::end_hold() {
+    leader_.state = has_returned() ? State::responding : State::overdue;
 }
 
 void LockExpiry::update(Time now) {
@@ -115,8 +158,7 @@ void LockExpiry::update(Time now) {
         if (leader_.state == State::responding) {
             leader_.failed_at = now;
         }
-        leader_.state = State::expiring;
-        leader_.held_at = now;
+        hold_writes(now);
         leader_.had_successor = false;
     }
     if (!holds_writes()) {
@@ -133,6 +175,11 @@ void LockExpiry::update(Time now) {
 
 bool LockExpiry::lacks_successor() const noexcept {
     return leader_.state != State::responding && !holds_writes() && successor_ == Successor::none;
+}
+
+bool LockExpiry::may_have_lost_lock(Time now) const {
+    return leader_.state != State::responding && !holds_writes() && leader_.responded_at &&
+           now >= earliest_expiry() && successor_ != Successor::none;
 }
 
 /// When the DCS fails, `dcs_last_seen` ages until failsafe mode begins. The earliest expiry can
@@ -176,6 +223,9 @@ std::optional<LockExpiry::Time> LockExpiry::hold_after_failure() const {
 
 /// In Kubernetes, a member counts the `ttl` from the HA loop in which it has seen the renewal.
 std::optional<LockExpiry::Time> LockExpiry::lock_read_due() const {
+    if (has_returned()) {
+        return leader_.returned_at;
+    }
     if (leader_.state != State::stopped && leader_.state != State::expiring) {
         return std::nullopt;
     }

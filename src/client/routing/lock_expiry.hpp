@@ -8,6 +8,7 @@
 
 #include <chrono>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace patroni::routing {
@@ -29,7 +30,8 @@ LockTiming lock_timing(const Value& config);
 /// A primary accepts writes after its Patroni has stopped. When its lock expires, the replicas stop
 /// following it within a third of a second, and later commits are lost. No poll is that fast. So
 /// writes wait from the earliest time at which the lock can expire. That needs no failed request:
-/// silence is enough, so no overload can delay it.
+/// silence is enough, so no overload can delay it. `GET /patroni` does not name the lock holder, so
+/// one response is not enough to end that wait.
 ///
 /// No I/O and no clock, as RouteRules. Call `update` after each event.
 class LockExpiry {
@@ -54,10 +56,18 @@ public:
     void on_succession(const Succession& succession);
     /// At this time, another member has read in the DCS that the leader holds the lock.
     void on_lock_read(Time read_at);
+    /// For a leader that may have lost the lock already. It must show that it has not.
+    void hold_writes(Time now);
     void update(Time now);
 
     /// True while writes must wait, and the sessions of the leader must be closed.
-    bool holds_writes() const noexcept { return leader_.state == State::expiring; }
+    bool holds_writes() const noexcept {
+        return leader_.state == State::expiring || has_returned();
+    }
+    /// True if writes still wait although the leader's Patroni is running again.
+    bool has_returned() const noexcept { return leader_.state == State::returning; }
+    /// True if it has not responded until the earliest expiry, but this rule holds no writes.
+    bool may_have_lost_lock(Time now) const;
     /// True if the leader's Patroni does not respond, and no other member can be promoted.
     bool lacks_successor() const noexcept;
     /// See `Succession::unverified`.
@@ -69,7 +79,7 @@ public:
     std::optional<Time> doubted_from() const;
     /// When writes will wait because a probe has failed. A response before that prevents it.
     std::optional<Time> hold_after_failure() const;
-    /// A lock that still exists at this time has been renewed since the leader's first failure.
+    /// If the leader has the lock at this time, its Patroni is running and has not lost it.
     std::optional<Time> lock_read_due() const;
 
 private:
@@ -78,6 +88,7 @@ private:
         unreachable,  ///< Nothing shows that Patroni has stopped. A firewall can be the cause.
         stopped,      ///< Patroni seems to have stopped, but writes continue.
         expiring,     ///< The lock can expire at any moment.
+        returning,    ///< Patroni is running again, but another member may have the lock.
         overdue,      ///< The lock should have expired, but has not. A firewall can be the cause.
     };
     struct Leader {
@@ -87,13 +98,19 @@ private:
         std::optional<Time> dcs_seen_at;   ///< Its `dcs_last_seen`, if that shows its last HA loop.
         Time failed_at{};                  ///< The first failure since `responded_at`.
         Time held_at{};                    ///< The start of `expiring`.
+        Time returned_at{};                ///< The start of `returning`.
         /// Since then, each request has shown that Patroni is running, but not its role.
         std::optional<Time> unverified_since;
-        bool has_refused = false;    ///< Since `responded_at`.
-        bool had_successor = false;  ///< One was `possible` during `expiring`.
+        std::set<observe::Standby> standbys;  ///< In its last response outside a hold.
+        bool has_refused = false;             ///< Since `responded_at`.
+        bool had_successor = false;           ///< One was `possible` during `expiring`.
     };
 
     void on_unverified_response(Time probed_at, Time now);
+    void note_life_sign(Time probed_at, Time now);
+    void on_running_during_hold(Time now);
+    bool rules_out_failover(const MemberStatus& status) const;
+    void end_hold();
     bool may_fail_over() const noexcept;
     Time earliest_expiry() const;
     Time end_of_hold() const;

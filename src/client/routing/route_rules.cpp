@@ -73,6 +73,9 @@ void RouteRules::on_lock_acquired(const Lock& lock, Time now) {
         }
         last_leader_ = lock.holder;
         expiry_.reset();
+        if (lock_ && is_claim_of_earlier_timeline(lock)) {  // It can be a former primary.
+            expiry_.hold_writes(now);
+        }
         acquired_revision_ = lock.revision;
         leader.evidence_valid_from = lock.claimed_at.value_or(now);
         leader.connect_error.reset();
@@ -102,8 +105,12 @@ bool RouteRules::is_outdated(const Lock& claim, Time now) const {
     const auto& report = members_.find(lock_->holder)->second.report;
     const bool is_certain = lock_->revision != 0 || (report && report->is_primary() &&
                                                      now - report->probed_at <= k_report_lifetime);
+    return is_claim_of_earlier_timeline(claim) && is_certain;
+}
+
+bool RouteRules::is_claim_of_earlier_timeline(const Lock& claim) const {
     return claim.revision == 0 && !claim.is_defended && claim.timeline && lock_->timeline &&
-           *claim.timeline < *lock_->timeline && is_certain;
+           *claim.timeline < *lock_->timeline;
 }
 
 // Other events
@@ -224,6 +231,10 @@ void RouteRules::on_member_status(std::string_view name, const observe::Contact&
                      .is_failsafe = status.failsafe_mode_is_active};
     member.probe_error.reset();
     if (is_judged_by_expiry(name)) {
+        // Another rule has stopped the writes, and this response alone must not resume them.
+        if (route_.writable != name && expiry_.may_have_lost_lock(now)) {
+            expiry_.hold_writes(now);
+        }
         expiry_.on_response(status, contact.sent_at, contact.ended_at);
     }
     decide(now);
@@ -405,6 +416,10 @@ std::string RouteRules::reason_against_leader(const std::string& fact) const {
 }
 
 std::string RouteRules::reason_without_patroni() const {
+    if (expiry_.has_returned()) {
+        return "Patroni on " + shown_word(last_leader_) +
+               " is running again, but has not shown yet that it still holds the leader lock";
+    }
     const std::string& unverified = expiry_.unverified_successor();
     return "Patroni on " + shown_word(last_leader_) + " is not responding, so its leader lock " +
            (lock_ ? "can expire" : "has expired") + ", and later commits would be lost" +

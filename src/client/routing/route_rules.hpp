@@ -183,6 +183,7 @@ private:
     void on_lock_acquired(const Lock& lock, Time now);
     void on_lock_released(Time now);
     bool is_outdated(const Lock& claim, Time now) const;
+    bool is_claim_of_earlier_timeline(const Lock& claim) const;
 
     bool is_judged_by_expiry(std::string_view member) const;
     bool needs_lock() const;
