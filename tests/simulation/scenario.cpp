@@ -115,6 +115,12 @@ std::map<std::string, Scenario> named_scenarios() {
     returning.cluster.patroni_version = "3.0";
     returning.cluster.store = SimulatedStore::etcd2;
     returning.wal = Wal::slow;
+    Scenario& late_watch = add("late-watch", Source::etcd, 10, {stopped_dcs, clients, 0s, 2min});
+    late_watch.incidents.push_back({killed_patroni, primary, 60s, 80s});
+    late_watch.cluster.patroni_version = "0.90";
+    late_watch.cluster.store = SimulatedStore::etcd2;
+    late_watch.has_tls = late_watch.has_failsafe_mode = false;
+    late_watch.latency = 10ms;
     named["containers"].broker_steps = 12;
     named["many-containers"].broker_steps = 400;
     named["careless-broker"].broker_steps = 40;
@@ -136,6 +142,8 @@ std::map<std::string, Scenario> named_scenarios() {
         if (source != Source::registrator) {
             add("untrusted-" + name, source, 10, {changed_certificate, all, 0s, 2min})
                 .incidents.push_back({killed_patroni, primary, 40s, 55s});
+            add("return-" + name, source, 10, {changed_certificate, replicas, 0s, 2min})
+                .incidents.push_back({killed_patroni, primary, 10s, 55s});
         }
 
         Scenario& lost_write =

@@ -77,7 +77,8 @@ def postmortem(options: Options) -> list[Step]:
 
 def simulation(options: Options) -> list[Step]:
     """many clients in virtual time: 99 seeds; with --sanitize, as in CI, 199; with --full 1,000, crowds of commands, and three faults seen on real servers"""
-    runs = {"start-in-outage": "--scenario start-in-outage --seeds 1-6", "containers": "--scenario containers --seeds 1-12"}
+    runs = {name: f"--scenario {name} --seeds 1-6" for name in ("start-in-outage", "return-members", "late-watch")}
+    runs |= {"containers": "--scenario containers --seeds 1-12"}
     if options.is_full:
         preset, built = "simulation", needs.SIMULATION
         runs |= {name: f"--scenario {name} --seeds 1-3" for name in ("killed-patroni", "hung-dcs")}

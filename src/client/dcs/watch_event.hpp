@@ -52,10 +52,17 @@ struct WatchEnded {
 
 using WatchEvent = std::variant<WatchSnapshot, WatchChanges, WatchConnected, WatchLost, WatchEnded>;
 
+/// What the receiver of a watch needs after a lost connection.
+enum class Resumption {
+    each_change,
+    newest_state,  ///< The watch may report a gap, if that is faster.
+};
+
 struct WatchRequest {
     std::string prefix;  ///< With a trailing slash: "/service/demo/" or "/service/".
     /// After this time without data, the endpoint is probed.
     std::chrono::milliseconds silence{10000};
+    Resumption resumption = Resumption::each_change;
 };
 
 /// How long a removal is held back; 0: not at all. In some DCSs the keys of a running member

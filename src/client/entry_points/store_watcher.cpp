@@ -21,12 +21,12 @@ StoreWatcher::StoreWatcher(boost::asio::io_context& context, std::weak_ptr<const
       on_event_(std::move(on_event)),
       timer_(context) {}
 
-void StoreWatcher::start(dcs::Backend& backend) {
+void StoreWatcher::start(dcs::Backend& backend, dcs::Resumption resumption) {
     if (is_cancelled_) {
         return;
     }
     is_started_ = true;
-    operation_ = backend.start_watch({mirror_.prefix(), silence_},
+    operation_ = backend.start_watch({mirror_.prefix(), silence_, resumption},
                                      [self = shared_from_this()](dcs::WatchEvent event) {
                                          self->on_watch_event(std::move(event));
                                      });

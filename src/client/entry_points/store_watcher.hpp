@@ -27,7 +27,7 @@ public:
                  discovery::ClusterMirror mirror, std::chrono::milliseconds silence,
                  Callback<void(const StoreEvent&)> on_event);
 
-    void start(dcs::Backend& backend);
+    void start(dcs::Backend& backend, dcs::Resumption resumption = dcs::Resumption::each_change);
     /// The last event is `ended` (cancelled). It is sent from the loop, even before `start`.
     void cancel();
 

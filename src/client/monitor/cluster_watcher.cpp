@@ -76,7 +76,7 @@ void ClusterWatcher::start(Log log) {
                 self->on_store_event(event);
             }
         });
-    watch_->start(*store_);
+    watch_->start(*store_, dcs::Resumption::newest_state);
     if (!known.members.empty()) {
         store_timer_.start(k_first_response_timeout, [this] {
             const auto self = shared_from_this();

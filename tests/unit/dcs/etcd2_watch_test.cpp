@@ -80,6 +80,23 @@ TEST_F(Etcd2Watch, WhatWasThereBeforeTheStreamIsCaughtUpOneByOne) {
     EXPECT_EQ(wants(step), "listen") << "it is new";
 }
 
+TEST_F(Etcd2Watch, TheNewestStateIsReadInsteadOfTheMissedChanges) {
+    WatchTree newest{"/s", {}, nullptr, dcs::Resumption::newest_state};
+    newest.start("a");
+    newest.on_read({{{"/s/a", "1", 5}}, 7, "c"});
+    EXPECT_EQ(wants(newest.on_opened(head(8))), "listen") << "it has just read";
+
+    newest.start("a");
+    EXPECT_TRUE(newest.on_opened(head(7)).served) << "it has missed nothing";
+
+    newest.start("a");
+    const auto step = newest.on_opened(head(90));
+    EXPECT_FALSE(step.served);
+    EXPECT_EQ(wants(step), "read");
+    EXPECT_THAT(events_in(newest.on_read({{{"/s/a", "2", 80}}, 90, "c"})),
+                ElementsAre("snapshot@90 gap /s/a=2"));
+}
+
 TEST_F(Etcd2Watch, ARemovedDirectoryIsReportedOnce) {
     begin();
     EXPECT_THAT(events_in(watch.on_received(folder("delete", "", 8) + folder("delete", "", 8))),

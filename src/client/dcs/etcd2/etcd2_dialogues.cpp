@@ -49,7 +49,7 @@ public:
     std::unique_ptr<WatchDialogue> watch(const WatchRequest& request,
                                          std::shared_ptr<StoreIdentity> identity) const override {
         return std::make_unique<WatchTree>(directory(request.prefix), credentials_,
-                                           std::move(identity));
+                                           std::move(identity), request.resumption);
     }
 
 private:

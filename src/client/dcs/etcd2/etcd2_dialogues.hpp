@@ -61,8 +61,11 @@ class WatchTree final : public LineWatch {
 public:
     /// `path` has no trailing slash: "/service/demo".
     WatchTree(std::string path, Credentials credentials,
-              std::shared_ptr<StoreIdentity> identity = nullptr);
+              std::shared_ptr<StoreIdentity> identity = nullptr,
+              Resumption resumption = Resumption::each_change);
 
+    WatchStep start(const std::string& endpoint) override;
+    WatchStep on_read(Snapshot snapshot) override;
     WatchStep on_response(const http_protocol::Response& response) override;
     WatchStep on_opened(const http_protocol::Response& head) override;
     std::unique_ptr<ReadDialogue> reader() const override;
@@ -75,7 +78,9 @@ private:
 
     std::string path_;
     Credentials credentials_;
-    std::uint64_t opened_at_ = 0;  ///< The revision of the DCS when the stream was opened.
+    Resumption resumption_;
+    bool skips_missed_changes_ = false;  ///< From a new connection until the next read.
+    std::uint64_t opened_at_ = 0;        ///< The revision of the DCS when the stream was opened.
 };
 
 }  // namespace patroni::dcs::etcd2

@@ -40,10 +40,21 @@ private:
 }  // namespace
 
 WatchTree::WatchTree(std::string path, Credentials credentials,
-                     std::shared_ptr<StoreIdentity> identity)
+                     std::shared_ptr<StoreIdentity> identity, Resumption resumption)
     : LineWatch(std::move(identity)),
       path_(std::move(path)),
-      credentials_(std::move(credentials)) {}
+      credentials_(std::move(credentials)),
+      resumption_(resumption) {}
+
+WatchStep WatchTree::start(const std::string& endpoint) {
+    skips_missed_changes_ = resumption_ == Resumption::newest_state;
+    return LineWatch::start(endpoint);
+}
+
+WatchStep WatchTree::on_read(Snapshot snapshot) {
+    skips_missed_changes_ = false;
+    return LineWatch::on_read(std::move(snapshot));
+}
 
 std::unique_ptr<ReadDialogue> WatchTree::reader() const {
     return std::make_unique<ReadTree>(path_, credentials_, Missing::empty);
@@ -75,6 +86,10 @@ WatchStep WatchTree::on_opened(const http_protocol::Response& head) {
         return step;
     }
     opened_at_ = now.revision;
+    // Each missed change needs a request, so a former leader would look current for seconds.
+    if (skips_missed_changes_ && opened_at_ > cursor()) {
+        return read_again();
+    }
     step.served = true;
     // Either this node lags behind the others, or the DCS was restored from a backup.
     step.probe_now = opened_at_ < cursor();
