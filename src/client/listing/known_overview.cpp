@@ -30,10 +30,11 @@ KnownOverview::KnownOverview(Origin sender, ClusterOverview overview, const Memb
 void KnownOverview::on_contact(const observe::Contact& contact, requests::Time now) {
     using Change = observe::Contact::Change;
     const MemberStatus* response = contact.response();
+    const bool has_failed = response == nullptr && contact.change == Change::availability;
     if (response != nullptr && is_contradicted_by(contact)) {
         state_ = Outdated{now};
         note_change(now);
-    } else if (contact.change == Change::availability || contact.change == Change::details) {
+    } else if (has_failed || contact.has_recovered || contact.change == Change::details) {
         note_change(now);  // The key of a member expires when it fails, and returns with it.
     }
     if (response != nullptr && observe::runs_as_leader(*response)) {

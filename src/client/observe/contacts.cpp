@@ -88,6 +88,7 @@ std::set<Standby> standbys_of(const MemberStatus& status) {
 
 void Contacts::on_result(const Origin& api, Observation seen, LifeSign sign, Time now) {
     Contact& contact = contacts_[api];
+    contact.has_recovered = seen.answer && contact.failing_since;
     if (seen.answer) {
         contact.change = change_by_response(contact, *seen.answer, now);
         contact.has_new_dcs_contact =

@@ -52,6 +52,7 @@ struct Contact {
     LifeSign sign = LifeSign::none;
     Change change = Change::none;
     bool has_new_dcs_contact = false;  ///< Between its last two responses.
+    bool has_recovered = false;        ///< The last result is a response after a failure.
 
     std::optional<MemberStatus> last_response;  ///< It stays after a failure.
     Time responded_at{};

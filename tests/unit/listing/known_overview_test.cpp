@@ -25,6 +25,12 @@ TEST(KnownOverview, IsReadAgainWhenAMemberReturns) {
     overview.on_contact(contacts.at(api), start + 70s);
     EXPECT_TRUE(overview.is_current());
     EXPECT_TRUE(overview.change_due());
+
+    listing::KnownOverview next(api, {}, nullptr, false, start + 80s);
+    contacts.on_sent(api, start + 90s);
+    contacts.on_result(api, {replica, WallTime()}, observe::LifeSign::none, start + 95s);
+    next.on_contact(contacts.at(api), start + 95s);
+    EXPECT_FALSE(next.change_due()) << "a slow member must cause no further requests";
 }
 
 }  // namespace
