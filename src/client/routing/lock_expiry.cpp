@@ -34,8 +34,8 @@ LockTiming lock_timing(const Value& config) {
 // Events
 
 void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time now) {
-    // A hold that began before any member had a result says no more than the start of a client.
-    const bool is_first_result = !leader_.responded_at && !leader_.had_successor;
+    // Without any sign of a failover, a first response counts as it does at the start of a client.
+    const bool is_first_result = !leader_.responded_at && !leader_.expects_failover;
     note_life_sign(probed_at, now);
     leader_.unverified_since.reset();
     // In failsafe mode, the HA loop keeps the replicas from a promotion without the DCS.
@@ -61,8 +61,8 @@ void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time no
     }
 }
 
-/// Only the lock holder promotes a replica, or enters failsafe mode. A former primary has lost at
-/// least the standby that was promoted.
+/// A replica becomes primary only with the lock, and only the lock holder enters failsafe mode.
+/// After a failover, the standbys leave the former primary.
 bool LockExpiry::rules_out_failover(const MemberStatus& status) const {
     return status.role == Role::replica || status.failsafe_mode_is_active ||
            (!leader_.standbys.empty() &&
@@ -143,7 +143,7 @@ void LockExpiry::on_lock_read(Time read_at) {
 void LockExpiry::hold_writes(Time now) {
     leader_.state = State::expiring;
     leader_.held_at = now;
-    leader_.had_successor = true;
+    leader_.expects_failover = true;
 }
 
 void LockExpiry::end_hold() {
@@ -158,15 +158,16 @@ void LockExpiry::update(Time now) {
         if (leader_.state == State::responding) {
             leader_.failed_at = now;
         }
-        hold_writes(now);
-        leader_.had_successor = false;
+        leader_.state = State::expiring;
+        leader_.held_at = now;
+        leader_.expects_failover = false;
     }
     if (!holds_writes()) {
         return;
     }
     // During its promotion, a candidate can look like none. So only a presumed one can be refuted.
-    leader_.had_successor = leader_.had_successor || successor_ == Successor::possible;
-    if (is_paused_ || (!leader_.had_successor && !may_fail_over())) {
+    leader_.expects_failover = leader_.expects_failover || successor_ == Successor::possible;
+    if (is_paused_ || (!leader_.expects_failover && !may_fail_over())) {
         leader_.state = State::stopped;
     }
 }

@@ -66,7 +66,8 @@ public:
     }
     /// True if writes still wait although the leader's Patroni is running again.
     bool has_returned() const noexcept { return leader_.state == State::returning; }
-    /// True if it has not responded until the earliest expiry, but this rule holds no writes.
+    /// True if the leader has not responded until the earliest expiry, but this rule holds no
+    /// writes.
     bool may_have_lost_lock(Time now) const;
     /// True if the leader's Patroni does not respond, and no other member can be promoted.
     bool lacks_successor() const noexcept;
@@ -103,7 +104,8 @@ private:
         std::optional<Time> unverified_since;
         std::set<observe::Standby> standbys;  ///< In its last response outside a hold.
         bool has_refused = false;             ///< Since `responded_at`.
-        bool had_successor = false;           ///< One was `possible` during `expiring`.
+        /// A successor was `possible` during the hold, or `hold_writes` has begun it.
+        bool expects_failover = false;
     };
 
     void on_unverified_response(Time probed_at, Time now);

@@ -59,6 +59,9 @@ void RouteRules::on_lock_changed(const std::optional<Lock>& lock, Time now) {
     } else if (!lock_ || !is_outdated(*lock, now)) {
         on_lock_acquired(*lock, now);
     }
+    if (lock_) {
+        last_timeline_ = lock_->timeline;
+    }
     decide(now);
 }
 
@@ -73,7 +76,7 @@ void RouteRules::on_lock_acquired(const Lock& lock, Time now) {
         }
         last_leader_ = lock.holder;
         expiry_.reset();
-        if (lock_ && is_claim_of_earlier_timeline(lock)) {  // It can be a former primary.
+        if (is_claim_of_earlier_timeline(lock)) {  // It can be a former primary.
             expiry_.hold_writes(now);
         }
         acquired_revision_ = lock.revision;
@@ -109,8 +112,8 @@ bool RouteRules::is_outdated(const Lock& claim, Time now) const {
 }
 
 bool RouteRules::is_claim_of_earlier_timeline(const Lock& claim) const {
-    return claim.revision == 0 && !claim.is_defended && claim.timeline && lock_->timeline &&
-           *claim.timeline < *lock_->timeline;
+    return claim.revision == 0 && !claim.is_defended && claim.timeline &&
+           claim.timeline < last_timeline_;
 }
 
 // Other events
@@ -168,6 +171,7 @@ void RouteRules::on_cluster_replaced() {
         member.generation = next;
     }
     lock_.reset();
+    last_timeline_.reset();
     last_leader_.clear();
     expiry_.reset();
     grace_started_at_.reset();

@@ -212,6 +212,7 @@ private:
     Source source_ = Source::store;
     std::optional<Lock> lock_;
     std::string last_leader_;
+    std::optional<std::int64_t> last_timeline_;  ///< Of the lock, or of the last one.
     LockExpiry expiry_;  ///< Of the last leader's lock, while no DCS responds.
     UnseenFailover unseen_;
     std::uint64_t acquired_revision_ = 0;  ///< Of the lock when its holder acquired it.

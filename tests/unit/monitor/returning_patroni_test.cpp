@@ -58,6 +58,14 @@ TEST(ReturningPatroni, GetsNoWritesWhenItsSuccessorIsUnreachable) {
   - {at: 70s, answers: {pg1: {role: primary, timeline: 1, dcs_silence: 0s}}, expect: {route: hold}})");
 }
 
+TEST(ReturningPatroni, GetsNoWritesAfterItsSuccessorHasLostTheLock) {
+    play(k_hold_without_dcs + R"(
+  - {at: 40s, answers: {pg2: {role: primary, timeline: 2, dcs_silence: 0s}}, expect: {route: open pg2}}
+  - {at: 62s, answers: {pg2: {role: replica, timeline: 2, dcs_silence: 0s, cluster_unlocked: true}}, expect: {route: hold}}
+  - {at: 63s, answers: {pg2: error}}
+  - {at: 70s, answers: {pg1: {role: primary, timeline: 1, dcs_silence: 0s}}, expect: {route: hold}})");
+}
+
 TEST(ReturningPatroni, GetsWritesAsSoonAsTheOverviewNamesIt) {
     play(k_with_member_urls + R"(
   - {at: 10s, answers: {pg1: refused}}
