@@ -76,12 +76,12 @@ def postmortem(options: Options) -> list[Step]:
 
 
 def simulation(options: Options) -> list[Step]:
-    """many clients in virtual time: 99 seeds; with --sanitize, as in CI, 199; with --full 1,000, crowds of commands, and three faults seen on real servers"""
-    runs = {name: f"--scenario {name} --seeds 1-6" for name in ("start-in-outage", "return-members", "late-watch")}
-    runs |= {"containers": "--scenario containers --seeds 1-12"}
+    """many clients in virtual time: 99 seeds; with --sanitize, as in CI, 199; with --full 1,000, crowds of commands, and chosen faults"""
+    runs = {"start-in-outage": "--scenario start-in-outage --seeds 1-6", "containers": "--scenario containers --seeds 1-12"}
     if options.is_full:
         preset, built = "simulation", needs.SIMULATION
         runs |= {name: f"--scenario {name} --seeds 1-3" for name in ("killed-patroni", "hung-dcs")}
+        runs |= {name: f"--scenario {name} --seeds 1-6" for name in ("return-members", "late-watch")}
         runs |= {"containers": "--scenario containers --seeds 1-300", "many-containers": "--scenario many-containers --seeds 1-4"}
         runs |= {name: f"--scenario {name} --clients 500" for name in ("switchover-etcd", "switchover-api", "failover-api")}
         runs |= {f"crowd-{name}": f"--scenario {name} --crowd --clients 2 --seeds 1-40"
