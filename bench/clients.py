@@ -19,9 +19,11 @@ from hosts import faults  # type: ignore[import-not-found]
 from hosts.cluster import Lab, programs_in  # type: ignore[import-not-found]
 from hosts.layout import CA, REST_PORT, Setup  # type: ignore[import-not-found]
 from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS  # type: ignore[import-not-found]
+from lab import parts  # type: ignore[import-not-found]
 from lab.waiting import wait_until  # type: ignore[import-not-found]
 
-SETUP = Setup(dynamic={"ttl": 30, "loop_wait": 10, "retry_timeout": 10, "failsafe_mode": True},
+SETUP = Setup(patroni=parts.NEWEST,
+              dynamic={"ttl": 30, "loop_wait": 10, "retry_timeout": 10, "failsafe_mode": True},
               local={"log": {"loggers": {"patroni.api": "DEBUG"}}})
 MEMBER_URLS = f"--cacert {CA} --api " + ",".join(f"https://{host}.{DOMAIN}:{REST_PORT}" for host in DB_HOSTS)
 SELECT = '{"id": 1, "ask": "select", "wait": 600}'

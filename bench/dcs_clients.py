@@ -43,7 +43,7 @@ def start_cluster(stack: contextlib.ExitStack, workspace: Workspace, kind: str) 
         dcs = Kubernetes(workspace, uses_endpoints=kind == "endpoints")
     stack.callback(dcs.stop)
     dcs.start()
-    members = cluster.modern_cluster(workspace, dcs)
+    members = cluster.modern_cluster(workspace, dcs, version=parts.NEWEST)
     if isinstance(dcs, Kubernetes):
         for number, member in enumerate(members.members, start=1):
             dcs.make_pod(member.name)

@@ -32,7 +32,7 @@ import time
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT / "tests/servers"))
-from lab import cluster, controlled_haproxy, processes
+from lab import cluster, controlled_haproxy, parts, processes
 from lab.etcd import code
 from lab.etcd_cluster import EtcdCluster
 from lab.ports import free_port
@@ -146,7 +146,7 @@ class Lab:
 
     def __init__(self, program):
         self.etcd = EtcdCluster(Workspace("failover")).start()
-        self.cluster = cluster.modern_cluster(Workspace("members"), self.etcd)
+        self.cluster = cluster.modern_cluster(Workspace("members"), self.etcd, version=parts.NEWEST)
         for member in self.cluster.members:
             member.etcd = DcsLink(self.etcd)
         self.cluster.start()

@@ -15,7 +15,7 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests/servers"))
 sys.dont_write_bytecode = True
-from lab import cluster  # type: ignore[import-not-found]
+from lab import cluster, parts  # type: ignore[import-not-found]
 from lab.etcd import Etcd  # type: ignore[import-not-found]
 from lab.workspace import Workspace  # type: ignore[import-not-found]
 
@@ -85,7 +85,7 @@ def main() -> int:
     options = parser.parse_args()
     build()
     etcd = Etcd(Workspace("pool")).start()
-    primary = cluster.modern_cluster(Workspace("member"), etcd).start().primary()
+    primary = cluster.modern_cluster(Workspace("member"), etcd, version=parts.NEWEST).start().primary()
     rounds = [measure_round(f"etcd3://{etcd.address}", primary.postgres_port) for _ in range(options.rounds)]
     all_met = print_table(rounds)
     print(f"\nLoad average: {os.getloadavg()[0]:.1f}; usable processors: {len(os.sched_getaffinity(0))}")

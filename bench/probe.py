@@ -17,7 +17,7 @@ from collections.abc import Callable
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/servers"))
 sys.dont_write_bytecode = True
-from lab import cluster, processes  # type: ignore[import-not-found]
+from lab import cluster, parts, processes  # type: ignore[import-not-found]
 from lab.etcd import Etcd  # type: ignore[import-not-found]
 from lab.workspace import Workspace  # type: ignore[import-not-found]
 
@@ -50,7 +50,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=5)
     options = parser.parse_args()
     etcd = Etcd(Workspace("probe")).start()
-    primary = cluster.modern_cluster(Workspace("member"), etcd, size=1).start().primary()
+    primary = cluster.modern_cluster(Workspace("member"), etcd, size=1, version=parts.NEWEST).start().primary()
     postmaster = processes.postmaster(primary.data)
     checks, logins = [], []
     for _ in range(options.rounds):

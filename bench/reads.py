@@ -203,7 +203,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--reader", metavar="FILE", type=pathlib.Path, default=ROOT / "build/bench/bin/bench_replica_reader",
                         help="replica_reader of any build, beside its patroni-router (default: the release build of bench/run)")
-    parser.add_argument("--patroni", metavar="VERSION", default=parts.MODERN, help="such as 3.3.11 (default: %(default)s)")
+    parser.add_argument("--patroni", metavar="VERSION", default=parts.NEWEST, help="such as 3.3.11 (default: %(default)s)")
     parser.add_argument("scenarios", nargs="*", metavar="SCENARIO", choices=[[], *SCENARIOS], help=", ".join(SCENARIOS))
     options = parser.parse_args()
     lab, results = None, []

@@ -49,7 +49,7 @@ class Lab:
         self.router = router
         self.workspace = Workspace("router-speed")
         etcd = Etcd(self.workspace).start()
-        self.cluster = cluster.modern_cluster(self.workspace, etcd, size=1)
+        self.cluster = cluster.modern_cluster(self.workspace, etcd, size=1, version=parts.NEWEST)
         self.cluster.start()
         self.member = self.cluster.primary()
         self.member.request("PATCH", "/config", '{"postgresql": {"parameters": {"max_connections": 600}}}')

@@ -101,14 +101,14 @@ class Lab(contextlib.ExitStack):
     def real(self) -> Any:
         """A real cluster of three members, with Patroni's default timing."""
         with on_cores(SERVER_CORE):
-            members = cluster.modern_cluster(self.workspace, Etcd(self.workspace).start()).start()
+            members = cluster.modern_cluster(self.workspace, Etcd(self.workspace).start(), version=parts.NEWEST).start()
         status, text = members.primary().request("PATCH", "/config", '{"ttl": 30, "loop_wait": 10, "retry_timeout": 10}')
         assert status == 200, text
         return members
 
     @property
     def original_patronictl(self) -> Any:
-        return parts.venv(parts.MODERN) / "bin/patronictl"
+        return parts.venv(parts.NEWEST) / "bin/patronictl"
 
 
 def range_of(prefix: str) -> str:
