@@ -64,6 +64,7 @@ def monitor(cluster, patctl):
 def test_reads_go_to_replicas(monitor):
     from libpatroni.psycopg_pool import ConnectionPool
 
+    monitor.select("replica", or_primary=False, wait=120)  # Until Patroni has published a stream, reads go to the primary.
     with ConnectionPool(monitor, LOGIN, select={"target": "replica"}, open=True) as pool, pool.connection() as connection:
         assert connection.execute("SELECT pg_is_in_recovery()").fetchone() == (True,)
 
