@@ -15,10 +15,11 @@ from concurrent.futures import Future
 from typing import Any
 
 from .channel import SILENCE_LIMIT, Channel, Unresponsive
+from .closing import Closing, Sleep
 from .deadlines import Deadlines
 from .errors import ConfigurationError, PatroniError, error_from
 from .fork import notice_fork, register, registered
-from .greenlets import ProcessEvent, halt_if_inherited
+from .greenlets import halt_if_inherited
 from .hung_reads import HungReads
 from .kinds import EventKind
 from .lifetimes import Lifetimes
@@ -67,7 +68,7 @@ class Follower:
     def _reset(self) -> None:
         # RLock: the garbage collector may close another Monitor while this thread holds it.
         self._lock = threading.RLock()
-        self._closing = ProcessEvent()
+        self._closing = Closing()
         self._thread: threading.Thread | None = None
         self._checks_links = False
         self._channel: Channel | None = None
@@ -280,8 +281,7 @@ class Follower:
         with self._lock:
             self._watched.add(watched)
             if not self._checks_links:
-                # Keep no reference. After a fork in C, a child can crash when it frees a thread that has ended without a `join`.
-                threading.Thread(target=self._check_links, name="libpatroni links", daemon=True).start()
+                self._closing.start_thread("libpatroni links", self._check_links)
                 self._checks_links = True
         if self._is_lost_in_use(watched.selection):  # That was reported during the login.
             _cut([watched])
@@ -300,22 +300,22 @@ class Follower:
                                   postgres=_address_of(selection), generation=generation))
         self.epoch = object()  # After the report, so that no answer from before it is reused.
 
-    def _check_links(self) -> None:
+    def _check_links(self, sleep: Sleep) -> None:
         due = time.monotonic() + LINK_CHECK_INTERVAL
-        while not self._closing.wait(min(due, self.deadlines.cut_overdue()) - time.monotonic()):
+        while not sleep(min(due, self.deadlines.cut_overdue()) - time.monotonic()):
             if time.monotonic() >= due:
                 for watched in self._all(self._watched):
                     watched.check_link()
-                self._check_permission()
+                self._check_permission(sleep)
                 due = time.monotonic() + LINK_CHECK_INTERVAL
         self.deadlines.close()
 
-    def _check_permission(self) -> None:
+    def _check_permission(self, sleep: Sleep) -> None:
         """Waits for a permission that ends before the next check, and closes its connections unless it was renewed."""
         now = Moment.now()
         left = min((self._permission.seconds_left(one.selection, now) for one in self._all(self._watched) if not one.is_cut),
                    default=LINK_CHECK_INTERVAL)
-        if left < LINK_CHECK_INTERVAL and not self._closing.wait(max(left, 0) + READ_TIME):
+        if left < LINK_CHECK_INTERVAL and not sleep(max(left, 0) + READ_TIME):
             checked_at = self._await_handled_output()
             self._close_connections(lambda one: self._permission.seconds_left(one, checked_at) <= 0)
 

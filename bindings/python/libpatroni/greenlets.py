@@ -26,16 +26,3 @@ def halt_if_inherited(process: int) -> None:
     """Returns only in this process. An exception would run the cleanup of the greenlet, which ends the parent's patctl."""
     if process != os.getpid():
         threading.Event().wait()
-
-
-class ProcessEvent(threading.Event):
-    """An event whose `wait` never returns in a child process."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._process = os.getpid()
-
-    def wait(self, timeout: float | None = None) -> bool:
-        is_set = super().wait(timeout)
-        halt_if_inherited(self._process)
-        return is_set

@@ -12,8 +12,10 @@ import threading
 import time
 import weakref
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
+from .closing import Closing, Sleep
 from .log import log
 from .model import Selection
 from .watched import Watched
@@ -26,7 +28,7 @@ MIN_RESPONSE_TIME = 0.05
 class HungReads:
     """Has one thread for each server with read connections. A server is probed after half of `limit` without data, and has the other half to respond."""
 
-    def __init__(self, limit: float, closing: threading.Event, report: Callable[[Selection], None]) -> None:
+    def __init__(self, limit: float, closing: Closing, report: Callable[[Selection], None]) -> None:
         self._limit = limit
         self._closing = closing
         self._report = report
@@ -37,13 +39,13 @@ class HungReads:
         """Adds a connection."""
         with self._lock:
             if watched.server not in self._servers:
-                threading.Thread(target=self._check, args=(watched.server,), name="libpatroni probe", daemon=True).start()
+                self._closing.start_thread("libpatroni probe", partial(self._check, watched.server))
                 self._servers[watched.server] = weakref.WeakSet()
             self._servers[watched.server].add(watched)
 
-    def _check(self, server: Any) -> None:
+    def _check(self, server: Any, sleep: Sleep) -> None:
         half = delay = self._limit / 2
-        while not self._closing.wait(delay):
+        while not sleep(delay):
             with self._lock:
                 silence = self._silence(server)
                 if silence is None:

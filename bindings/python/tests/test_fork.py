@@ -6,6 +6,7 @@ import ctypes
 import os
 import select
 import signal
+import socket
 import subprocess
 import sys
 import threading
@@ -19,6 +20,7 @@ from conftest import PACKAGE, wait_for
 from postgres import Postgres
 
 from libpatroni import AsyncMonitor, ConfigurationError, Monitor
+from libpatroni.testing import FakeCluster
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 
@@ -121,7 +123,6 @@ def test_a_pool_belongs_to_the_process_that_opens_it(fake, monkeypatch, in_child
     server = Postgres()
     monkeypatch.setenv("FAKE_PORT", str(server.port))
     monitor = fake("works")
-    unopened = ConnectionPool(monitor, "dbname=app user=app", min_size=1, open=False)
     with ConnectionPool(monitor, "dbname=app user=app", min_size=1) as pool:
         pool.wait()
 
@@ -129,11 +130,29 @@ def test_a_pool_belongs_to_the_process_that_opens_it(fake, monkeypatch, in_child
             with pytest.raises(ConfigurationError, match="before a fork"):
                 pool.getconn()
             pool.close()
-            with unopened:
-                unopened.putconn(unopened.getconn())
 
         in_child(work)
         assert not select.select(server.sessions[:1], [], [], 0)[0], "the child has ended the session of its parent"
+    server.close()
+
+
+def test_a_child_opens_a_pool_that_its_parent_has_created(fake, monkeypatch, in_child):
+    """No pool is open in the parent: the threads of psycopg_pool wait for locks, which can crash a child that starts threads."""
+    pytest.importorskip("psycopg_pool")
+    from libpatroni.psycopg_pool import ConnectionPool
+
+    server = Postgres()
+    monkeypatch.setenv("FAKE_PORT", str(server.port))
+    monitor = fake("works")
+    unopened = ConnectionPool(monitor, "dbname=app user=app", min_size=1, open=False)
+    with ConnectionPool(monitor, "dbname=app user=app", min_size=1) as pool:
+        pool.wait()
+
+    def work():
+        with unopened:
+            unopened.putconn(unopened.getconn())
+
+    in_child(work)
     server.close()
 
 
@@ -179,6 +198,42 @@ monitor.status()
 print(status, monitor.is_current(before))
 """
     assert run_patched("from gevent import monkey; monkey.patch_all()", program, simulator.source, patctl) == (0, "0 True\n", "")
+
+
+@pytest.mark.parametrize("target", ["primary", "replica"])
+def test_a_child_can_use_threads_and_locks_after_its_parent_has_connected(target):
+    """Python lists each thread that waits for a lock, by an entry on its stack. After a fork in C, new threads overwrite these stacks."""
+    program = """
+import ctypes, socket, threading
+
+monitor = Monitor(sys.argv[1], hung_read_limit=600)
+guard = Guard(monitor, monitor.select(sys.argv[2]))
+connection = socket.create_connection((guard.selection.host, guard.selection.port))
+guard.watch(connection.fileno())
+time.sleep(0.2)  # as in fork_in_c
+child = ctypes.PyDLL(None).fork()
+if child:
+    sys.exit(os.waitpid(child, 0)[1])
+
+def fill_stack(depth):
+    return list(map(fill_stack, [depth - 1])) if depth else everyone.wait()
+
+locks = [threading.Lock() for _ in range(2000)]
+for lock in locks:
+    lock.acquire()
+    lock.acquire(timeout=0.00001)  # The release will search the list.
+everyone = threading.Barrier(4)
+threads = [threading.Thread(target=fill_stack, args=(200,)) for _ in range(4)]
+for thread in threads:
+    thread.start()
+for thread in threads:
+    thread.join()
+for lock in locks:
+    lock.release()
+os._exit(0)
+"""
+    with socket.create_server(("127.0.0.1", 0)) as server, FakeCluster(address=server.getsockname()) as cluster:
+        assert run_patched("", program, cluster.source, target) == (0, "", "")
 
 
 def test_eventlet_is_refused(simulator, patctl):

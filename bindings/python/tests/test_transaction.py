@@ -190,7 +190,7 @@ def end_permission(adapter: Adapter, monkeypatch: Any) -> Callable[[], None]:
     """Returns a function after which the Monitor is as after a freeze: the permission has ended, and its threads have not noticed that.
     The next selection renews it."""
     follower = adapter.monitor._follower
-    monkeypatch.setattr(follower, "_check_permission", lambda: None)
+    monkeypatch.setattr(follower, "_check_permission", lambda _sleep: None)
     monkeypatch.setattr(follower._permission, "on_alive", lambda *_: None)
     return lambda: follower._permission._ends.update({("demo", None): Moment.now()})
 
