@@ -16,7 +16,8 @@ import time
 from collections.abc import Iterator
 
 from .errors import ConfigurationError, PatroniError
-from .greenlets import are_threads_greenlets, halt_if_inherited, refuse_eventlet
+from .greenlets import are_threads_greenlets, halt_if_inherited
+from .wake_pipe import WakePipe
 
 #: Seconds without output after which patctl counts as hung. It prints a line at least every five seconds.
 SILENCE_LIMIT = 15.0
@@ -78,12 +79,9 @@ class Stream(Channel):
     _error_output: int | None = None
 
     def __init__(self) -> None:
-        refuse_eventlet()
         self._owner = os.getpid()
         self._is_read_by_greenlet = are_threads_greenlets()
-        self._wake_reader, self._wake_writer = os.pipe()
-        for file in (self._wake_reader, self._wake_writer):
-            os.set_blocking(file, False)
+        self._wake_pipe = WakePipe()
         self._lock = threading.RLock()
         self._unsent = bytearray()
         self._is_stopped = False
@@ -109,7 +107,7 @@ class Stream(Channel):
         rest = bytearray()
         last_output = time.monotonic()
         with selectors.PollSelector() as selector:
-            for file in (self._output, self._error_output, self._wake_reader):
+            for file in (self._output, self._error_output, self._wake_pipe.reader):
                 if file is not None:
                     selector.register(file, selectors.EVENT_READ)
             while not self._is_stopped:
@@ -118,8 +116,8 @@ class Stream(Channel):
                 if self._owner != os.getpid():
                     self._close_inherited()
                     halt_if_inherited(self._owner)
-                if self._wake_reader in ready:
-                    os.read(self._wake_reader, 4096)
+                if self._wake_pipe.reader in ready:
+                    self._wake_pipe.clear()
                 if self._error_output is not None and self._error_output in ready and not self._read_errors():
                     selector.unregister(self._error_output)
                 if self._output in ready:
@@ -167,8 +165,7 @@ class Stream(Channel):
 
     def _wake_up(self) -> None:
         if not self._is_closed:
-            with contextlib.suppress(BlockingIOError):
-                os.write(self._wake_writer, b"!")
+            self._wake_pipe.wake()
 
     def _write(self, selector: selectors.BaseSelector) -> None:
         with self._lock:
@@ -189,8 +186,7 @@ class Stream(Channel):
     def _close(self) -> None:
         with self._lock:
             self._is_closed = True
-        os.close(self._wake_reader)
-        os.close(self._wake_writer)
+        self._wake_pipe.close()
 
 
 class SharedSocket(Stream):

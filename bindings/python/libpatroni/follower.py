@@ -103,9 +103,7 @@ class Follower:
             if self._is_closed:
                 raise PatroniError("the Monitor is closed", "cancelled")
             if not self._thread:
-                thread = threading.Thread(target=self._serve, name="libpatroni", daemon=True)
-                thread.start()
-                self._thread = thread
+                self._thread = self._closing.start_thread("libpatroni", self._serve)
 
     def _resume(self) -> None:
         """Starts the process if it is not running, as after a fork. No effect after `close`."""
@@ -373,9 +371,9 @@ class Follower:
 
     # ---- the thread
 
-    def _serve(self) -> None:
+    def _serve(self, sleep: Sleep) -> None:
         delay = 0.0
-        while not self._closing.wait(delay):
+        while not sleep(delay):
             start = time.monotonic()
             error = self._follow()
             if self._closing.is_set():

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import dataclasses
 import json
-import queue
 import urllib.parse
+from collections import deque
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
 from typing import Any, get_args
@@ -15,6 +15,7 @@ from .errors import ConfigurationError, PatroniError
 from .model import Cluster, HostPort, Member
 from .options import Target
 from .status import ClusterStatus, MemberStatus, SourceProblem
+from .wake_pipe import WakePipe
 
 SCHEMES = ("postgres://", "postgresql://")
 
@@ -38,7 +39,9 @@ class SingleServer(Channel):
     def __init__(self, address: HostPort, scope: str | None) -> None:
         self._scope = scope
         self._member = Member(str(address), "primary", postgres=address, writable=True)
-        self._lines: queue.SimpleQueue[bytes | None] = queue.SimpleQueue()
+        self._lines: deque[bytes] = deque()
+        self._is_stopped = False
+        self._wake_pipe = WakePipe()
         self._put("current", cluster=Cluster(kind="with_leader", writable=self._member.name, members=(self._member,)))
 
     def send(self, line: bytes) -> None:
@@ -49,13 +52,18 @@ class SingleServer(Channel):
             self._put("answer", id=question["id"], error=vars(error))
 
     def stop(self) -> None:
-        self._lines.put(None)
+        self._is_stopped = True
+        self._wake_pipe.wake()
 
     def lines(self) -> Iterator[bytes]:
-        while (line := self._lines.get()) is not None:
-            yield line
+        while self._lines or not self._is_stopped:
+            if self._lines:
+                yield self._lines.popleft()
+            else:
+                self._wake_pipe.sleep()
 
     def end(self, *, is_hung: bool) -> PatroniError:
+        self._wake_pipe.close()
         return PatroniError("the Monitor was closed", "cancelled")
 
     def abandon(self) -> None:
@@ -80,7 +88,8 @@ class SingleServer(Channel):
     def _put(self, event: str, **fields: Any) -> None:
         line = {"format": FORMAT, "revision": REVISION, "event": event, "at": _now(), "scope": self._scope,
                 **dict.fromkeys(("id", "group", "member", "why", "cluster", "answer", "error")), **fields}
-        self._lines.put(json.dumps(line, default=dataclasses.asdict).encode())
+        self._lines.append(json.dumps(line, default=dataclasses.asdict).encode())
+        self._wake_pipe.wake()
 
 
 def _now() -> str:

@@ -200,16 +200,31 @@ print(status, monitor.is_current(before))
     assert run_patched("from gevent import monkey; monkey.patch_all()", program, simulator.source, patctl) == (0, "0 True\n", "")
 
 
-@pytest.mark.parametrize("target", ["primary", "replica"])
-def test_a_child_can_use_threads_and_locks_after_its_parent_has_connected(target):
-    """Python lists each thread that waits for a lock, by an entry on its stack. After a fork in C, new threads overwrite these stacks."""
-    program = """
-import ctypes, socket, threading
-
+CONNECTS = """
 monitor = Monitor(sys.argv[1], hung_read_limit=600)
-guard = Guard(monitor, monitor.select(sys.argv[2]))
+guard = Guard(monitor, monitor.select("{}"))
 connection = socket.create_connection((guard.selection.host, guard.selection.port))
 guard.watch(connection.fileno())
+"""
+USES_BEFORE_THE_FORK = {
+    "writes": CONNECTS.format("primary"),
+    "reads": CONNECTS.format("replica"),
+    "missing socket": "monitor = Monitor('unix:' + sys.argv[2])",
+    "single server": "monitor = Monitor('postgres://127.0.0.1:1'); monitor.select()",
+}
+
+
+@pytest.mark.parametrize("use", USES_BEFORE_THE_FORK)
+def test_a_child_can_use_threads_and_locks_after_its_parent_has_used_a_monitor(use, tmp_path):
+    """See wake_pipe.py."""
+    program = USES_BEFORE_THE_FORK[use] + """
+def waits():
+    return {frame.f_code.co_name for thread, frame in sys._current_frames().items() if thread != threading.get_ident()}
+
+deadline = time.monotonic() + 60
+while waits() != {"select"}:  # Not every overwritten entry crashes the child.
+    assert time.monotonic() < deadline, waits()
+    time.sleep(0.01)
 time.sleep(0.2)  # as in fork_in_c
 child = ctypes.PyDLL(None).fork()
 if child:
@@ -233,7 +248,8 @@ for lock in locks:
 os._exit(0)
 """
     with socket.create_server(("127.0.0.1", 0)) as server, FakeCluster(address=server.getsockname()) as cluster:
-        assert run_patched("", program, cluster.source, target) == (0, "", "")
+        status, _, errors = run_patched("import ctypes, socket, threading", program, cluster.source, tmp_path / "missing")
+    assert status == 0, errors
 
 
 def test_eventlet_is_refused(simulator, patctl):
