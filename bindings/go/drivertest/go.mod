@@ -5,8 +5,8 @@ go 1.27
 require (
 	github.com/jackc/pgx/v5 v5.14.1
 	github.com/lib/pq v1.12.3
-	libpatroni.internal/patroni v0.6.0
-	libpatroni.internal/patroni/pgxhook v0.6.0
+	libpatroni.internal/patroni v0.7.0
+	libpatroni.internal/patroni/pgxhook v0.7.0
 )
 
 require (

@@ -4,7 +4,7 @@ go 1.27
 
 require (
 	github.com/jackc/pgx/v5 v5.14.1
-	libpatroni.internal/patroni v0.6.0
+	libpatroni.internal/patroni v0.7.0
 )
 
 require (

@@ -9,7 +9,7 @@
 
 /// The release of these headers, for `#if`. scripts/release sets the three numbers.
 #define LIBPATRONI_VERSION_MAJOR 0
-#define LIBPATRONI_VERSION_MINOR 6
+#define LIBPATRONI_VERSION_MINOR 7
 #define LIBPATRONI_VERSION_PATCH 0
 /// One number for comparisons: 10203 is release 1.2.3.
 #define LIBPATRONI_VERSION \
