@@ -1,8 +1,9 @@
 // Switches over safely: shows the plan, executes it and verifies the result.
-//     06_switchover SOURCE SCOPE CANDIDATE [USER PASSWORD]
+//     [PATRONI_CTL_USERNAME=... PATRONI_CTL_PASSWORD=...] 06_switchover SOURCE SCOPE CANDIDATE
 // SOURCE is the DCS (etcd3://10.0.0.1) or any member (http://10.0.0.1:8008).
 #include <patroni/maintenance.hpp>
 
+#include <cstdlib>
 #include <iostream>
 
 namespace {
@@ -17,15 +18,16 @@ void show_plan(const patroni::ChangeReport& report) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    if (argc != 4 && argc != 6) {
-        std::cerr << "usage: 06_switchover SOURCE SCOPE CANDIDATE [USER PASSWORD]\n";
+    if (argc != 4) {
+        std::cerr << "usage: 06_switchover SOURCE SCOPE CANDIDATE\n";
         return 2;
     }
     try {
+        const char* user = std::getenv("PATRONI_CTL_USERNAME");
+        const char* password = std::getenv("PATRONI_CTL_PASSWORD");
         patroni::MaintenanceOptions options;
-        if (argc == 6) {
-            options.member.user = argv[4];
-            options.member.password = patroni::Secret(argv[5]);
+        if (user != nullptr && password != nullptr) {
+            options.member = {.user = user, .password = patroni::Secret(password)};
         }
         patroni::Maintenance maintenance{argv[1], options};
         const auto report = maintenance.run(patroni::Switchover{.candidate = argv[3]},

@@ -33,6 +33,16 @@ static Response text(http::status status, const std::string& line) {
     return {status, 11, line + '\n'};
 }
 
+// The server ends only when no request waits for its response.
+struct OpenRequest {
+    OpenRequest() { ++count; }
+    ~OpenRequest() { --count; }
+    OpenRequest(const OpenRequest&) = delete;
+    OpenRequest& operator=(const OpenRequest&) = delete;
+
+    static inline int count = 0;
+};
+
 // Each reference is to an object of `main`, or of a coroutine that waits for the call.
 // NOLINTBEGIN(cppcoreguidelines-avoid-reference-coroutine-parameters)
 
@@ -78,6 +88,7 @@ static asio::awaitable<void> serve(Pool& pool, tcp::socket socket) {
         Request request;
         stream.expires_after(60s);
         co_await http::async_read(stream, buffer, request, asio::use_awaitable);
+        const OpenRequest open;
         Response response = co_await respond(pool, request);
         keep_alive = request.keep_alive();
         response.version(request.version());
@@ -116,8 +127,14 @@ int main(int argc, char** argv) try {
     tcp::acceptor acceptor(io, {asio::ip::address_v4::loopback(), port});
     asio::co_spawn(io, accept_clients(pool, acceptor), asio::detached);
     asio::signal_set signals(io, SIGINT, SIGTERM);
-    signals.async_wait([&](const auto&, int) { io.stop(); });
-    io.run();
+    bool is_closed = false;
+    signals.async_wait([&](const auto&, int) {
+        pool.close();  // Running transactions finish, and all others fail without an effect.
+        is_closed = true;
+    });
+    while (!is_closed || OpenRequest::count > 0) {
+        io.run_one();
+    }
 } catch (const std::exception& error) {
     std::cerr << error.what() << '\n';
     return 1;

@@ -16,9 +16,8 @@ namespace asio = boost::asio;
 
 asio::awaitable<void> show(patroni::AsioMonitor& monitor, patroni::AsioClient& client,
                            int& exit_code) {
-    const patroni::Selector for_writes;  // GCC 12 destroys a temporary here twice
-    const auto primary =
-        co_await monitor.async_select(for_writes, std::chrono::seconds(2), asio::use_awaitable);
+    const auto primary = co_await monitor.async_select(patroni::Selector{}, std::chrono::seconds(2),
+                                                       asio::use_awaitable);
     if (!primary) {
         std::cerr << primary.error() << '\n';
         co_return;

@@ -1,7 +1,8 @@
 // Restarts all members one after the other, and then moves the leader away from a host:
-//     11_maintenance etcd3://10.0.0.1 SCOPE HOST USER PASSWORD
+//     [PATRONI_CTL_USERNAME=... PATRONI_CTL_PASSWORD=...] 11_maintenance SOURCE SCOPE HOST
 #include <patroni/maintenance.hpp>
 
+#include <cstdlib>
 #include <iostream>
 
 bool print(const std::vector<patroni::Finding>& findings) {
@@ -12,11 +13,16 @@ bool print(const std::vector<patroni::Finding>& findings) {
 }
 
 int main(int argc, char** argv) try {
-    if (argc != 6) {
-        std::cerr << "usage: 11_maintenance SOURCE SCOPE HOST USER PASSWORD\n";
+    if (argc != 4) {
+        std::cerr << "usage: 11_maintenance SOURCE SCOPE HOST\n";
         return 2;
     }
-    const patroni::MemberOptions login{.user = argv[4], .password = patroni::Secret(argv[5])};
+    const char* user = std::getenv("PATRONI_CTL_USERNAME");
+    const char* password = std::getenv("PATRONI_CTL_PASSWORD");
+    patroni::MemberOptions login;
+    if (user != nullptr && password != nullptr) {
+        login = {.user = user, .password = patroni::Secret(password)};
+    }
     patroni::Maintenance maintenance{patroni::Seeds::from_url(argv[1]).value(), {.member = login}};
     const patroni::RunOptions options{.on_progress = [](const patroni::Progress& now) {
         std::cout << (now.step ? now.step->plan.summary : now.message) << std::endl;

@@ -1,5 +1,6 @@
 #include <patroni/client.hpp>
 
+#include <cmath>
 #include <iostream>
 
 // Pass the URL of any member (http://10.0.0.1:8008) or of the DCS (etcd3://10.0.0.1).
@@ -9,7 +10,11 @@ int main(int argc, char** argv) try {
         std::cout << cluster.scope << ": primary " << cluster.primary.value_or("none") << '\n';
         for (const auto& member : cluster.members) {
             std::cout << "  " << member.name << ' ' << member.role << ' '
-                      << (member.healthy ? "healthy" : member.reasons.front()) << '\n';
+                      << (member.healthy ? "healthy" : member.reasons.front());
+            if (member.lag_seconds) {
+                std::cout << ", " << std::lround(*member.lag_seconds) << " s behind";
+            }
+            std::cout << '\n';
         }
     }
 } catch (const patroni::Failure& failure) {
