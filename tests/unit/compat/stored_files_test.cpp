@@ -420,4 +420,46 @@ TEST_F(StoredBy060, HistoryKeepsWhichOutageIsUnconfirmed) {
     EXPECT_EQ(failover.limits.at_most.value().count(), 21'229);
 }
 
+/// The files describe two clusters of Patroni 5.0. "old" was stopped, and forgotten with
+/// `status --forget`. The primary node1 of "shop" was killed. The console ran with `--test-write`.
+class StoredBy070 : public StoredCopy {
+protected:
+    StoredBy070() : StoredCopy("v0.7.0") {}
+};
+
+TEST_F(StoredBy070, CacheKeepsAForgottenClusterAndTheListing) {
+    const auto seeds =
+        patroni::Seeds::registrator("etcd://127.0.0.1:20844/dingo-postgresql95-8008").value();
+    auto known = cached_for(seeds);
+
+    EXPECT_EQ(known.listing.value().size, 3U);
+    ASSERT_EQ(known.members.size(), 4U);
+    EXPECT_EQ(known.members.front().scope, "old");
+    EXPECT_TRUE(known.members.front().memory.is_forgotten);
+    expect_past_time(known.members.front().memory.forgotten_at.value(), "2027-01-10T08:45:20.212Z");
+    known.members.erase(known.members.begin());
+    const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
+    EXPECT_THAT(lines_of(known.members),
+                ElementsAre(prefix + "000000000001 http://127.0.0.1:19381 127.0.0.1:17496",
+                            prefix + "000000000002 http://127.0.0.1:20728 127.0.0.1:28683",
+                            prefix + "000000000003 http://127.0.0.1:25114 127.0.0.1:16611"));
+    EXPECT_TRUE(known.members[0].memory.silent_since);
+    EXPECT_EQ(known.members[1].memory.led_by, "node3");
+}
+
+TEST_F(StoredBy070, HistoryKeepsAnOutageAndAFiringAlert) {
+    const auto history = open_history();
+
+    const console::Outage outage = history->read_outages({}, 10).at(0).facts.outage.value();
+    EXPECT_EQ(outage.old_leader, "node1");
+    EXPECT_EQ(outage.limits.at_least.count(), 20'053);
+    EXPECT_EQ(outage.limits.at_most.value().count(), 21'368);
+    const auto states = history->read_states();
+    EXPECT_EQ(console::decode_cluster_memory(states.at({"etcd3", "shop"})).leadership.leader,
+              "node3");
+    const auto alerts = console::decode_store_memory(states.at({"etcd3", ""})).alerts;
+    ASSERT_EQ(alerts.size(), 1U);
+    EXPECT_EQ(alerts.at({"old", "writes"}).problem.kind, "nobody_answered");
+}
+
 }  // namespace
