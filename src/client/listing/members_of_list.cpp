@@ -56,6 +56,9 @@ void MembersOfList::forget_replaced_entries(const Discovery& listed) {
 
 void MembersOfList::forget(const std::string& scope) {
     for (const RosterEntry& member : forget_contacts(scope)) {
+        if (roster::is_leftover(member)) {
+            continue;  // It would be missing from the listing, and then look like a new container.
+        }
         entries_.erase({member.registrator_id, *member.api});
         if (listing_ && *listing_) {
             std::erase_if((*listing_)->members, [&](const auto& listed) {

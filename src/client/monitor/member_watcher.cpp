@@ -3,6 +3,7 @@
 #include "base/clock.hpp"
 #include "base/earlier.hpp"
 #include "base/text.hpp"
+#include "base/wall_now.hpp"
 #include "discovery/discover.hpp"
 #include "observe/member_identity.hpp"
 
@@ -110,7 +111,7 @@ void MemberWatcher::forget(const std::string& scope) {
     if (list_) {
         list_->forget(scope);
     }
-    roster_.on_cluster_removed(scope);
+    roster_.on_cluster_forgotten(scope, wall_now());
 }
 
 void MemberWatcher::list_again() {

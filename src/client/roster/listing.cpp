@@ -231,6 +231,10 @@ bool is_expected_response(const RosterEntry& container, bool was_silent,
            known.patroni_name == response->name.value_or(known.patroni_name);
 }
 
+bool is_leftover(const RosterEntry& member) {
+    return member.is_container() && !member.seen_at && member.memory.silent_since;
+}
+
 RosterEntry as_missing(const GoneMember& gone, const std::optional<std::string>& scope,
                        WallTime now) {
     return {.name = gone.name,

@@ -33,6 +33,9 @@ Census census_of_excerpt(RosterState excerpt, WallTime now);
 bool is_expected_response(const RosterEntry& container, bool was_silent,
                           const Result<MemberStatus>& response);
 
+/// True for a container that is still listed, but does not respond.
+bool is_leftover(const RosterEntry& member);
+
 /// Turns a gone member into one to query.
 RosterEntry as_missing(const GoneMember& gone, const std::optional<std::string>& scope,
                        WallTime now);

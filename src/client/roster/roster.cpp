@@ -7,6 +7,7 @@
 #include "codec/roster_types.hpp"
 #include "observe/member_identity.hpp"
 #include "report/cluster_notes.hpp"
+#include "roster/listing.hpp"
 #include "roster/wanted_clusters.hpp"
 
 #include <algorithm>
@@ -359,6 +360,23 @@ void Roster::on_cluster(const Cluster& cluster, WallTime now) {
 void Roster::on_cluster_removed(const std::string& scope) {
     const std::lock_guard lock(mutex_);
     by_scope_.erase(scope);
+    facts_.listing.reset();
+    on_change();
+}
+
+void Roster::on_cluster_forgotten(const std::string& scope, WallTime now) {
+    const std::lock_guard lock(mutex_);
+    Members members = std::move(by_scope_[scope]);
+    by_scope_.erase(scope);
+    for (RosterEntry& member : members) {
+        if (is_leftover(member)) {
+            // A Monitor keeps querying a container without a cluster, so it notices a new start.
+            member.scope.reset();
+            member.memory = {.key = member.memory.key};
+            mark_forgotten(member, now);
+            by_scope_[""].push_back(std::move(member));
+        }
+    }
     facts_.listing.reset();
     on_change();
 }

@@ -59,6 +59,9 @@ public:
     void on_observed(const std::vector<observe::ObservedCluster>& clusters);
     void on_cluster(const Cluster& cluster, WallTime now);
     void on_cluster_removed(const std::string& scope);
+    /// The same, but its leftover containers stay as forgotten ones. Without an entry, the next
+    /// listing would bring them back as new containers of any cluster.
+    void on_cluster_forgotten(const std::string& scope, WallTime now);
 
     /// See `Client::forget_member`.
     Result<bool> forget(std::string_view name, std::string_view scope, WallTime now);

@@ -142,6 +142,43 @@ TEST_F(TwoTenants, OneForgetEndsAClusterForTheStatusToo) {
     EXPECT_THAT(scopes_in(monitor.status("", 30s)), ::testing::ElementsAre("shop"));
 }
 
+TEST_F(TwoTenants, TheLeftoverKeysOfAForgottenClusterDoNotJoinAnotherOne) {
+    Monitor monitor(directory);
+    monitor.select({.scope = "shop"});
+    monitor.status("", 30s);
+    sim.kill("crm1");
+    sim.kill("crm2");
+    sim.expire();
+    monitor.status("", 30s);
+
+    monitor.forget_cluster("crm");
+
+    for (const char* scope : {"", "shop", ""}) {
+        const StatusReport report = monitor.status(scope, 30s);
+        ASSERT_THAT(scopes_in(report), ::testing::ElementsAre("shop"));
+        EXPECT_EQ(report.clusters.front().members.size(), 2U);
+        EXPECT_EQ(report.clusters.front().verdict, Verdict::ok);
+        EXPECT_THAT(report.problems, ::testing::IsEmpty());
+    }
+    EXPECT_EQ(monitor.select({}).topology->scope, "shop");
+}
+
+TEST_F(TwoTenants, AForgottenClusterReturnsWhenItsContainersRespondAgain) {
+    Monitor monitor(directory);
+    monitor.status("", 30s);
+    sim.fault("crm1", Fault::refuse());
+    sim.fault("crm2", Fault::refuse());
+    monitor.status("", 30s);
+    monitor.forget_cluster("crm");
+    monitor.status("", 30s);
+
+    sim.clear_fault("crm1");
+    sim.clear_fault("crm2");
+
+    EXPECT_EQ(monitor.select({.scope = "crm"}).topology->scope, "crm");
+    EXPECT_THAT(scopes_in(monitor.status("", 30s)), ::testing::ElementsAre("crm", "shop"));
+}
+
 TEST_F(TwoTenants, AStatusEndsWhileClustersAreBeingForgotten) {
     sim.fault("crm2", Fault::silent());
     Runtime runtime;
