@@ -10,16 +10,23 @@ import contextlib
 import os
 import selectors
 
+from .errors import PatroniError
 from .greenlets import halt_if_inherited, refuse_eventlet
 
 
 class WakePipe:
-    """Ends the sleep of one thread. Its owner must prevent `wake` during and after `close`. Raises ConfigurationError under eventlet."""
+    """Ends the sleep of one thread. Its owner must prevent `wake` during and after `close`.
+
+    Raises PatroniError without free descriptors, and ConfigurationError under eventlet.
+    """
 
     def __init__(self) -> None:
         refuse_eventlet()
         self._process = os.getpid()
-        self.reader, self._writer = os.pipe()
+        try:
+            self.reader, self._writer = os.pipe()
+        except OSError as error:
+            raise PatroniError(f"the Monitor cannot create a pipe: {error.strerror}. Close files, or raise the limit with ulimit -n", "limit") from error
         for file in (self.reader, self._writer):
             os.set_blocking(file, False)
 

@@ -74,3 +74,32 @@ def test_a_child_process_has_new_connections():
 
 def test_no_call_of_linux_is_needed():
     subprocess.run([sys.executable, "-c", WITHOUT_LINUX], cwd=PACKAGE, check=True, timeout=60)
+
+
+WITH_FEW_DESCRIPTORS = """
+import contextlib, logging, os, resource, sys
+from libpatroni import Monitor, PatroniError
+
+logging.disable()
+resource.setrlimit(resource.RLIMIT_NOFILE, (64, 64))
+taken = []
+with contextlib.suppress(OSError):
+    while True:
+        taken.append(os.open(os.devnull, os.O_RDONLY))
+for _ in range(int(sys.argv[1])):
+    os.close(taken.pop())
+try:
+    monitor = Monitor("postgres://127.0.0.1:1")
+except PatroniError as error:
+    print(error.kind)
+else:
+    for file in taken:
+        os.close(file)
+    print(monitor.select().port)
+"""
+
+
+@pytest.mark.parametrize(("free", "result"), [(0, "limit"), (2, "1")])
+def test_a_lack_of_descriptors_is_reported_or_outlasted(free, result):
+    ended = subprocess.run([sys.executable, "-c", WITH_FEW_DESCRIPTORS, str(free)], cwd=PACKAGE, capture_output=True, text=True, timeout=120, check=False)
+    assert (ended.stdout.strip(), ended.stderr) == (result, "")
