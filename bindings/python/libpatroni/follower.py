@@ -314,10 +314,10 @@ class Follower:
         left = min((self._permission.seconds_left(one.selection, now) for one in self._all(self._watched) if not one.is_cut),
                    default=LINK_CHECK_INTERVAL)
         if left < LINK_CHECK_INTERVAL and not sleep(max(left, 0) + READ_TIME):
-            checked_at = self._await_handled_output()
+            checked_at = self._await_handled_output(sleep)
             self._close_connections(lambda one: self._permission.seconds_left(one, checked_at) <= 0)
 
-    def _await_handled_output(self) -> Moment:
+    def _await_handled_output(self, sleep: Sleep) -> Moment:
         """Returns a time up to which all output was handled. A busy greenlet, or a thread that holds the GIL, delays the reader for any time.
 
         If the reader does not catch up, this returns the time of the call. So a reader that is stuck in a log handler keeps no connection open.
@@ -327,7 +327,7 @@ class Follower:
             now, channel = Moment.now(), self._channel
             if not channel or not channel.has_unhandled_output():
                 return now
-            self._closing.wait(turn)
+            sleep(turn)
         return called_at
 
     def _report_hung(self, selection: Selection) -> None:

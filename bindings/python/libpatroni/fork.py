@@ -60,6 +60,5 @@ def _lock() -> threading.RLock:
     return _locks.setdefault(os.getpid(), threading.RLock())
 
 
-# Where the hook runs, the child closes the pipes of its parent even if it never uses a Monitor.
-if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=notice_fork)
+# Where the hook runs, the child closes its parent's pipes to patctl even if it never uses a Monitor.
+os.register_at_fork(after_in_child=notice_fork)
